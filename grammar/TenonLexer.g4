@@ -3,14 +3,17 @@
 //
 // Words that FSP does not reserve (`check`, `component`, `while`, …) are names here. Where a goal, a component, an
 // observer or channels are defined, the token buffer gives their words the types listed under `tokens`; so they stay
-// usable as action names.
+// usable as action names. The marks are not written: they are put in front of a function of the file, a list of values and
+// the arguments of an action, which the parser could tell from FSP only by looking far ahead (see ContextualWords.cpp).
 
 lexer grammar TenonLexer;
 
 tokens {
   Check, DeadlockFree, Satisfies, Refines, Simulates, Interface, For, Repair, In, Using, Expect, Holds, Violated,
   Channel, Component, Observer, Accept, Reject,
-  IntType, RealType, BoolType, BitsType, Void, While, Do, Select, Or, Break, Continue, Return, Assume
+  IntType, RealType, BoolType, BitsType, Void, While, Do, Select, Or, Break, Continue, Return, Assume,
+  Atomic, Idle, Operation, Struct, Buffer, Lossy, Duplicating, Reordering, Crash, Given,
+  FunctionMark, ListMark, CallMark
 }
 
 Const         : 'const' ;

@@ -11,20 +11,24 @@ options { tokenVocab = TenonLexer; }
 file : definitions+=definition* EOF ;
 
 definition
-  : constDef=constDefinition
-  | rangeDef=rangeDefinition
-  | setDef=setDefinition
-  | modelDef=modelDefinition
-  | progressDef=progressDefinition
-  | menuDef=menuDefinition
-  | animationDef=animationDefinition
-  | fluentDef=fluentDefinition
-  | formulaDef=formulaDefinition
-  | importDef=importDefinition
-  | includeDef=includeDefinition
-  | channelDef=channelDefinition
-  | componentDef=componentDefinition
-  | goalDef=goalDefinition
+  : given=Given?
+    ( constDef=constDefinition
+    | rangeDef=rangeDefinition
+    | setDef=setDefinition
+    | modelDef=modelDefinition
+    | progressDef=progressDefinition
+    | menuDef=menuDefinition
+    | animationDef=animationDefinition
+    | fluentDef=fluentDefinition
+    | formulaDef=formulaDefinition
+    | importDef=importDefinition
+    | includeDef=includeDefinition
+    | channelDef=channelDefinition
+    | componentDef=componentDefinition
+    | goalDef=goalDefinition
+    | structDef=structDefinition
+    | functionDef=functionDefinition
+    )
   ;
 
 //===-- Constants, ranges, sets -------------------------------------------===//
@@ -48,12 +52,13 @@ processDefinition
   ;
 
 firstProcess
-  : name=(Upper | Next | Until | WeakUntil) params=parameters? accepting=At?
+  : idle=Idle? name=(Upper | Next | Until | WeakUntil) params=parameters? accepting=At?
     (LeftBracket indices+=indexSpec RightBracket)* Equal content=body
   ;
 
 localProcess
-  : mark=(Accept | Reject)? name=(Upper | Next | Until | WeakUntil) (Dot dotted+=Lower)* accepting=At?
+  : (idle=Idle mark=(Accept | Reject)? | mark=(Accept | Reject) idle=Idle?)?
+    name=(Upper | Next | Until | WeakUntil) (Dot dotted+=Lower)* accepting=At?
     (LeftBracket indices+=indexSpec RightBracket)* Equal content=body
   ;
 
@@ -80,7 +85,8 @@ alternative : (When guard=expr)? acts+=operation Arrow (acts+=operation Arrow)* 
 // A constraint `[e]` is a label here.
 operation
   : LeftBracket otherwise=Else RightBracket
-  | target=label (op=Question place=label | op=(Bang | ColonEqual) value=dataExpr)?
+  | target=label (op=Question place=label | op=(Bang | ColonEqual) value=dataExpr | CallMark args=dataArguments)?
+  | Atomic atomic=block
   ;
 
 reference
@@ -107,15 +113,29 @@ relabelClause
 
 //===-- Components with data ----------------------------------------------===//
 
-channelDefinition : Channel names+=label (Comma names+=label)* Colon type=dataType Semicolon ;
+channelDefinition
+  : Channel names+=label (Comma names+=label)* Colon type=dataType
+    (traits+=channelTrait (Comma? traits+=channelTrait)*)? Semicolon
+  ;
+
+channelTrait : Buffer capacity=dataExpr | Lossy | Duplicating | Reordering ;
+
+structDefinition
+  : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace Semicolon?
+  ;
+
+functionDefinition : FunctionMark Operation? (type=dataType | Void) function=functionTail ;
 
 componentDefinition
   : Component name=(Upper | Next | Until | WeakUntil) params=parameters?
     open=LeftBrace items+=statement* close=RightBrace
-    (Equal content=body (Comma others+=localProcess)* (Plus extension=set)? dot=Dot)?
+    (Or crash=Crash Semicolon?)?
+    ( Equal idle=Idle? content=body (Comma others+=localProcess)* (Plus extension=set)?
+      (Or crash=Crash (Dot | Semicolon) | Dot (Or crash=Crash (Dot | Semicolon))?)
+    )?
   ;
 
-dataType : base=dataBase (LeftBracket size=dataExpr RightBracket)? ;
+dataType : base=dataBase (LeftBracket sizes+=dataExpr RightBracket)* ;
 
 dataBase
   : word=(IntType | RealType | BoolType)
@@ -124,23 +144,26 @@ dataBase
   | low=dataExpr DotDot high=dataExpr
   ;
 
-declarator : name=Lower (LeftBracket size=dataExpr RightBracket)? (Equal (initial=dataExpr | cells=cellList))? ;
+declarator : name=Lower (LeftBracket sizes+=dataExpr RightBracket)* (Equal initial=dataExpr)? ;
 
-cellList : LeftBrace items+=dataExpr (Comma items+=dataExpr)* RightBrace ;
+functionTail
+  : name=Lower LeftParen (items+=formal (Comma items+=formal)*)? RightParen
+    (When LeftParen guard=dataExpr RightParen)? (content=block | Semicolon)
+  ;
 
-functionTail : name=Lower LeftParen (items+=formal (Comma items+=formal)*)? RightParen content=block ;
-
-formal : type=dataType name=Lower ;
+formal : type=dataType (name=Lower (LeftBracket sizes+=dataExpr RightBracket)*)? ;
 
 block : LeftBrace inner+=statement* RightBrace ;
 
 statement
   : compound=block
-  | (type=dataType | Void) function=functionTail
+  | Operation? (type=dataType | Void) function=functionTail
   | declares=declaration Semicolon
   | If LeftParen conditions+=dataExpr RightParen inner+=statement
     (Else If LeftParen conditions+=dataExpr RightParen inner+=statement)* (Else otherwise=statement)?
-  | kind=While LeftParen condition=dataExpr RightParen content=statement
+  | kind=Atomic atomic=block
+  | kind=Idle content=statement
+  | kind=(When | While) LeftParen condition=dataExpr RightParen content=statement
   | kind=Do content=statement While LeftParen condition=dataExpr RightParen Semicolon
   | kind=For LeftParen (declares=declaration | initial=simpleStatement)? Semicolon condition=dataExpr? Semicolon
     step=simpleStatement? RightParen content=statement
@@ -237,7 +260,9 @@ animationPart : name=(Upper | Next | Until | WeakUntil) renaming=relabeling? ;
 
 importDefinition : Import name=(Upper | Next | Until | WeakUntil) Equal path=String ;
 
-includeDefinition : Include path=String ;
+includeDefinition
+  : Include (path=String | Less library=(Lower | Upper | Next | Until | WeakUntil) Greater) Semicolon?
+  ;
 
 //===-- Goals -------------------------------------------------------------===//
 
@@ -335,6 +360,7 @@ dataOperand
   : sign=(Plus | Minus | Bang | Tilde)?
     ( integer=Integer
     | decimal=Decimal
+    | ListMark LeftBrace items+=dataExpr (Comma items+=dataExpr)* RightBrace
     | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* args=dataArguments?
     | LeftParen inner=dataExpr RightParen
     | Quote constant=constantLabel

@@ -2,8 +2,12 @@
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 
+#include "RuleReport.h"
+
 #include "tenon/AssumeGuarantee/AutoVerifier.h"
-#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SystemParts.h"
+
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -41,8 +45,41 @@ struct Question {
 
 } // namespace
 
+/// The operands of a flat system are named after leaves. This makes one of what a definition or composite stands for.
+static void gatherOperand(StringRef name, const SystemModel &system, const Model &model,
+                          std::vector<Operand> &operands) {
+  if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; }))
+    return;
+  StringSet<> meant;
+  DenseSet<const char *> places; // A buffer has the place of its reader, and goes with it.
+  for (const SystemLeaf &leaf : system.leaves)
+    if (const char *place = leaf.range.Start.getPointer();
+        isLeafNamed(leaf, name, model) || (leaf.component && leaf.component->isBuffer && places.contains(place))) {
+      meant.insert(leaf.name);
+      places.insert(place);
+    }
+  Operand gathered{name.str(), {}};
+  for (Operand &operand : operands)
+    for (Component &component : std::exchange(operand.components, {}))
+      (meant.contains(component.name) ? gathered : operand).components.push_back(std::move(component));
+  operands.push_back(std::move(gathered));
+  erase_if(operands, [](const Operand &operand) { return operand.components.empty(); });
+}
+
+/// Undoes spellHidden().
+static LtsRef withHiddenLabels(const LtsRef &assumption, const Network &network) {
+  StringMap<std::string> hidden;
+  for (const Component &component : network.components)
+    for (LabelId label : component.lts->alphabet().labels())
+      if (StringRef text = network.table->text(label); text.contains('#'))
+        hidden[spellHidden(text)] = text;
+  auto original = [&](StringRef text) { return hidden.contains(text) ? hidden[text] : text.str(); };
+  return hidden.empty() ? assumption : std::make_shared<const Lts>(withLabels(*assumption, original));
+}
+
 /// Nullopt, if there are no errors in the diagnostics, at a limit.
-static std::optional<Question> questionOf(const Goal &goal, Lowering &lowering, DefinitionRef property) {
+static std::optional<Question> questionOf(const Goal &goal, Lowering &lowering, DefinitionRef property,
+                                          const VerifyOptions &options) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(goal.subject.text);
   std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   std::optional<std::vector<Operand>> operands;
@@ -51,6 +88,10 @@ static std::optional<Question> questionOf(const Goal &goal, Lowering &lowering, 
   LtsRef monitor = operands ? lowering.property(property, *network) : nullptr;
   if (!monitor)
     return std::nullopt;
+  if (const SystemModel *data = lowering.theModel().findSystem(goal.subject.text); data && data->isFlat)
+    for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
+      for (StringRef name : llvm::split(side, '+'))
+        gatherOperand(name.trim(), *data, lowering.theModel(), *operands);
   return Question{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 
@@ -68,16 +109,17 @@ static void concludeWithout(const Goal &goal, const Lowering &lowering, std::vec
     results.push_back(undecided(goal, lowering.describeLimit()));
 }
 
-static void answer(const Goal &goal, Lowering &lowering, const VerifyOptions &options,
-                   std::vector<CheckResult> &results) {
+static void answer(const Goal &goal, Lowering &lowering, VerifyOptions options, std::vector<CheckResult> &results) {
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(goal.property.text);
   if (!property) {
     results.push_back(undecided(goal, "'" + goal.method + "' is for safety properties that are processes"));
     return;
   }
-  std::optional<Question> question = questionOf(goal, lowering, *property);
+  std::optional<Question> question = questionOf(goal, lowering, *property, options);
   if (!question)
     return concludeWithout(goal, lowering, results);
+  if (options.assumption)
+    options.assumption = withHiddenLabels(options.assumption, question->network);
   conclude(goal, lowering,
            verify(question->network, question->operands, goal.property.text, question->monitor, options,
                   lowering.theBudget()),
@@ -90,7 +132,7 @@ static bool answerAutomatically(const Goal &goal, Lowering &lowering, const Veri
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(goal.property.text);
   if (!property)
     return false;
-  std::optional<Question> question = questionOf(goal, lowering, *property);
+  std::optional<Question> question = questionOf(goal, lowering, *property, options);
   if (!question && lowering.limit() == Budget::Limit::States) { // Not too many to reason about sets of them.
     lowering.setLimit(Budget::Limit::None);
     return false;

@@ -94,6 +94,24 @@ void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::
   }
 }
 
+std::string spellHidden(StringRef label) {
+  auto [name, scope] = label.split('#');
+  return scope.empty() ? label.str() : (name + "._" + scope).str();
+}
+
+Lts withLabels(const Lts &assumption, function_ref<std::string(StringRef)> rename) {
+  const Alphabet &alphabet = assumption.alphabet();
+  LtsBuilder builder(alphabet.table());
+  std::vector<LabelId> labels{LabelTable::Tau};
+  for (Action action = 1; action <= alphabet.size(); ++action)
+    builder.addLabel(labels.emplace_back(alphabet.table()->intern(rename(alphabet.text(action)))));
+  builder.reserveStates(assumption.stateCount());
+  for (StateId s = 0; s < assumption.stateCount(); ++s)
+    for (const Transition &t : assumption.successors(s))
+      builder.add(s, labels[t.action], t.target);
+  return builder.build(assumption.name());
+}
+
 AssumptionReport describe(Lts assumption, std::string about) {
   AssumptionReport report;
   report.about = std::move(about);
@@ -103,8 +121,10 @@ AssumptionReport describe(Lts assumption, std::string about) {
   for (Action action = 1; action <= assumption.alphabet().size(); ++action)
     report.automaton.alphabet.push_back(assumption.alphabet().text(action).str());
   raw_string_ostream source(report.automaton.source);
+  bool hasHidden = any_of(report.automaton.alphabet, [](StringRef label) { return label.contains('#'); });
   // A label that FSP cannot spell leaves the source empty.
-  consumeError(writeFsp(assumption, assumption.name(), source, {true, true}));
+  consumeError(
+      writeFsp(hasHidden ? withLabels(assumption, spellHidden) : assumption, assumption.name(), source, {true, true}));
   report.lts = std::make_shared<const Lts>(std::move(assumption));
   return report;
 }

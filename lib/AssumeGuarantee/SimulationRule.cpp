@@ -17,7 +17,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// END becomes an action that stays possible. A component without END is no obstacle to the end of the whole, but for
-/// its silent steps (docs/language.md, Compositions).
+/// its silent steps and for being busy if it can be idle (docs/language.md, Compositions).
 static LtsRef withEndAction(const Lts &lts, LabelId label, bool needsEnd) {
   std::vector<LabelId> labels = lts.alphabet().labels();
   labels.push_back(label);
@@ -28,7 +28,8 @@ static LtsRef withEndAction(const Lts &lts, LabelId label, bool needsEnd) {
     for (const Transition &t : lts.successors(s))
       builder.addAction(s, t.action == TauAction ? TauAction : *alphabet.find(lts.alphabet().label(t.action)),
                         t.target);
-    bool isOver = lts.end() ? s == lts.end() : !needsEnd && lts.successors(s, TauAction).empty();
+    bool isBusy = lts.hasIdle() && !lts.isIdle(s);
+    bool isOver = lts.end() ? s == lts.end() : !needsEnd && !isBusy && lts.successors(s, TauAction).empty();
     if (isOver)
       builder.addAction(s, *alphabet.find(label), s);
   }

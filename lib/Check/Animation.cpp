@@ -7,6 +7,7 @@
 #include "tenon/Lts/Interpreter.h"
 #include "tenon/Program/TraceFormula.h"
 
+#include "Enabling.h"
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -141,7 +142,10 @@ public:
           return "ERROR of " + component.name;
       llvm_unreachable("a component is in ERROR");
     case ReplayOutcome::Terminated:
-      return "END";
+      for (auto [component, state] : zip(network.components, configurations.back()))
+        if (component.lts->end() == state)
+          return "END";
+      return "idle";
     case ReplayOutcome::Deadlock:
       return "deadlock";
     default:
@@ -226,7 +230,7 @@ std::optional<Rational> parseNumber(StringRef text) {
   return Rational(*numerator, *denominator);
 }
 
-Expected<DataValue> parseValue(const Sort &sort, StringRef text) {
+Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType *enumeration) {
   text = text.trim();
   DataValue value{sort, {}};
   if (sort.kind == SortKind::Array) {
@@ -234,13 +238,20 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text) {
     if (!inner.consume_front("{") || !inner.consume_back("}"))
       return createStringError("an array is written {1, 2, ...}");
     for (StringRef element : split(inner, ',')) {
-      Expected<DataValue> parsed = parseValue(sort.elementSort(), element);
+      Expected<DataValue> parsed = parseValue(sort.elementSort(), element, enumeration);
       if (!parsed)
         return parsed.takeError();
       value.elements.push_back(parsed->scalar());
     }
     if (value.elements.size() != sort.length)
       return createStringError("the array has " + std::to_string(sort.length) + " elements");
+    return value;
+  }
+  if (enumeration) {
+    std::optional<uint32_t> member = enumeration->find(text.ltrim('\''));
+    if (!member)
+      return createStringError("'" + text.str() + "' is none of " + join(enumeration->members, ", "));
+    value.elements.emplace_back(DynamicAPInt(*member));
     return value;
   }
   if (sort.kind == SortKind::Bool) {
@@ -273,7 +284,9 @@ public:
     for (const SystemStep &step : possibleSteps()) {
       Move &move = result.emplace_back();
       move.action = describeStep(system, step);
-      move.movers = moversOf(step);
+      move.movers = moversOf(system, step, reached.back().place);
+      if (step.inputs.empty())
+        move.text = describeMove(system, step, {}, reached.back(), reached.back()).text;
       move.takesValue = isInput(step);
       move.leadsToError = is_contained(step.target, ErrorLocation);
     }
@@ -282,18 +295,18 @@ public:
 
   Error take(size_t number, StringRef text) override {
     SystemStep step = possibleSteps()[number];
-    std::optional<DataValue> input;
+    std::vector<DataValue> inputs;
+    for (const StepInput &input : step.inputs)
+      inputs.push_back(leastValue(input.type()));
     if (isInput(step)) {
       if (text.empty())
         return createStringError("a value is needed: " + std::to_string(number + 1) + " VALUE");
-      Expected<DataValue> parsed = parseValue(inputSort(step), text);
-      if (!parsed)
-        return parsed.takeError();
-      input = std::move(*parsed);
+      if (Error problem = parseInputs(step, text).moveInto(inputs))
+        return problem;
     } else if (!text.empty()) {
       return createStringError("this action takes no value");
     }
-    return takeWith(number, step, std::move(input));
+    return takeWith(number, step, inputs);
   }
 
   void goBack(size_t count) override {
@@ -322,7 +335,7 @@ public:
   std::vector<Valuation> values() const override {
     std::vector<Valuation> result;
     for (auto [variable, value] : zip(system.variables, reached.back().values))
-      result.push_back({variable.name, value});
+      result.push_back({variable.name, value, variable.enumeration});
     return result;
   }
 
@@ -330,7 +343,7 @@ public:
     std::vector<Valuation> result;
     for (auto [variable, value] : zip(system.variables, reached.front().values))
       if (!variable.initial)
-        result.push_back({variable.name, value});
+        result.push_back({variable.name, value, variable.enumeration});
     return result;
   }
 
@@ -342,7 +355,7 @@ public:
       return createStringError("'" + name.str() + "' has an initial value");
     if (!steps.empty())
       return createStringError("variables are set before the first step; 'reset' goes there");
-    Expected<DataValue> value = parseValue(found->sort, text);
+    Expected<DataValue> value = parseValue(found->sort, text, found->enumeration.get());
     if (!value)
       return value.takeError();
     std::vector<DataValue> before = reached.front().values;
@@ -363,41 +376,14 @@ public:
       return "ERROR of " + system.monitor->program.name;
     if (!possibleSteps().empty())
       return "";
-    return hasEnded(system, place) ? "END" : "deadlock";
+    bool isAnyAtEnd = any_of(zip(system.components, place),
+                             [](const auto &at) { return std::get<0>(at).locations[std::get<1>(at)].end; });
+    return !hasEnded(system, place) ? "deadlock" : isAnyAtEnd ? "END" : "idle";
   }
 
 private:
-  static bool isInput(const SystemStep &step) { return step.updates.size() == 1 && !step.updates.front().value; }
-
-  /// A monitor that falls into ERROR without a transition takes part, too.
-  std::vector<std::string> moversOf(const SystemStep &step) const {
-    std::vector<std::string> names;
-    for (auto [mover, transition] : step.movers)
-      names.push_back(mover < system.components.size() ? system.components[mover].name : system.monitor->program.name);
-    if (system.monitor && step.target.back() == ErrorLocation && reached.back().place.back() != ErrorLocation &&
-        !is_contained(names, system.monitor->program.name))
-      names.push_back(system.monitor->program.name);
-    return names;
-  }
-
-  Sort inputSort(const SystemStep &step) const {
-    const SystemStep::Update &update = step.updates.front();
-    Sort sort = system.variables[update.variable].sort;
-    return update.index ? sort.elementSort() : sort;
-  }
-
   DataValue valueOf(Term term) const {
     return evaluate(term, [&](VariableId id) { return reached.back().values[id]; });
-  }
-
-  static DataValue leastValue(const ProgramVariable &variable) {
-    Rational value;
-    if (variable.low && Rational() < *variable.low)
-      value = *variable.low;
-    else if (variable.high && *variable.high < Rational())
-      value = *variable.high;
-    size_t count = variable.sort.kind == SortKind::Array ? variable.sort.length : 1;
-    return {variable.sort, std::vector<Rational>(count, value)};
   }
 
   /// Variables with an initializer get its value.
@@ -412,57 +398,64 @@ private:
     if (any_of(zip(system.components, place), [](const auto &at) { return std::get<1>(at) == ErrorLocation; }))
       return {};
     std::vector<SystemStep> possible = stepsFrom(system, place);
-    erase_if(possible, [&](const SystemStep &step) { return valueOf(step.guard).scalar() == Rational(); });
+    erase_if(possible, [&](const SystemStep &step) {
+      Term enabled = enabling.of(step);
+      return enabled && valueOf(enabled).scalar() == Rational();
+    });
     return possible;
   }
 
-  /// For a read that fails whatever is sent.
-  std::optional<DataValue> anyInput(const SystemStep &step) const {
-    auto [component, transition] = step.movers.front();
-    if (component == system.components.size())
-      return std::nullopt; // The monitor.
-    const ProgramAction &action = system.components[component].transitions[transition].action;
-    if (action.kind != ActionKind::Read)
-      return std::nullopt;
-    return leastInput(system, action);
+  /// Whether the user has to choose. A read that fails whatever is sent does not ask.
+  static bool isInput(const SystemStep &step) {
+    return !step.inputs.empty() &&
+           (!step.updates.empty() || mentionsInputs(step.guard) || !is_contained(step.target, ErrorLocation));
   }
 
-  Error takeWith(size_t number, const SystemStep &step, std::optional<DataValue> input) {
-    std::string text = input ? printValue(*input) : "";
-    if (!input)
-      input = anyInput(step);
-    Expected<ConcreteState> after = replayMove(system, reached.back(), {step.movers, std::move(input)});
+  const NamedType *enumerationOf(const SystemStep &step, size_t input) const {
+    const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+    return action.message ? action.message->scalars[input + (action.kind == ActionKind::Write ? action.sent.size() : 0)]
+                                .named.get()
+                          : nullptr;
+  }
+
+  /// Several values have commas between them. Brackets around them are for the eye.
+  Expected<std::vector<DataValue>> parseInputs(const SystemStep &step, StringRef text) const {
+    SmallVector<StringRef, 4> parts{text};
+    if (transitionAt(system, step.movers.front()).action.message) {
+      parts.clear();
+      SplitString(text, parts, " \t,{}()");
+    }
+    if (parts.size() != step.inputs.size())
+      return createStringError("this action takes " + Twine(step.inputs.size()) +
+                               (step.inputs.size() == 1 ? " value" : " values"));
+    std::vector<DataValue> values;
+    for (auto [i, part] : enumerate(parts))
+      if (Error problem =
+              parseValue(step.inputs[i].name->sort(), part, enumerationOf(step, i)).moveInto(values.emplace_back()))
+        return problem;
+    return values;
+  }
+
+  Error takeWith(size_t number, const SystemStep &step, ArrayRef<DataValue> inputs) {
+    Expected<ConcreteState> after = replayMove(system, reached.back(), moveOf(system, step, inputs));
     if (!after)
       return after.takeError();
-    taken.push_back({number, std::move(text)});
-    Counterexample::Step &described = steps.emplace_back();
-    described.action = describeStep(system, step);
-    described.movers = moversOf(step);
-    described.values = valuesSet(system, step, reached.back().values, after->values);
+    if (after->place != step.target)
+      return createStringError("with this value it is another of the moves");
+    std::vector<std::string> texts;
+    for (auto [i, value] : enumerate(inputs))
+      texts.push_back(printValue(value, enumerationOf(step, i)));
+    taken.push_back({number, isInput(step) ? join(texts, ", ") : ""});
+    steps.push_back(describeMove(system, step, inputs, reached.back(), *after));
     reached.push_back(std::move(*after));
     return Error::success();
   }
 
-  /// What a variable is after the step of a run.
-  DataValue valueAfter(VariableId id, const Counterexample::Step &step) const {
-    for (const Valuation &valuation : step.values)
-      if (valuation.variable == system.variables[id].name)
-        return valuation.value;
-    return reached.back().values[id];
-  }
-
   bool takeAs(size_t number, const Counterexample::Step &wanted) override {
     SystemStep step = possibleSteps()[number];
-    std::optional<DataValue> input;
-    if (isInput(step)) {
-      const SystemStep::Update &update = step.updates.front();
-      input = valueAfter(update.variable, wanted);
-      if (update.index) {
-        auto index = static_cast<size_t>(static_cast<int64_t>(valueOf(update.index).scalar().numerator));
-        input = DataValue{inputSort(step), {input->elements[index]}};
-      }
-    }
-    if (Error problem = takeWith(number, step, std::move(input))) {
+    if (step.inputs.size() != wanted.inputs.size())
+      return false;
+    if (Error problem = takeWith(number, step, wanted.inputs)) {
       consumeError(std::move(problem));
       return false;
     }
@@ -489,6 +482,7 @@ private:
   }
 
   ProgramSystem system;
+  mutable Enabling enabling{*system.terms};
   std::vector<ConcreteState> reached; ///< After each number of steps.
   std::vector<Counterexample::Step> steps;
   std::vector<Choice> taken;

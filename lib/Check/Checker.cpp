@@ -105,7 +105,8 @@ std::vector<Checker::Target> Checker::targets() const {
   }
   if (options.each) {
     for (const DefinitionRef &definition : model.definitions)
-      add(definition);
+      if (!model.library.contains(model.definitionName(definition)))
+        add(definition);
     return chosen;
   }
   if (model.composites.empty()) {
@@ -137,6 +138,9 @@ bool Checker::compileEverything() {
   for (const DefinitionRef &definition : lowering.theModel().definitions)
     if (!lowering.theModel().findSystem(lowering.theModel().definitionName(definition)))
       lowering.network(definition);
+  for (const ComponentModel &component : lowering.theModel().components)
+    if (TermContext terms; component.extended.isValid())
+      lowering.program(component, terms, {});
   return lowering.theDiagnostics().errorCount() == errors;
 }
 

@@ -41,7 +41,7 @@ private:
   OpenProgram::Step openStep(const GraphStep &step, const SystemStep &origin);
   void receive(OpenProgram::Step &step, const OpenProgram::Label &label);
   void send(OpenProgram::Step &step, const OpenProgram::Label &label, Term value);
-  void fail(OpenProgram::Step &step, const OpenProgram::Label &label, const ProgramAction &action);
+  void exchange(OpenProgram::Step &step, const OpenProgram::Label &label, const SystemStep &origin);
   const ProgramAction &actionOf(const SystemStep &step) const;
   uint32_t labelFor(const ProgramAction &action, bool isUndefined) const;
   std::string nameOf(const Place &place) const;
@@ -87,14 +87,17 @@ void EnvironmentView::Builder::addValues(OpenProgram::Label &label, const Progra
   bool isArray = type.sort.kind == SortKind::Array;
   if (isArray && !graph.view().isCut(type.sort))
     return;
-  label.domain = terms.boolean(true);
-  uint64_t count = 1;
+  if (!label.domain)
+    label.domain = terms.boolean(true);
   for (uint64_t k = 0; k < (isArray ? type.sort.length : 1); ++k) {
     Term value = terms.variable(nextValue++, isArray ? type.sort.elementSort() : type.sort);
     valueNames[value->variable()] = type.name + (isArray ? "[" + std::to_string(k) + "]" : "");
     label.values.push_back(value);
     label.domain = terms.andOf({label.domain, between(value, type.low, type.high)});
     addDomain(value, type.low, type.high, MaxExactValues);
+  }
+  uint64_t count = 1;
+  for (Term value : label.values) {
     auto domain = program.smallDomains.find(value->variable());
     count = domain == program.smallDomains.end() || count > MaxExactValues ? MaxExactValues + 1
                                                                            : count * domain->second.size();
@@ -108,6 +111,8 @@ void EnvironmentView::Builder::addLabels() {
     label.name = system.labels->text(next.label).str();
     if (next.value)
       addValues(label, *next.value);
+    for (const ProgramVariable &field : next.fields)
+      addValues(label, field);
     program.labels.push_back(std::move(label));
     labelOf.push_back(next.label);
     undefinedness.push_back(false);
@@ -173,14 +178,22 @@ void EnvironmentView::Builder::send(OpenProgram::Step &step, const OpenProgram::
   }
 }
 
-/// A read whose index is outside: of any value that it would take.
-void EnvironmentView::Builder::fail(OpenProgram::Step &step, const OpenProgram::Label &label,
-                                    const ProgramAction &action) {
-  const ProgramVariable &target = system.variables[action.target];
-  for (Term value : label.values)
-    step.guard =
-        terms.andOf({step.guard, between(value, target.low, target.high), between(value, action.low, action.high)});
-  step.isReceived = true;
+/// A part of a message comes from the environment, the rest from the system. An operation that fails has no result, and
+/// so goes with each.
+void EnvironmentView::Builder::exchange(OpenProgram::Step &step, const OpenProgram::Label &label,
+                                        const SystemStep &origin) {
+  const ProgramAction &action = actionOf(origin);
+  OpenProgram::Label received;
+  append_range(
+      received.values,
+      ArrayRef(label.values).slice(action.kind == ActionKind::Write ? action.sent.size() : 0, origin.inputs.size()));
+  receive(step, received);
+  step.isReceived = received.values.size() == origin.message.size();
+  for (auto [named, value] : zip(label.values, origin.message))
+    if (!is_contained(received.values, named))
+      step.guard =
+          terms.andOf({step.guard, terms.equal(named, graph.view().view(withInputs(terms, value, received.values)))});
+  step.guard = terms.andOf({step.guard, label.domain});
 }
 
 OpenProgram::Step EnvironmentView::Builder::openStep(const GraphStep &step, const SystemStep &origin) {
@@ -191,17 +204,17 @@ OpenProgram::Step EnvironmentView::Builder::openStep(const GraphStep &step, cons
   open.updates = step.updates;
   const ProgramAction &action = actionOf(origin);
   bool isWrite = action.kind == ActionKind::Write;
-  bool isUndefined = isWrite && action.defined && origin.guard == terms.notOf(action.defined);
+  bool isUndefined = origin.delivery == Delivery::Undefined;
   open.label = labelFor(action, isUndefined);
   if (open.label == OpenProgram::Silent || program.labels[open.label].values.empty())
     return open;
   const OpenProgram::Label &label = program.labels[open.label];
-  if (isWrite)
-    send(open, label, action.value);
+  if (action.message)
+    exchange(open, label, origin);
+  else if (isWrite)
+    send(open, label, action.sent.front());
   else if (action.kind == ActionKind::Event)
     open.isReceived = true;
-  else if (open.inputs.empty())
-    fail(open, label, action);
   else
     receive(open, label);
   return open;

@@ -33,8 +33,9 @@ bool FiniteSearch::begin(uint64_t &maxSteps) {
   return true;
 }
 
-bool FiniteSearch::isDeadlock(const Place &stuck) const {
+bool FiniteSearch::isDeadlock(const Place &stuck) {
   ArrayRef<Location> components = ArrayRef<Location>(stuck).take_front(system.components.size());
+  hasSeenError |= is_contained(components, ErrorLocation);
   return !is_contained(components, ErrorLocation) && !hasEnded(system, stuck);
 }
 
@@ -52,7 +53,7 @@ FiniteSearch::Status FiniteSearch::expand(uint64_t maxSteps) {
       bool hasSuccessor = false;
       auto visit = [&](const FiniteStates::Successor &successor) {
         hasSuccessor = true;
-        hasChoices |= successor.input != nullptr;
+        hasChoices |= !successor.inputs.empty();
         if (!hasChoices && successor.state == parents.size())
           parents.push_back(next);
       };
@@ -149,7 +150,7 @@ static std::pair<bool, int64_t> rank(int64_t number) {
   return {number < 0, std::abs(number)};
 }
 
-static bool isLess(const DataValue &a, const DataValue &b) {
+static bool isLessValue(const DataValue &a, const DataValue &b) {
   auto rankOf = [](const Rational &number) { return rank(static_cast<int64_t>(number.numerator)); };
   return std::lexicographical_compare(a.elements.begin(), a.elements.end(), b.elements.begin(), b.elements.end(),
                                       [&](const Rational &x, const Rational &y) { return rankOf(x) < rankOf(y); });
@@ -184,17 +185,16 @@ std::vector<DataValue> FiniteSearch::leastValuesAlong(ArrayRef<uint32_t> positio
   std::vector<DataValue> values;
   uint32_t state = leastInitialState(values);
   for (auto [depth, position] : enumerate(positions)) {
-    std::optional<DataValue> least;
+    std::vector<DataValue> least;
     uint32_t target = state;
     stepInto(state, onTheWay[depth + 1], [&](const FiniteStates::Successor &successor) {
-      if (successor.position != position || (least && !isLess(*successor.input, *least)))
+      if (successor.position != position ||
+          (!least.empty() && !std::ranges::lexicographical_compare(successor.inputs, least, isLessValue)))
         return;
       target = successor.state;
-      if (successor.input)
-        least = *successor.input;
+      least = successor.inputs;
     });
-    if (least)
-      values.push_back(std::move(*least));
+    append_range(values, least);
     state = target;
   }
   return values;

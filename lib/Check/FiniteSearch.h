@@ -27,6 +27,7 @@ public:
   Status advance();
 
   size_t stateCount() const { return states.size(); }
+  bool reachesError() const { return hasSeenError; }
   size_t depth() const { return levels.size() - 1; }
 
   /// Violated: the canonical run (ProgramAnswer::run). Nullopt if the budget ends.
@@ -39,7 +40,7 @@ private:
 
   bool begin(uint64_t &maxSteps);
   Status expand(uint64_t maxSteps);
-  bool isDeadlock(const Place &stuck) const;
+  bool isDeadlock(const Place &stuck);
   void goBack();
   std::vector<uint32_t> leastPositions();
   void keepThoseAlong(llvm::ArrayRef<uint32_t> positions);
@@ -54,8 +55,9 @@ private:
   FiniteStates states;
   Status status = Status::Running;
   uint64_t portion = 20'000;
-  std::vector<uint32_t> levels{0};  ///< Where each level begins; the last one is that of the states not yet expanded.
-  uint32_t next = 0;                ///< The state to be expanded.
+  std::vector<uint32_t> levels{0}; ///< Where each level begins; the last one is that of the states not yet expanded.
+  uint32_t next = 0;               ///< The state to be expanded.
+  bool hasSeenError = false;
   bool hasChoices = false;          ///< Of initial values or inputs.
   std::vector<uint32_t> parents{0}; ///< Without choices: from where each state was found.
   StateSet found;                   ///< That are what is asked about.

@@ -7,6 +7,7 @@
 #include "tenon/Check/Checker.h"
 #include "tenon/Check/Lasso.h"
 #include "tenon/Check/Review.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Lts/LabelSpelling.h"
 #include "tenon/Sema/FormulaExpander.h"
@@ -107,6 +108,22 @@ static ProgressSearch violatedBy(const SafetySearch::Finding &deadlock, const Se
   return search;
 }
 
+/// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent.
+static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, Lowering &lowering) {
+  std::vector<LabelId> labels = occurring.labels();
+  const SystemModel *data = lowering.theModel().findSystem(name);
+  auto isExtended = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->extended.isValid(); };
+  if (!data || !(data->isFlat || any_of(data->leaves, isExtended)))
+    return labels;
+  DenseSet<LabelId> messages;
+  if (std::optional<ProgramSystem> system = lowerSystem(*data, lowering))
+    for (const Program &component : system->components)
+      for (LabelId label : lowering.overValues(component.channels, occurring))
+        messages.insert(label);
+  erase_if(labels, [&](LabelId label) { return messages.contains(label); });
+  return labels;
+}
+
 void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<const ProgressTest *> tests,
                             const Goal *goal, const SafetyAnswer *known) {
   Stopwatch watch;
@@ -119,7 +136,7 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
     requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
                             lowering.overValues(test->labels, occurring), false});
   if (tests.empty())
-    requirements.push_back({false, {}, occurring.labels(), true});
+    requirements.push_back({false, {}, recurringByDefault(system, occurring, lowering), true});
   bool isDecided = known && known->search.deadlock && !options.language.ltsa && none_of(requirements, holdsInDeadlock);
   if (!isDecided && known && known->search.error) {
     for (size_t i = 0; i < requirements.size(); ++i)

@@ -24,9 +24,11 @@ public:
     for (const Participant &who : actions.participants)
       for (const Participant::Part &part : who.parts) {
         ArrayRef<Use> uses = actions.usesOf(part.label);
-        if (!who.isProperty && uses.size() > 1)
+        if (part.role != Role::Plain || (who.leaf.component && who.leaf.component->isBuffer))
+          checkCall({&who, &part}, uses);
+        else if (!who.isProperty && uses.size() > 1)
           joined.insert(familyOf({&who, &part}));
-        else if (!who.isProperty && uses.front().part == &part)
+        else if (!who.isProperty && uses.front().part == &part && !isCrash(who, part))
           lone.push_back(uses.front());
       }
     // The most telling sign comes first, and explains both ends of the action, so that one cause is reported once.
@@ -49,6 +51,7 @@ public:
 
 private:
   using Use = SystemActions::Use;
+  using Role = Participant::Part::Role;
   /// A definition, and a name in it without indices.
   using Family = std::pair<StringRef, std::string>;
   struct Finding {
@@ -64,6 +67,10 @@ private:
   StringRef nameOf(const Use &use) const { return actions.nameOf(use.part->label); }
   Family familyOf(const Use &use) const {
     return {use.who->leaf.definition, withoutIndices(actions.nameOf(use.part->written))};
+  }
+  static bool isCrash(const Participant &who, const Participant::Part &part) {
+    return who.leaf.component && who.leaf.component->crash &&
+           is_contained(who.leaf.component->crash->labels, part.written);
   }
   bool isLone(LabelId label) const { return actions.usesOf(label).size() == 1; }
   bool does(const Participant *who, LabelId label) const {
@@ -94,6 +101,29 @@ private:
     std::string names = familyOf(use).second;
     size_t at = text.rfind(names.substr(names.rfind('.') + 1));
     return at != StringRef::npos && text.take_front(at).count('[') == text.take_front(at).count(']');
+  }
+
+  /// An operation that nobody calls is no slip, unless a process waits for it.
+  void checkCall(const Use &use, ArrayRef<Use> uses) {
+    auto withRole = [&](Role role) {
+      return find_if(uses, [&](const Use &other) {
+        return other.who != use.who && other.part->role == role && other.part->isDone;
+      });
+    };
+    if (use.part->role == Role::Call && !isSingle && uses.end() == withRole(Role::Offer) &&
+        none_of(use.who->parts, [&](const Participant::Part &part) {
+          return familyOf({use.who, &part}) == familyOf(use) &&
+                 any_of(actions.usesOf(part.label), [](const Use &other) { return other.part->role == Role::Offer; });
+        }))
+      found(use, {}, "no other component offers this operation");
+    if (const Use *waiting = withRole(Role::Plain); use.part->role == Role::Offer && use.part->isChannel &&
+                                                    waiting != uses.end() && withRole(Role::Call) == uses.end() &&
+                                                    !isShared(*waiting) && lowering.isFirstWarningAt(placeOf(*waiting)))
+      lowering.theDiagnostics()
+          .warning(placeOf(*waiting), "in " + actions.system + ", " + waiting->who->leaf.definition +
+                                          " waits for the operation " + actions.describe(use.part->label) +
+                                          ", which nobody calls")
+          .note("only a component can call an operation; a process joins in");
   }
 
   void misspelt(const Use &use) {
@@ -139,6 +169,9 @@ private:
 
   /// `{a, b}::LOCK` offers its actions to a and b, unless they are renamed afterwards.
   void sharedWithNobody(const Use &use) {
+    // A provider is shared for the sake of its operations.
+    if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
+      return;
     if (use.part->isDone && !isSingle && isShared(use) &&
         nameOf(use).ends_with(("." + actions.nameOf(use.part->written)).str()))
       found(use, {},

@@ -58,7 +58,7 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   for (const ProgramTransition *constraint : constraints) {
     if (constraint->action.defined)
       parts.push_back(constraint->action.defined);
-    for (VariableId id : variablesOf(constraint->action.value))
+    for (VariableId id : variablesOf(constraint->action.guard))
       ids.insert(id);
   }
   for (VariableId id : ids) {
@@ -80,14 +80,15 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   std::vector<std::string> texts;
   for (auto [number, id] : enumerate(ids))
     if (values)
-      texts.push_back(system.variables[id].name + " = " + printValue((*values)[number]));
+      texts.push_back(system.variables[id].name + " = " +
+                      printValue((*values)[number], system.variables[id].enumeration.get()));
   return texts.empty() ? "any values" : join(texts, ", ");
 }
 
 void ConstraintChecker::checkGap(const ProgramLocation &location, const Constraints &constraints) {
   std::vector<Term> others;
   for (const ProgramTransition *constraint : constraints)
-    others.push_back(terms.notOf(constraint->action.value));
+    others.push_back(terms.notOf(constraint->action.guard));
   std::optional<std::string> values = example(terms.andOf(others), constraints, location);
   if (!values)
     return;
@@ -106,7 +107,7 @@ void ConstraintChecker::checkOverlaps(const ProgramLocation &location, const Con
       if (first.to == second.to)
         continue;
       std::optional<std::string> values =
-          example(terms.andOf({first.action.value, second.action.value}), constraints, location);
+          example(terms.andOf({first.action.guard, second.action.guard}), constraints, location);
       if (!values)
         continue;
       report(second.range, "two constraints of '" + location.name + "' that lead to different states hold together")
@@ -128,7 +129,7 @@ bool ConstraintChecker::findCircle(Location start, Constraints &path) {
     path.push_back(&transition);
     std::vector<Term> conditions;
     for (const ProgramTransition *constraint : path)
-      conditions.push_back(constraint->action.value);
+      conditions.push_back(constraint->action.guard);
     const ProgramLocation &first = program.locations[start];
     std::optional<std::string> values = example(terms.andOf(conditions), path, first);
     if (values && to == start) {

@@ -4,6 +4,7 @@
 
 #include "tenon/Program/TraceFormula.h"
 
+#include "Enabling.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -58,6 +59,7 @@ private:
   TermContext &terms;
   SmtContext smt;
   SmtSolver solver;
+  Enabling enabling{terms};
   StringMap<size_t> numbers;
   std::vector<const ProgramInvariant::Entry *> entries;
   VariableId nextName = 0;
@@ -121,17 +123,14 @@ bool InvariantChecker::checkStep(const SystemStep &step) {
     values.push_back(terms.variable(static_cast<VariableId>(id), variable.sort));
   results = values;
   solver.push();
-  solver.add(step.guard);
-  VariableId name = nextName;
-  for (const SystemStep::Update &update : step.updates) {
-    if (update.value) {
-      results[update.variable] = update.value;
-      continue;
-    }
-    Term chosen = terms.variable(name++, ArbitraryValue(system, update).sort);
-    solver.add(ArbitraryValue::domain(system, update, chosen));
-    results[update.variable] = ArbitraryValue::result(system, update, chosen);
+  std::vector<Term> chosen;
+  for (const StepInput &input : step.inputs) {
+    chosen.push_back(terms.variable(nextName + static_cast<VariableId>(chosen.size()), input.name->sort()));
+    solver.add(input.admits(terms, chosen.back()));
   }
+  solver.add(withInputs(terms, step.guard, chosen));
+  for (const SystemStep::Update &update : step.updates)
+    results[update.variable] = withInputs(terms, update.value, chosen);
   bool holds = check(step.target, results);
   solver.pop();
   return holds;
@@ -143,16 +142,9 @@ bool InvariantChecker::checkSafety(const Place &place, ArrayRef<SystemStep> step
   if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation) || hasEnded(system, place))
     return true;
   std::vector<Term> enabled;
-  for (const SystemStep &step : steps) {
-    bool isPossible = all_of(step.updates, [&](const SystemStep::Update &update) {
-      if (update.value)
-        return true;
-      Term chosen = terms.variable(nextName, ArbitraryValue(system, update).sort);
-      return ArbitraryValue::domain(system, update, chosen) != terms.boolean(false);
-    });
-    if (isPossible)
-      enabled.push_back(step.guard);
-  }
+  for (const SystemStep &step : steps)
+    if (Term condition = enabling.of(step))
+      enabled.push_back(condition);
   solver.push();
   solver.add(terms.notOf(terms.orOf(enabled)));
   bool isSafe = isImpossible();

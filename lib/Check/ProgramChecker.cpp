@@ -38,6 +38,11 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
     formula.push(steps.back());
     place = steps.back().target;
   }
+  std::vector<Term> enabled;
+  if (Enabling enabling(*system.terms); goal == ReachabilityGoal::Deadlock)
+    for (const SystemStep &step : stepsFrom(system, place))
+      if (!enabled.emplace_back(enabling.of(step)))
+        return std::nullopt;
   // Where nothing is arbitrary, the run is what it is.
   if (formula.choices().empty())
     if (ProgramRun run = runOf(system, steps, formula, {}); !run.replay.problem)
@@ -45,9 +50,8 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
   SmtContext smt(*system.terms);
   SmtSolver solver(smt, RunEffort);
   solver.add(formula.formula());
-  if (goal == ReachabilityGoal::Deadlock)
-    for (const SystemStep &step : stepsFrom(system, place))
-      solver.add(system.terms->notOf(formula.at(step.guard, formula.length())));
+  for (Term condition : enabled)
+    solver.add(system.terms->notOf(formula.at(condition, formula.length())));
   std::vector<Term> choices;
   for (const TraceFormula::Choice &choice : formula.choices())
     choices.push_back(choice.name);
@@ -125,6 +129,12 @@ private:
   double statesCredit = 0;            ///< Seconds that it may still take. Negative if it has taken more.
   StepGraph graph;
   bool isFinite;
+  /// Finite data in buffers and operations makes large terms, on which the solvers are rarely faster than single
+  /// states.
+  bool favorsStates =
+      isFinite && any_of(system.components, [](const Program &component) {
+        return any_of(component.transitions, [](const ProgramTransition &t) { return t.action.isCompound; });
+      });
   std::optional<SmtContext> smt; ///< Z3 takes longer to start than small systems take to be searched.
   std::optional<SymbolicSearch> search;
   Stopwatch sinceStart, sincePause; ///< Of the interval analysis.
@@ -239,8 +249,8 @@ bool Portfolio::analyzeIntervals() {
 
 bool Portfolio::proveByStates() {
   // Writing the invariant takes many times as long as the search, and nobody reads one of this size.
-  constexpr size_t MaxDescribed = 50'000;
-  if (options.wantInvariant || finite->stateCount() <= MaxDescribed) {
+  size_t maxDescribed = favorsStates ? 2'000 : 50'000;
+  if (options.wantInvariant || finite->stateCount() <= maxDescribed) {
     accept(ProgramEngine::States, finite->invariant());
   } else {
     answer.verdict = Verdict::Holds;
@@ -256,6 +266,7 @@ bool Portfolio::tryStates() {
   FiniteSearch::Status status = finite->advance();
   answer.states = finite->stateCount();
   answer.depth = finite->depth();
+  answer.reachesError = finite->reachesError();
   if (status == FiniteSearch::Status::Running)
     return false;
   if (status == FiniteSearch::Status::Exhausted) {
@@ -275,8 +286,10 @@ bool Portfolio::tryStates() {
 
 /// Gives single states their share for the `seconds` that another engine has had.
 bool Portfolio::advanceStates(double seconds) {
-  constexpr double LargeShare = 4;
-  statesCredit += isFinite && graph.size() > ManyPlaces ? LargeShare * seconds : seconds;
+  constexpr double LargeShare = 4, FavoredShare = 20;
+  statesCredit += favorsStates                            ? FavoredShare * seconds
+                  : isFinite && graph.size() > ManyPlaces ? LargeShare * seconds
+                                                          : seconds;
   while (isEnumerating() && statesCredit > 0 && budget.exceeded() == Budget::Limit::None) {
     Stopwatch watch;
     if (tryStates())
@@ -508,7 +521,8 @@ void Portfolio::look() {
 
 ProgramAnswer Portfolio::run() {
   constexpr double FirstSeconds = 0.2;
-  if ((finite && isFinite && tryStates()) || buildGraph())
+  if ((finite && isFinite && tryStates()) || (favorsStates && options.maxSets == 0 && advanceStates(SliceSeconds)) ||
+      buildGraph())
     return std::move(answer);
   search.emplace(graph, smt.emplace(*system.terms), budget);
   if (options.maxSets != 0) {

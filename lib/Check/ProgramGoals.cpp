@@ -4,6 +4,7 @@
 
 #include "tenon/Check/MonitorConstraints.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include <set>
 
 using namespace llvm;
 
@@ -15,7 +16,7 @@ bool ProgramGoals::wantsExplicit(const SystemModel &system) const {
 
 bool ProgramGoals::isSystem(StringRef name) const {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  return system && !wantsExplicit(*system) && !takesValues(*system, lowering);
+  return system && !wantsExplicit(*system) && !prefersLabels(*system, lowering);
 }
 
 bool ProgramGoals::handles(const Goal &goal) const {
@@ -31,7 +32,7 @@ bool ProgramGoals::handles(const Goal &goal) const {
       return model.findSystem(system) != nullptr;
     if (std::optional<DefinitionRef> process = model.findDefinition(property)) {
       const SystemModel &data = *model.findSystem(system);
-      return isSystem(system) && !(whyNotExplicit(data).empty() && takesValues(data, lowering, &*process));
+      return isSystem(system) && !prefersLabels(data, lowering, &*process);
     }
     return false;
   case Goal::Kind::Refines:
@@ -124,30 +125,7 @@ bool ProgramGoals::addMonitor(ProgramSystem &system, StringRef name, const Goal 
   if (!tenon::addMonitor(system, *model.findSystem(name), goal.property.text, goal.observer, lowering))
     return false;
   bool isProcess = !goal.observer && !model.findObserver(goal.property.text);
-  return isProcess ? checkMonitorLabels(system, goal)
-                   : checkMonitorConstraints(system, lowering.theDiagnostics(), lowering.theBudget());
-}
-
-/// A label below a channel's, `enc.3`, would never occur: what is watched is the communication, with any value.
-bool ProgramGoals::checkMonitorLabels(const ProgramSystem &system, const Goal &goal) {
-  const Program &monitor = system.monitor->program;
-  std::vector<LabelId> channels;
-  for (const Program &component : system.components)
-    for (const ProgramTransition &transition : component.transitions)
-      if (transition.action.kind == ActionKind::Read || transition.action.kind == ActionKind::Write)
-        channels.push_back(transition.action.label);
-  unsigned errors = lowering.theDiagnostics().errorCount();
-  for (LabelId label : monitor.events)
-    for (LabelId channel : channels) {
-      StringRef text = system.labels->text(label), name = system.labels->text(channel);
-      if (label != channel && isLabelPrefix(name, text))
-        lowering.theDiagnostics()
-            .error(goal.property.range, "'" + monitor.name + "' has the label '" + text + "', but '" + name +
-                                            "' is a channel of '" + goal.subject.text + "'")
-            .note("`" + name + "` stands for every communication on it, whatever the value; of values, " +
-                  "`[…]` tells, over the variables that get them");
-    }
-  return lowering.theDiagnostics().errorCount() == errors;
+  return isProcess || checkMonitorConstraints(system, lowering.theDiagnostics(), lowering.theBudget());
 }
 
 CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal asked, StringRef property) {
@@ -161,6 +139,8 @@ CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal a
   result.reason = answer.reason;
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
+  if (answer.verdict == Verdict::Holds && answer.reachesError)
+    result.reason = "but some runs end in ERROR";
   if (answer.invariant)
     result.invariant = describeInvariant(system, *answer.invariant);
   if (answer.engine)
@@ -198,37 +178,51 @@ static std::string culpritAt(const ProgramSystem &system, const Place &place) {
   return system.monitor ? system.monitor->program.name : "";
 }
 
-std::vector<Valuation> valuesSet(const ProgramSystem &system, const SystemStep &step,
-                                 const std::vector<DataValue> &before, const std::vector<DataValue> &after) {
-  std::vector<Valuation> result;
-  for (VariableId id = 0; id < system.variables.size(); ++id) {
-    bool isSet = any_of(step.updates, [&](const SystemStep::Update &update) { return update.variable == id; });
-    if (isSet || before[id] != after[id])
-      result.push_back({system.variables[id].name, after[id]});
+std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from) {
+  std::vector<std::string> names;
+  for (auto mover : step.movers)
+    if (!transitionAt(system, mover).isBystander)
+      names.push_back(programAt(system, mover.first).name);
+  // A monitor that does not list what happens falls into ERROR without a transition.
+  if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
+      !is_contained(names, system.monitor->program.name))
+    names.push_back(system.monitor->program.name);
+  return names;
+}
+
+Counterexample::Step describeMove(const ProgramSystem &system, const SystemStep &step, ArrayRef<DataValue> inputs,
+                                  const ConcreteState &before, const ConcreteState &after) {
+  Counterexample::Step described;
+  described.action = describeStep(system, step);
+  described.movers = moversOf(system, step, before.place);
+  described.inputs = inputs.take_front(step.inputs.size());
+  std::vector<DataValue> message;
+  for (Term value : step.message)
+    message.push_back(
+        evaluate(value, [&](VariableId id) { return id < FirstInput ? before.values[id] : inputs[id - FirstInput]; }));
+  described.text = describeMessage(system, step, message);
+  std::set<VariableId> set;
+  for (auto mover : step.movers) {
+    const ProgramAction &action = transitionAt(system, mover).action;
+    for (const ProgramAction::Store &store : action.stores)
+      if (!step.updates.empty() &&
+          (!action.isCompound || before.values[store.variable] != after.values[store.variable] ||
+           !is_contained(variablesOf(store.value), store.variable)))
+        set.insert(store.variable);
   }
-  return result;
+  for (VariableId id : set)
+    described.values.push_back({system.variables[id].name, after.values[id], system.variables[id].enumeration});
+  return described;
 }
 
 Counterexample describeRun(const ProgramSystem &system, const ProgramRun &run) {
   Counterexample result;
   for (auto [variable, value] : zip(system.variables, run.replay.initial.values))
-    result.initialValues.push_back({variable.name, value});
-  bool wasInError = false;
-  const std::vector<DataValue> *before = &run.replay.initial.values;
-  for (auto [step, replayed] : zip(run.steps, run.replay.steps)) {
-    Counterexample::Step &described = result.trace.emplace_back();
-    described.action = describeStep(system, step);
-    for (auto [mover, transition] : step.movers)
-      described.movers.push_back(mover < system.components.size() ? system.components[mover].name
-                                                                  : system.monitor->program.name);
-    // A monitor that does not list what happens falls into ERROR without a transition.
-    bool isInError = system.monitor && step.target.back() == ErrorLocation;
-    if (isInError && !wasInError && !is_contained(described.movers, system.monitor->program.name))
-      described.movers.push_back(system.monitor->program.name);
-    wasInError = isInError;
-    described.values = valuesSet(system, step, *before, replayed.after.values);
-    before = &replayed.after.values;
-  }
+    result.initialValues.push_back({variable.name, value, variable.enumeration});
+  const ConcreteState *before = &run.replay.initial;
+  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))
+    result.trace.push_back(
+        describeMove(system, step, move.inputs, *std::exchange(before, &replayed.after), replayed.after));
   if (run.replay.isViolation)
     result.culprit =
         culpritAt(system, run.replay.steps.empty() ? run.replay.initial.place : run.replay.steps.back().after.place);

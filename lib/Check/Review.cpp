@@ -6,6 +6,7 @@
 #include "ProgramGoals.h"
 #include "ShortNames.h"
 
+#include "tenon/Check/TraceValues.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -149,6 +150,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels));
+    followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
     ProgramCheckOptions quickly;
     quickly.maxSets = FewSets;
     quickly.engines = {/*States=*/true, /*Search=*/true};
@@ -232,6 +234,7 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
 void Review::annotate(CheckResult &result, Subject &subject) {
   if (!result.counterexample)
     return;
+  addTraceValues(result, lowering);
   // The engines for data call components as properties do, which is short already.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
       result.engine.empty())
@@ -247,7 +250,7 @@ void Review::annotate(CheckResult &result, Subject &subject) {
   for (Counterexample *run : runs)
     for (Counterexample::Step &step : concat<Counterexample::Step>(run->trace, run->cycle)) {
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
-      step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?")));
+      step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?(")));
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
           run->shortNames[mover] = known->second;

@@ -59,24 +59,20 @@ void StepGraph::addValue(GraphStep &step, VariableId variable, Term value) {
   }
 }
 
-void StepGraph::addArbitrary(GraphStep &step, const SystemStep::Update &update) {
-  ArbitraryValue arbitrary(system, update);
-  bool isWholeCut = arbitrary.sort.kind == SortKind::Array && cells.isCut(arbitrary.sort);
-  if (!isWholeCut) {
-    Term input = freshInput(step, arbitrary.sort);
-    step.guard = terms().andOf({step.guard, ArbitraryValue::domain(system, update, input)});
-    addValue(step, update.variable, ArbitraryValue::result(system, update, input));
-    return;
-  }
-  Term array = terms().variable(update.variable, arbitrary.sort);
-  for (uint64_t k = 0; k < arbitrary.sort.length; ++k) {
-    SystemStep::Update element = update;
-    element.index = terms().integer(static_cast<int64_t>(k));
-    Term input = freshInput(step, ArbitraryValue(system, element).sort);
-    step.guard = terms().andOf({step.guard, ArbitraryValue::domain(system, element, input)});
-    Term stored = ArbitraryValue::result(system, element, input);
-    step.updates.emplace_back(cells.cell(array, k)->variable(), cells.cell(stored, k));
-  }
+/// Any value that the input admits, made of fresh inputs of the step: one for each cell of an array that is cut.
+Term StepGraph::addArbitrary(GraphStep &step, const StepInput &input) {
+  auto choose = [&](const Sort &sort) {
+    Term chosen = freshInput(step, sort);
+    step.guard = terms().andOf({step.guard, input.admits(terms(), chosen)});
+    return chosen;
+  };
+  const Sort &sort = input.name->sort();
+  if (sort.kind != SortKind::Array || !cells.isCut(sort))
+    return choose(sort);
+  Term array = terms().fill(choose(sort.elementSort()), sort.length);
+  for (uint64_t k = 1; k < sort.length; ++k)
+    array = terms().store(array, terms().integer(static_cast<int64_t>(k)), choose(sort.elementSort()));
+  return array;
 }
 
 void StepGraph::setInitialStep() {
@@ -85,11 +81,8 @@ void StepGraph::setInitialStep() {
   std::vector<std::pair<VariableId, Term>> initialized;
   for (auto [number, variable] : enumerate(system.variables)) {
     auto id = static_cast<VariableId>(number);
-    if (variable.initial)
-      continue;
-    SystemStep::Update update;
-    update.variable = id;
-    addArbitrary(initial, update);
+    if (!variable.initial)
+      addValue(initial, id, addArbitrary(initial, {terms().variable(id, variable.sort), variable.low, variable.high}));
   }
   for (auto [variable, value] : initial.updates)
     known[variable] = value;
@@ -103,16 +96,20 @@ void StepGraph::setInitialStep() {
   initial.target = numberOf(initialPlace(system));
 }
 
-/// Nullopt if the step is impossible. `enabled`: when it can be taken, with suitable inputs.
-std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step, Term &enabled) {
+/// Nullopt if the step is impossible.
+std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step) {
   GraphStep result;
-  enabled = result.guard = cells.view(step.guard);
-  for (const SystemStep::Update &update : step.updates) {
-    if (update.value)
-      addValue(result, update.variable, update.value);
-    else
-      addArbitrary(result, update);
+  SmallVector<Term, 1> values;
+  if (step.inputs.empty()) {
+    result.guard = cells.view(step.guard);
+  } else {
+    result.guard = terms().boolean(true);
+    for (const StepInput &input : step.inputs)
+      values.push_back(addArbitrary(result, input));
+    result.guard = terms().andOf({cells.view(withInputs(terms(), step.guard, values)), result.guard});
   }
+  for (const SystemStep::Update &update : step.updates)
+    addValue(result, update.variable, withInputs(terms(), update.value, values));
   if (result.guard == terms().boolean(false))
     return std::nullopt;
   return result;
@@ -137,11 +134,13 @@ const GraphNode &StepGraph::expanded(uint32_t number) {
     return node;
   std::vector<Term> enabled;
   for (auto [position, step] : enumerate(stepsFrom(system, node.place))) {
-    Term condition = nullptr;
-    std::optional<GraphStep> made = graphStep(step, condition);
+
+    std::optional<GraphStep> made = graphStep(step);
     if (!made)
       continue;
-    enabled.push_back(condition);
+    // Leaving out a step adds deadlocks, so proofs stay right, and canonicalRun() does not confirm such a run.
+    if (Term condition = goal == ReachabilityGoal::Deadlock ? enabling.of(step) : nullptr)
+      enabled.push_back(cells.view(condition));
     made->position = static_cast<uint32_t>(position);
     made->target = numberOf(step.target);
     node.steps.push_back(std::move(*made));

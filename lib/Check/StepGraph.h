@@ -4,6 +4,7 @@
 #define TENON_LIB_CHECK_STEPGRAPH_H
 
 #include "CellView.h"
+#include "Enabling.h"
 
 #include "tenon/Check/ProgramCertificate.h"
 #include "tenon/Support/Budget.h"
@@ -69,8 +70,8 @@ private:
   uint32_t numberOf(const Place &place);
   void setInitialStep();
   Term violationAt(const Place &place, llvm::ArrayRef<Term> enabled) const;
-  std::optional<GraphStep> graphStep(const SystemStep &step, Term &enabled);
-  void addArbitrary(GraphStep &step, const SystemStep::Update &update);
+  std::optional<GraphStep> graphStep(const SystemStep &step);
+  Term addArbitrary(GraphStep &step, const StepInput &input);
   void addValue(GraphStep &step, VariableId variable, Term value);
   Term freshInput(GraphStep &step, const Sort &sort);
   void findRelevant();
@@ -80,6 +81,7 @@ private:
   const ProgramSystem &system;
   ReachabilityGoal goal;
   CellView cells;
+  Enabling enabling{terms()};
   llvm::DenseMap<VariableId, size_t> positions;
   std::deque<GraphNode> nodes;
   llvm::StringMap<uint32_t> numbers; ///< By the bytes of the place.

@@ -39,29 +39,29 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<Counterexamp
 }
 
 /// A number that JSON has, or text.
-static json::Value scalarOf(const Sort &sort, const Rational &value) {
+static json::Value scalarOf(const Sort &sort, const Rational &value, const NamedType *enumeration) {
   if (sort.kind == SortKind::Bool)
     return value.numerator != 0;
-  std::string text = printValue({sort, {value}});
+  std::string text = printValue({sort, {value}}, enumeration);
   int64_t number;
   if (to_integer(text, number, 10))
     return number;
   return text;
 }
 
-static json::Value valueOf(const DataValue &value) {
+static json::Value valueOf(const DataValue &value, const NamedType *enumeration) {
   if (value.sort.kind != SortKind::Array)
-    return scalarOf(value.sort, value.scalar());
+    return scalarOf(value.sort, value.scalar(), enumeration);
   json::Array elements;
   for (const Rational &element : value.elements)
-    elements.push_back(scalarOf(value.sort.elementSort(), element));
+    elements.push_back(scalarOf(value.sort.elementSort(), element, enumeration));
   return elements;
 }
 
 static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
   json.object([&] {
     for (const Valuation &value : values)
-      json.attribute(value.variable, valueOf(value.value));
+      json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
   });
 }
 
@@ -73,6 +73,15 @@ static void writeCounterexample(json::OStream &json, const Counterexample &count
   writeNames(json, "movers", counterexample.trace, &Counterexample::Step::movers);
   if (hasCycle)
     writeNames(json, "cycle_movers", counterexample.cycle, &Counterexample::Step::movers);
+  json::Array texts;
+  bool saysMore = false;
+  for (const Counterexample::Step &step :
+       concat<const Counterexample::Step>(counterexample.trace, counterexample.cycle)) {
+    texts.push_back(utf8(step.shown()));
+    saysMore |= !step.text.empty();
+  }
+  if (saysMore)
+    json.attribute("shown", std::move(texts));
   json::Array alone;
   for (auto [number, step] : enumerate(concat<const Counterexample::Step>(counterexample.trace, counterexample.cycle)))
     if (step.isAlone)
@@ -92,6 +101,11 @@ static void writeCounterexample(json::OStream &json, const Counterexample &count
     for (const Counterexample::Step &step : counterexample.trace)
       writeValues(json, step.values);
   });
+  if (hasCycle)
+    json.attributeArray("cycle_values", [&] {
+      for (const Counterexample::Step &step : counterexample.cycle)
+        writeValues(json, step.values);
+    });
 }
 
 static void writeTerminalSets(json::OStream &json, const CheckResult &result) {

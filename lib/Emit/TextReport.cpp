@@ -2,6 +2,7 @@
 
 #include "tenon/Emit/Report.h"
 
+#include "tenon/Check/TraceValues.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -135,7 +136,7 @@ static constexpr size_t ListedSets = 3;
 static std::string valuationText(ArrayRef<Valuation> values) {
   std::vector<std::string> parts;
   for (const Valuation &value : values)
-    parts.push_back(value.variable + " = " + printValue(value.value));
+    parts.push_back(value.variable + " = " + value.text());
   return join(parts, ", ");
 }
 
@@ -143,7 +144,8 @@ static void writeSteps(const Counterexample &run, ArrayRef<Counterexample::Step>
                        raw_ostream &os) {
   size_t width = 0, moversWidth = 0;
   auto text = [](const Counterexample::Step &step) {
-    return step.hiddenAction.empty() ? step.action : step.action + " (" + step.hiddenAction + ")";
+    return step.hiddenAction.empty() || !step.text.empty() ? step.shown()
+                                                           : step.action + " (" + step.hiddenAction + ")";
   };
   auto moversOf = [&](const Counterexample::Step &step) {
     std::string names;
@@ -179,7 +181,7 @@ static void writeSteps(const Counterexample &run, ArrayRef<Counterexample::Step>
       os << join(step.fluents, " && ");
     }
     if (!values.empty()) {
-      fill(moversWidth, movers.size());
+      fill(step.fluents.empty() ? moversWidth : 0, movers.size());
       os << values;
     }
     os << '\n';
@@ -202,7 +204,7 @@ public:
     for (ArrayRef<Counterexample::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
       key += '\n';
       for (const Counterexample::Step &step : steps)
-        key += step.action + " " + step.hiddenAction + " " + valuationText(step.values) + ";";
+        key += step.shown() + " " + step.hiddenAction + " " + valuationText(step.values) + ";";
     }
     const CheckResult *owner = owners.try_emplace(key, &result).first->second;
     return owner == &result ? nullptr : owner;
@@ -220,10 +222,12 @@ static void writeRun(const Counterexample &run, const Twine &title, const CheckR
     os << "  " << title << ": see `" << earlier->system << ' ' << question(*earlier) << "` above\n";
     return;
   }
-  os << "  " << title << (run.trace.empty() ? ": the initial state\n" : ":\n");
+  std::vector<Counterexample::Step> trace = run.trace;
+  erase_if(trace, [](const Counterexample::Step &step) { return step.text == InitialChoiceText; });
+  os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
   if (!run.initialValues.empty())
     os << (run.areInputs ? "    inputs     " : "    initially  ") << valuationText(run.initialValues) << '\n';
-  writeSteps(run, run.trace, options, os);
+  writeSteps(run, trace, options, os);
   if (run.cycle.empty())
     return;
   if (run.cycle.size() == 1 && run.cycle.front().movers.empty()) {

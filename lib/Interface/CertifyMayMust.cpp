@@ -28,6 +28,36 @@ static Term afterStep(TermContext &terms, const OpenProgram::Step &step, Term co
 // By the checker for data of any size
 //===----------------------------------------------------------------------===//
 
+/// Makes the operations that fail go to ERROR with an arbitrary result, so that the environment sees a whole message.
+static void giveFailuresResults(ProgramSystem &system, const LabelUse &use) {
+  TermContext &terms = *system.terms;
+  auto orTrue = [&](Term condition) { return condition ? condition : terms.boolean(true); };
+  for (auto [number, component] : enumerate(system.components)) {
+    std::vector<Term> result;
+    for (ProgramTransition &transition : std::exchange(component.transitions, {})) {
+      ProgramAction &action = transition.action;
+      if (action.label == use.label && action.kind == ActionKind::Read && (action.defined || action.definedAfter)) {
+        for (ProgramVariable field : ArrayRef(use.fields).take_back(action.sent.size() - result.size())) {
+          result.push_back(terms.variable(static_cast<VariableId>(system.variables.size()), field.sort));
+          field.component = static_cast<uint32_t>(number);
+          system.variables.push_back(std::move(field));
+        }
+        Term defined =
+            terms.andOf({orTrue(action.defined), terms.implies(orTrue(action.guard), orTrue(action.definedAfter))});
+        action.defined = action.definedAfter = nullptr;
+        ProgramTransition &failure = component.transitions.emplace_back(transition);
+        failure.to = ErrorLocation;
+        failure.action.guard = nullptr;
+        failure.action.guardAfter = terms.notOf(defined);
+        failure.action.sent = result;
+        failure.action.stores.clear();
+        action.guardAfter = terms.andOf({defined, orTrue(action.guardAfter)});
+      }
+      component.transitions.push_back(std::move(transition));
+    }
+  }
+}
+
 /// Nothing if the environment would not do all that the interface allows.
 std::optional<ProgramSystem> MayMustCertifier::beside(const LetterAutomaton &interface,
                                                       EnvironmentProgram::Purpose purpose) const {
@@ -35,6 +65,9 @@ std::optional<ProgramSystem> MayMustCertifier::beside(const LetterAutomaton &int
   if (!environment.isFaithful())
     return std::nullopt;
   ProgramSystem both = system;
+  for (const LabelUse &use : uses)
+    if (use.message && use.message->result)
+      giveFailuresResults(both, use);
   both.components.push_back(
       environment.build("Environment", both.variables, static_cast<uint32_t>(both.components.size())));
   return both;
@@ -62,7 +95,7 @@ std::optional<bool> MayMustCertifier::isSafe(const LetterAutomaton &interface) c
 
 /// Each letter with a condition stands for the actions with its values.
 std::optional<bool> MayMustCertifier::isSafeExplicitly(const LetterAutomaton &interface) const {
-  if (findInfiniteVariable(system.variables))
+  if (findInfiniteVariable(system.variables) || any_of(uses, [](const LabelUse &use) { return !use.fields.empty(); }))
     return std::nullopt;
   Expected<Lts> lts = lowerToLts(system, budget);
   if (!lts) {
@@ -319,11 +352,16 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
       if (none_of(uses, [label = action.label](const LabelUse &use) { return use.label == label; }))
         continue;
       Communication next{action.label, std::nullopt};
-      if (action.kind == ActionKind::Write)
-        next.value =
-            evaluate(action.value, [&, i = number](VariableId id) { return run.replay.steps[i].after.values[id]; });
-      else if (action.kind == ActionKind::Event)
-        next.value = move.input;
+      const ConcreteState &before = number == 0 ? run.replay.initial : run.replay.steps[number - 1].after;
+      auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
+      if (transitionAt(both, move.movers.front()).action.message)
+        for (Term value : run.steps[number].message)
+          next.message.push_back(evaluate(value, valueOf));
+      else if (action.kind == ActionKind::Write)
+        next.value = evaluate(action.sent.front(),
+                              [&, i = number](VariableId id) { return run.replay.steps[i].after.values[id]; });
+      else if (action.kind == ActionKind::Event && !move.inputs.empty())
+        next.value = move.inputs.front();
       result.push_back(std::move(next));
     }
   return result;
@@ -352,6 +390,14 @@ std::optional<LetterAutomaton> MayMustCertifier::wordOf(ArrayRef<Communication> 
   std::vector<uint32_t> positions;
   for (const Communication &next : communications) {
     const auto *use = find_if(uses, [&](const LabelUse &u) { return u.label == next.label && !u.isUndefined; });
+    if (!next.message.empty()) {
+      std::vector<Term> equations;
+      for (auto [field, value] : zip(use->values, next.message))
+        equations.push_back(terms.equal(field, constantOf(terms, value)));
+      positions.push_back(static_cast<uint32_t>(word.letters.size()));
+      word.letters.push_back({static_cast<uint32_t>(use - uses.begin()), terms.andOf(equations)});
+      continue;
+    }
     std::optional<uint32_t> position = letterFor(static_cast<uint32_t>(use - uses.begin()), next.value);
     if (!position)
       return std::nullopt;

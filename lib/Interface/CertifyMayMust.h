@@ -12,7 +12,8 @@ namespace tenon {
 /// What is communicated at one step.
 struct Communication {
   LabelId label = LabelTable::Tau;
-  std::optional<DataValue> value; ///< Of a channel that the component reads from.
+  std::optional<DataValue> value;      ///< Of a channel that the component reads from.
+  std::vector<DataValue> message = {}; ///< Instead, where the label has a MessageType.
 };
 
 /// Checks an interface without the abstractions that it was learned from.

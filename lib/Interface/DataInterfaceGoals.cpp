@@ -5,6 +5,7 @@
 #include "CertifyMayMust.h"
 #include "InterfaceNames.h"
 #include "LetterAutomata.h"
+#include "MessageSource.h"
 
 #include "tenon/Check/EnvironmentView.h"
 #include "tenon/Check/MonitorConstraints.h"
@@ -41,12 +42,14 @@ private:
   // The system and what is seen of it.
   bool lower();
   bool addProperty(const SystemModel *data);
+  bool checkOpenOperations();
   void addForeignActions();
   bool chooseLabels();
   std::vector<LabelId> allLabels() const;
   bool collectRest(DenseSet<LabelId> &labels);
   bool addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels);
   std::optional<ProgramVariable> valueOf(LabelId label) const;
+  VisibleLabel visibleLabel(LabelId label) const;
   void collectUses(const EnvironmentView &view);
 
   // The result.
@@ -86,8 +89,8 @@ std::optional<CheckResult> DataInterfaceTask::unknown(std::string reason) {
 bool DataInterfaceTask::lower() {
   const SystemModel *data = model.findSystem(result.system);
   if (data) {
-    system = lowerSystem(*data, lowering);
-    if (!system)
+    system = lowerSystem(*data, lowering, {.isOpen = true});
+    if (!system || !checkOpenOperations())
       return false;
   } else {
     LtsRef process = lowering.lts(question.component);
@@ -105,6 +108,29 @@ bool DataInterfaceTask::lower() {
   return true;
 }
 
+/// The environment is the partner only on what a single component has.
+bool DataInterfaceTask::checkOpenOperations() {
+  MapVector<LabelId, std::array<SmallDenseSet<const Program *>, 2>> users;
+  for (const Program &component : system->components)
+    for (const ProgramTransition &transition : component.transitions)
+      if (const ProgramAction &action = transition.action; action.isOperation())
+        users[action.label][action.kind == ActionKind::Read].insert(&component);
+  for (const auto &[label, sides] : users) {
+    const auto &[callers, providers] = sides;
+    if (callers.empty() && is_contained(system->hidden, label)) { // Nobody can call it.
+      for (Program &component : system->components)
+        erase_if(component.transitions, [&](const ProgramTransition &t) { return t.action.label == label; });
+    } else if ((callers.empty() || providers.empty()) && callers.size() + providers.size() > 1) {
+      lowering.theDiagnostics()
+          .error(SMRange(), "several components of '" + result.system + "' share the operation '" +
+                                system->labels->text(label) + "' with the environment")
+          .note("give each a prefix, so that an interface can tell them apart");
+      return false;
+    }
+  }
+  return true;
+}
+
 bool DataInterfaceTask::addProperty(const SystemModel *data) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (!data) {
@@ -116,11 +142,6 @@ bool DataInterfaceTask::addProperty(const SystemModel *data) {
     if (property)
       system->monitor = monitorOf(*property);
     return property != nullptr;
-  }
-  if (question.property && takesValues(*data, lowering, &*question.property)) {
-    diagnostics.error(SMRange(),
-                      "'" + result.property + "' names values of a channel, which is for --method=construct");
-    return false;
   }
   return addMonitor(*system, *data, result.property, nullptr, lowering) &&
          checkMonitorConstraints(*system, diagnostics, budget);
@@ -230,13 +251,12 @@ std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
       bool isRead = action.kind == ActionKind::Read;
       if (!type) {
         type.emplace();
-        type->sort = isRead ? system->variables[action.target].sort : action.value->sort();
-        if (isRead && action.index)
-          type->sort = type->sort.elementSort();
+        type->sort = (isRead ? action.inputs.front().name : action.sent.front())->sort();
       }
-      isOne &= !isRead || (!action.index && (!reader || *reader == action.target));
-      if (isRead)
-        reader = action.target;
+      isOne &= !isRead || (!action.isCompound && !action.stores.front().index &&
+                           (!reader || *reader == action.stores.front().variable));
+      if (isRead && isOne)
+        reader = action.stores.front().variable;
     }
   }
   if (!isChannel || !type)
@@ -251,6 +271,14 @@ std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
   return type;
 }
 
+VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
+  for (const Program &component : system->components)
+    for (const ProgramTransition &transition : component.transitions)
+      if (const ProgramAction &action = transition.action; action.label == label && action.message)
+        return {label, std::nullopt, fieldsOf(system->labels->text(label), *action.message), action.message};
+  return {label, valueOf(label)};
+}
+
 /// False if the alphabet that was asked for is wrong, or something in the model is.
 bool DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
@@ -258,14 +286,16 @@ bool DataInterfaceTask::chooseLabels() {
     DenseSet<LabelId> rest;
     if (!collectRest(rest))
       return false;
+    std::vector<LabelId> open = openOperations(*system);
     auto isShared = [&](LabelId label) { return rest.contains(label); };
     auto isForeign = [&](LabelId label) {
       return system->monitor && is_contained(system->components.back().events, label) &&
              system->components.back().name == "Environment";
     };
+    auto isOpenOperation = [&](LabelId label) { return is_contained(open, label); };
     bool isAlone = none_of(all, isShared);
     copy_if(all, std::back_inserter(chosen),
-            [&](LabelId label) { return isAlone || isShared(label) || isForeign(label); });
+            [&](LabelId label) { return isAlone || isShared(label) || isForeign(label) || isOpenOperation(label); });
   }
   for (const std::string &prefix : options.alphabet) {
     size_t before = chosen.size();
@@ -280,7 +310,7 @@ bool DataInterfaceTask::chooseLabels() {
     bool isVisible = is_contained(chosen, label);
     (isVisible ? report.alphabet : report.internal).push_back(system->labels->text(label).str());
     if (isVisible)
-      visible.push_back({label, valueOf(label)});
+      visible.push_back(visibleLabel(label));
   }
   return lowering.theDiagnostics().errorCount() == 0;
 }
@@ -292,6 +322,9 @@ void DataInterfaceTask::collectUses(const EnvironmentView &view) {
     use.isUndefined = view.isUndefined(static_cast<uint32_t>(number));
     auto shown = find_if(visible, [&](const VisibleLabel &v) { return v.label == use.label; });
     use.value = shown->value;
+    use.message = shown->message;
+    use.fields = shown->fields;
+    use.values = label.values;
     if (label.values.size() == 1)
       use.valueTerm = label.values.front();
     for (const Program &component : system->components)
@@ -341,6 +374,16 @@ std::string DataInterfaceTask::writeComponent(const LetterAutomaton &automaton, 
   return text + printProgram(program, variables, number, *system->labels);
 }
 
+/// The transitions, as comments.
+static std::string listing(const LetterAutomaton &automaton, ArrayRef<std::string> letters) {
+  std::string text;
+  for (uint32_t state = 0; state < automaton.stateCount(); ++state)
+    for (auto [position, letter] : enumerate(letters))
+      if (uint32_t target = automaton.target(state, position); target != LetterAutomaton::Forbidden)
+        text += "//   " + std::to_string(state) + ": " + letter + " -> " + std::to_string(target) + "\n";
+  return text;
+}
+
 /// As a property if no letter has a condition, otherwise as an environment that keeps to it.
 AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const EnvironmentView &view,
                                          const std::string &name) {
@@ -353,14 +396,22 @@ AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const
   bool isPlain = all_of(automaton.letters, [&](const InterfaceLetter &letter) {
     return !letter.condition && !uses[letter.label].isUndefined;
   });
-  if (!isPlain) {
+  if (!isPlain && none_of(uses, [](const LabelUse &use) { return use.message != nullptr; })) {
     report.source = writeComponent(automaton, name);
+    return report;
+  }
+  std::optional<Lts> lts = isPlain ? asLts(automaton, system->labels, report.alphabet)
+                                   : overValueLabels(automaton, uses, view.program(), system->labels);
+  if (!lts) {
+    if (Error problem = messageEnvironment(automaton, uses, name, model, *system->terms).moveInto(report.source))
+      report.source =
+          "// There is no source: " + toString(std::move(problem)) + ".\n" + listing(automaton, report.alphabet);
     return report;
   }
   raw_string_ostream os(report.source);
   FspOptions fsp;
   fsp.property = fsp.readableNames = true;
-  if (Error problem = writeFsp(asLts(automaton, system->labels, report.alphabet), name, os, fsp))
+  if (Error problem = writeFsp(*lts, name, os, fsp))
     result.notes.push_back("the interface has no source: " + toString(std::move(problem)));
   return report;
 }
@@ -457,8 +508,11 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
   if (isHarmful != false)
     return false;
   std::vector<std::string> word;
-  for (const Communication &next : harmless)
+  for (const Communication &next : harmless) {
     word.push_back(system->labels->text(next.label).str() + (next.value ? "." + printValue(*next.value) : ""));
+    for (const DataValue &value : next.message)
+      word.back() += "." + printValue(value);
+  }
   result.notes.push_back("values are told apart for the sake of " + join(word, " ") +
                          ", which is harmless although other values are not");
   return true;

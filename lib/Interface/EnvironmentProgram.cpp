@@ -36,7 +36,7 @@ void EnvironmentProgram::addGroups() {
   for (Group &group : groups) {
     const LabelUse &use = uses[group.use];
     group.hasValues = use.value && (purpose == Purpose::Source || group.letters.size() > 1);
-    faithful &= !use.isWritten || !refusesSome(group);
+    faithful &= use.message || !use.isWritten || !refusesSome(group);
     if (!group.hasValues || !use.isRead)
       continue;
     if (purpose != Purpose::Source) {
@@ -137,6 +137,34 @@ Term EnvironmentProgram::conditionOf(const Group &group, size_t letter) const {
                           [&](VariableId id) { return id == use.valueTerm->variable() ? variable : nullptr; });
 }
 
+ProgramAction EnvironmentProgram::readInto(const Group &group, LabelId channel) const {
+  const ProgramVariable &type = *uses[group.use].value;
+  ProgramAction action = ProgramAction::read(terms, channel, type, type, 0);
+  action.stores.front().variable = group.variable;
+  return action;
+}
+
+/// An event that is named like the channel sees the whole message, and so can refuse any part of it.
+void EnvironmentProgram::addFollowing(uint32_t state, const Group &group) {
+  const LabelUse &use = uses[group.use];
+  auto asInput = [&](VariableId id) {
+    size_t position = use.positionOf(id);
+    return terms.variable(FirstInput + static_cast<VariableId>(position), use.fields[position].sort);
+  };
+  auto addLetter = [&](size_t letter, Term condition) {
+    ProgramAction action;
+    action.label = use.label;
+    action.guardAfter = condition ? terms.substitute(condition, asInput) : nullptr;
+    action.takesUndefined = letter == group.undefined;
+    if (std::optional<Location> to = locationFor(automaton.target(state, letter)))
+      add(state, action, *to);
+  };
+  for (size_t letter : group.letters)
+    addLetter(letter, automaton.letters[letter].condition);
+  if (group.undefined)
+    addLetter(*group.undefined, terms.boolean(false));
+}
+
 /// The environment chooses a value, looks what it is, and sends it.
 void EnvironmentProgram::addSending(uint32_t state, const Group &group) {
   const LabelUse &use = uses[group.use];
@@ -144,17 +172,8 @@ void EnvironmentProgram::addSending(uint32_t state, const Group &group) {
     return;
   std::string name = stateNames[state] + "_" + labels.text(use.label).str();
   Location chosen = addLocation(name);
-  ProgramAction choose;
-  choose.kind = ActionKind::Read;
-  choose.label = group.choice;
-  choose.target = group.variable;
-  choose.low = use.value->low;
-  choose.high = use.value->high;
-  add(state, choose, chosen);
-  ProgramAction send;
-  send.kind = ActionKind::Write;
-  send.label = use.label;
-  send.value = terms.variable(group.variable, use.value->sort);
+  add(state, readInto(group, group.choice), chosen);
+  ProgramAction send = ProgramAction::write(use.label, terms.variable(group.variable, use.value->sort));
   // Values that lead to the same state are one case.
   MapVector<std::optional<Location>, std::vector<Term>, std::map<std::optional<Location>, unsigned>> cases;
   for (size_t letter : group.letters) {
@@ -164,9 +183,7 @@ void EnvironmentProgram::addSending(uint32_t state, const Group &group) {
   if (cases.size() == 1)
     return add(chosen, send, *cases.front().first);
   for (const auto &[to, conditions] : cases) {
-    ProgramAction guard;
-    guard.kind = ActionKind::Constraint;
-    guard.value = oneOf(conditions);
+    ProgramAction guard = ProgramAction::constraint(oneOf(conditions));
     if (!to) {
       add(chosen, guard, state); // It chooses again.
       continue;
@@ -182,10 +199,7 @@ void EnvironmentProgram::addReceiving(uint32_t state, const Group &group) {
   auto isRefused = [&](size_t letter) { return !locationFor(automaton.target(state, letter)); };
   if (any_of(group.letters, isRefused) || (group.undefined && isRefused(*group.undefined)))
     return;
-  ProgramAction receive;
-  receive.kind = ActionKind::Read;
-  receive.label = use.label;
-  receive.target = group.variable;
+  ProgramAction receive = readInto(group, use.label);
   // Values that lead to the same state are one case.
   MapVector<Location, std::vector<Term>, std::map<Location, unsigned>> cases;
   for (size_t letter : group.letters) {
@@ -197,9 +211,7 @@ void EnvironmentProgram::addReceiving(uint32_t state, const Group &group) {
   Location received = addLocation(stateNames[state] + "_" + labels.text(use.label).str() + "_is");
   add(state, receive, received);
   for (const auto &[to, conditions] : cases) {
-    ProgramAction guard;
-    guard.kind = ActionKind::Constraint;
-    guard.value = oneOf(conditions);
+    ProgramAction guard = ProgramAction::constraint(oneOf(conditions));
     add(received, guard, to);
   }
 }
@@ -212,6 +224,10 @@ Term EnvironmentProgram::oneOf(ArrayRef<Term> conditions) const {
 void EnvironmentProgram::addState(uint32_t state) {
   for (const Group &group : groups) {
     const LabelUse &use = uses[group.use];
+    if (use.message) {
+      addFollowing(state, group);
+      continue;
+    }
     if (!group.hasValues) {
       addEvent(state, use.label, automaton.target(state, group.letters.front()));
       continue;

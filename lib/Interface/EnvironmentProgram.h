@@ -16,7 +16,12 @@ struct LabelUse {
   std::optional<ProgramVariable> value; ///< A channel: its type, and how conditions call the value.
   Term valueTerm = nullptr;             ///< What stands for it in conditions; null where there are none.
   bool isRead = false, isWritten = false;
-  bool isUndefined = false; ///< `ch.undefined`; `label` is ch.
+  bool isUndefined = false;                   ///< `ch.undefined`; `label` is ch.
+  std::shared_ptr<const MessageType> message; ///< With `fields`, as in VisibleLabel.
+  std::vector<ProgramVariable> fields;
+  llvm::SmallVector<Term, 1> values; ///< What stands for the single values in conditions. Their ids are consecutive.
+
+  size_t positionOf(VariableId value) const { return value - values.front()->variable(); }
 };
 
 /// An environment that does what an interface allows, as a program: it chooses what it sends, and may do nothing.
@@ -58,8 +63,10 @@ private:
   void add(Location from, ProgramAction action, Location to);
   void addEvent(Location from, LabelId label, uint32_t target);
   void addState(uint32_t state);
+  void addFollowing(uint32_t state, const Group &group);
   void addSending(uint32_t state, const Group &group);
   void addReceiving(uint32_t state, const Group &group);
+  ProgramAction readInto(const Group &group, LabelId channel) const;
   void nameStates();
   bool refusesSome(const Group &group) const;
   Term oneOf(llvm::ArrayRef<Term> conditions) const;

@@ -4,6 +4,7 @@
 
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
+#include "MessageSource.h"
 
 #include "tenon/Interface/CertifyInterface.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -124,6 +125,13 @@ void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *give
       report.internal.push_back(system->alphabet().text(action).str());
 }
 
+static std::vector<LabelId> openOperationsOf(Lowering &lowering, const InterfaceQuestion &question) {
+  const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
+  std::optional<ProgramSystem> system =
+      data && data->isFlat ? lowerSystem(*data, lowering, {.isOpen = true}) : std::nullopt;
+  return system ? openOperations(*system) : std::vector<LabelId>();
+}
+
 bool InterfaceTask::prepare(const Lts *given) {
   if (!compose())
     return false;
@@ -131,6 +139,10 @@ bool InterfaceTask::prepare(const Lts *given) {
       visibleLabels(lowering, question, *component, property.get(), options.alphabet);
   if (!visible)
     return false;
+  if (options.alphabet.empty()) // An operation never happens by itself.
+    for (LabelId label : lowering.overValues(openOperationsOf(lowering, question), component->alphabet()))
+      if (component->alphabet().contains(label))
+        visible->push_back(label);
   chooseAlphabet(std::move(*visible), given);
   return true;
 }
@@ -298,15 +310,26 @@ void InterfaceTask::certifyGiven(const Lts &interface, const WordSearch &allowed
   result.certified = (!allowed.word || !isLegal(*allowed.word)) && (!forbidden.word || isLegal(*forbidden.word));
 }
 
+/// The transition system of a composite lacks the calls between it and its environment.
+static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &question) {
+  const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
+  return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
+}
+
 std::optional<CheckResult> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                          const InterfaceOptions &options) {
-  if (options.method == InterfaceOptions::Method::MayMust)
+  if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
     return findDataInterface(lowering, question, options);
   return InterfaceTask(lowering, question, options).find();
 }
 
 std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                           const InterfaceOptions &options) {
+  if (isOpenComposite(lowering, question)) {
+    lowering.theDiagnostics().error(
+        SMRange(), "--given cannot be used for a composite that shares operations with its environment");
+    return std::nullopt;
+  }
   return InterfaceTask(lowering, question, options).check(given);
 }
 

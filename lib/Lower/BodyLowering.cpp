@@ -11,8 +11,8 @@ namespace {
 /// One pass over the statements. A statement begins at a point and says where control is after it, if it gets there.
 class BodyLowering {
 public:
-  BodyLowering(const ComponentModel &source, const Model &model, TermContext &terms)
-      : component(source), builder(source, model, terms) {}
+  BodyLowering(const ComponentModel &source, const Model &model, TermContext &terms, std::optional<Diagnostic> &problem)
+      : component(source), builder(source, model, terms, problem) {}
 
   Program run() {
     Point start = builder.newPoint();
@@ -39,6 +39,9 @@ private:
     case Statement::Kind::Accept:
       builder.setAccepting(at, true);
       return at;
+    case Statement::Kind::Idle:
+      builder.setIdle(at);
+      return at;
     case Statement::Kind::If:
       return lowerIf(statement, at);
     case Statement::Kind::Loop:
@@ -46,15 +49,20 @@ private:
     case Statement::Kind::Select:
       return lowerSelect(statement, at);
     case Statement::Kind::Break:
-      return jump(at, loop->breakTo);
+
     case Statement::Kind::Continue:
-      return jump(at, loop->continueTo);
+    case Statement::Kind::Return:
+      return jump(at, targetOf(statement.kind));
     case Statement::Kind::Call:
       return lowerCall(statement, at);
-    case Statement::Kind::Return:
-      return jump(at, returnTo.value_or(finish));
     }
     llvm_unreachable("all kinds are listed");
+  }
+
+  Point targetOf(Statement::Kind exit) const {
+    return exit == Statement::Kind::Return  ? returnTo.value_or(finish)
+           : exit == Statement::Kind::Break ? loop->breakTo
+                                            : loop->continueTo;
   }
 
   std::nullopt_t jump(Point from, Point to) {
@@ -78,23 +86,23 @@ private:
     if (statement.action.kind == DataAction::Kind::Constraint)
       builder.suggestName(at, "Assume", statement.range);
     builder.suggestName(at, "", statement.range);
-    builder.addAction(at, statement.action, next);
+    builder.addAction(at, statement.action, next, [&](Statement::Kind exit) { return targetOf(exit); });
     return next;
   }
 
   std::optional<Point> lowerAssert(const Statement &statement, Point at) {
     Point next = builder.newPoint();
     builder.suggestName(at, "Assert", statement.range);
-    builder.addTest(at, *statement.condition, false, next, statement.range);
-    builder.addTest(at, *statement.condition, true, ErrorPoint, statement.range);
+    builder.addTest(at, statement, false, next);
+    builder.addTest(at, statement, true, ErrorPoint);
     return next;
   }
 
   std::optional<Point> lowerIf(const Statement &statement, Point at) {
     builder.suggestName(at, "If", statement.range);
     Point then = builder.newPoint(), otherwise = builder.newPoint();
-    builder.addTest(at, *statement.condition, false, then, statement.range);
-    builder.addTest(at, *statement.condition, true, otherwise, statement.range);
+    builder.addTest(at, statement, false, then);
+    builder.addTest(at, statement, true, otherwise);
     std::optional<Point> ends[] = {lower(*statement.children[0], then), otherwise};
     if (statement.children.size() > 1)
       ends[1] = lower(*statement.children[1], otherwise);
@@ -154,8 +162,8 @@ private:
 
   void addLoopTest(const Statement &statement, Point at, Point again, Point after) {
     builder.suggestName(at, "While", statement.range);
-    builder.addTest(at, *statement.condition, false, again, statement.range);
-    builder.addTest(at, *statement.condition, true, after, statement.range);
+    builder.addTest(at, statement, false, again);
+    builder.addTest(at, statement, true, after);
   }
 
   std::optional<Point> lowerCall(const Statement &statement, Point at) {
@@ -180,6 +188,7 @@ private:
 
 } // namespace
 
-Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms) {
-  return BodyLowering(component, model, terms).run();
+Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
+                         std::optional<Diagnostic> &problem) {
+  return BodyLowering(component, model, terms, problem).run();
 }

@@ -44,6 +44,7 @@ struct BaseUse {
 struct ChannelUse {
   std::vector<uint8_t> uses; ///< Of any value.
   llvm::MapVector<LabelId, BaseUse> bases;
+  bool isOperation = false; ///< Each side has only the labels that it does.
 
   /// How many components have the channel. One that was composed of several counts as two.
   unsigned userCount() const {
@@ -65,11 +66,13 @@ public:
   }
 
   /// Replaces the machines by those with the labels to synchronize on.
-  void run() {
+  void run(llvm::ArrayRef<LabelId> operations = {}) {
     collect();
     for (auto &[channel, use] : channels) {
       expandName(channel, use);
-      extendReaders(channel, use);
+      use.isOperation = llvm::binary_search(operations, channel);
+      if (!use.isOperation)
+        extendReaders(channel, use);
     }
     for (auto &[channel, use] : channels)
       for (auto &[base, baseUse] : use.bases)
@@ -79,9 +82,12 @@ public:
   }
 
   void addValues(ChannelValues &values) const {
+    llvm::DenseSet<LabelId> known;
+    for (const auto &[channel, bases] : values)
+      known.insert(bases.begin(), bases.end());
     for (const auto &[channel, use] : channels)
       for (const auto &[base, baseUse] : use.bases)
-        if (!dropped.contains(base) && !llvm::is_contained(values[channel], base))
+        if (!dropped.contains(base) && base != channel && known.insert(base).second)
           values[channel].push_back(base);
   }
 
@@ -127,7 +133,7 @@ private:
       if (!machines[m]->alphabet().contains(channel))
         continue;
       Labels &own = images[m][channel];
-      if (!isClosed(channel))
+      if (!isClosed(channel) || use.bases.contains(channel))
         own.push_back(channel);
       for (auto &[base, baseUse] : use.bases)
         if (!baseUse.isPlain[m]) {
@@ -172,6 +178,9 @@ private:
     bool closed = isClosed(base);
     if (closed && isNeverWritten(base, use))
       return isOnlyTraceOfWrites(channel, use) ? keepName(channel, base, use) : drop(base, use);
+    if (channel.isOperation &&
+        (channel.userCount() > 1 ? pairsOf(use).empty() : llvm::is_contained(use.uses, uint8_t(Fails))))
+      return drop(base, use);
     if (channel.userCount() == 1)
       return closed ? giveToEnvironment(base, use) : keepAlone(base, use);
     std::vector<Pair> pairs = pairsOf(use);
@@ -379,8 +388,7 @@ private:
       for (LabelId label : labels)
         builder.addLabel(label);
     builder.reserveStates(lts.stateCount());
-    if (lts.end())
-      builder.setEnd(*lts.end());
+    builder.copyMarks(lts);
     for (StateId s = 0; s < lts.stateCount(); ++s) {
       for (const Transition &t : lts.successors(s)) {
         for (LabelId label : imagesOfAction[t.action])
@@ -450,9 +458,9 @@ Lts withoutNumbers(const Lts &lts) {
   return relabelled(lts, Relabelling(table, oldToNew));
 }
 
-/// The LTS with an END that nothing leads to, if it has none: its component had one, and the others' termination waits
-/// for it.
-LtsRef withEnd(LtsRef lts) {
+} // namespace
+
+LtsRef tenon::withEnd(LtsRef lts) {
   if (lts->end())
     return lts;
   std::vector<size_t> rowStart{0};
@@ -464,10 +472,8 @@ LtsRef withEnd(LtsRef lts) {
   rowStart.push_back(transitions.size());
   return std::make_shared<const Lts>(LtsBuilder::fromRows(lts->name(), lts->alphabet(), std::move(rowStart),
                                                           std::move(transitions), lts->stateCount(),
-                                                          LtsBuilder::Keep::All));
+                                                          LtsBuilder::Keep::All, Lts::initial(), lts->idleStates()));
 }
-
-} // namespace
 
 bool tenon::hasOpenChannels(llvm::ArrayRef<Component> components) {
   return llvm::any_of(components, [](const Component &component) {
@@ -478,20 +484,21 @@ bool tenon::hasOpenChannels(llvm::ArrayRef<Component> components) {
 }
 
 llvm::Error tenon::closeChannels(std::vector<std::vector<Component>> &groups, const std::shared_ptr<LabelTable> &table,
-                                 ChannelValues &values, const Budget &budget) {
+                                 ChannelValues &values, const Budget &budget, llvm::ArrayRef<LabelId> operations) {
   std::vector<LtsRef> machines;
   for (const std::vector<Component> &group : groups)
     for (const Component &component : group)
       machines.push_back(component.lts);
   ChannelPairing pairing(machines, table, [](LabelId) { return true; });
-  pairing.run();
+  pairing.run(operations);
   pairing.addValues(values);
 
   bool isAlone = machines.size() == 1;
   std::vector<Component *> all;
   for (std::vector<Component> &group : groups)
     for (Component &component : group) {
-      bool ends = component.lts->end() && !isAlone;
+      bool lostIdle = component.lts->hasIdle() && !machines[all.size()]->hasIdle();
+      bool ends = (component.lts->end() || lostIdle) && !isAlone;
       component.lts = ends ? withEnd(machines[all.size()]) : machines[all.size()];
       all.push_back(&component);
     }
@@ -503,8 +510,9 @@ llvm::Error tenon::closeChannels(std::vector<std::vector<Component>> &groups, co
     }
     Network network;
     network.table = table;
-    bool ends = false;
+    bool ends = false, hadIdle = false;
     for (uint32_t m : set) {
+      hadIdle |= all[m]->lts->hasIdle();
       ends |= all[m]->lts->end().has_value();
       network.name += (network.name.empty() ? "" : "||") + all[m]->name;
       network.components.push_back(std::move(*all[m]));
@@ -514,6 +522,7 @@ llvm::Error tenon::closeChannels(std::vector<std::vector<Component>> &groups, co
     if (!composed)
       return composed.takeError();
     auto whole = std::make_shared<const Lts>(withoutNumbers(*composed));
+    ends |= hadIdle && !whole->hasIdle();
     bool hasOthers = set.size() < all.size();
     *all[set.front()] = {network.name, ends && hasOthers ? withEnd(whole) : whole};
   }
@@ -558,6 +567,8 @@ Lts tenon::overValues(const Lts &lts, const ChannelValues &values, const Alphabe
   std::vector<std::pair<LabelId, LabelId>> oldToNew;
   for (LabelId label : lts.alphabet().labels())
     for (LabelId image : overValues(label, values, occurring)) // Itself, if nothing else: no prefix of it is replaced.
-      oldToNew.emplace_back(label, image);
+      // A value that it names is left to the transitions that do.
+      if (image == label || !lts.alphabet().contains(image))
+        oldToNew.emplace_back(label, image);
   return relabelled(lts, Relabelling(lts.alphabet().table(), oldToNew));
 }

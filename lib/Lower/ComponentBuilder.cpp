@@ -8,27 +8,17 @@
 
 using namespace tenon;
 
-/// The values that a variable starts with, as a term.
-static Term initialValue(TermContext &terms, const VariableModel &variable, const Sort &sort) {
-  const std::vector<ScalarValue> &values = *variable.initial;
-  if (sort.kind != SortKind::Array)
-    return terms.number(sort, numberOf(values.front()));
-  Term array = terms.fill(terms.number(sort.elementSort(), numberOf(values.front())), sort.length);
-  for (size_t i = 1; i < values.size(); ++i)
-    if (numberOf(values[i]) != numberOf(values.front()))
-      array = terms.store(array, terms.integer(static_cast<int64_t>(i)),
-                          terms.number(sort.elementSort(), numberOf(values[i])));
-  return array;
-}
-
 static Program declare(const ComponentModel &component, const Model &model, TermContext &terms) {
   Program program;
   program.name = component.name;
   for (const VariableModel &declared : component.variables) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
-    if (declared.initial)
-      variable.initial = initialValue(terms, declared, variable.sort);
+    if (declared.initial) {
+      DataValue value{variable.sort, {}};
+      llvm::transform(*declared.initial, std::back_inserter(value.elements), numberOf);
+      variable.initial = constantOf(terms, value);
+    }
     program.variables.push_back(std::move(variable));
   }
   program.events = component.alphabet;
@@ -40,9 +30,14 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   return program;
 }
 
-ComponentBuilder::ComponentBuilder(const ComponentModel &source, const Model &theModel, TermContext &context)
+ComponentBuilder::ComponentBuilder(const ComponentModel &source, const Model &theModel, TermContext &context,
+                                   std::optional<Diagnostic> &problem)
     : component(source), model(theModel), terms(context), program(declare(source, theModel, context)),
-      expressions(context, program.variables, [](const VariableRef &variable) { return variable.variable; }) {}
+      expressions(context, program.variables, [](const VariableRef &variable) { return variable.variable; }),
+      withTemporaries(program.variables), problem(problem) {
+  for (const VariableModel &temporary : source.temporaries)
+    withTemporaries.push_back(variableOf(temporary.name, temporary.type));
+}
 
 //===----------------------------------------------------------------------===//
 // Points
@@ -75,6 +70,8 @@ bool ComponentBuilder::isOccupied(Point point) const {
 void ComponentBuilder::pass(Point from, Point to) {
   from = leaderOf(from);
   to = leaderOf(to);
+  if (from != to && !isOccupied(from))
+    points[to].idle |= points[from].idle;
   if (from == to)
     points[from].diverges = true;
   else if (isOccupied(from) || !points[from].continuesAt.empty())
@@ -108,40 +105,28 @@ void ComponentBuilder::setDefined(ProgramAction &action, llvm::ArrayRef<Term> co
   action.defined = defined == terms.boolean(true) ? nullptr : defined;
 }
 
-/// The answer: when the target is well-defined.
-Term ComponentBuilder::setTarget(ProgramAction &action, const DataTarget &target) {
-  action.target = target.variable;
+/// It is defined where it is inside. The value is null for a whole variable.
+DefinedTerm ComponentBuilder::indexOf(const DataTarget &target) {
   if (!target.index)
-    return terms.boolean(true);
+    return {nullptr, terms.boolean(true)};
   DefinedTerm index = expressions.lower(*target.index);
-  action.index = index.value;
-  return terms.andOf({index.defined, expressions.isInside(index.value, program.variables[target.variable].sort)});
+  return {index.value,
+          terms.andOf({index.defined, expressions.isInside(index.value, program.variables[target.variable].sort)})};
 }
 
 void ComponentBuilder::addRead(Point from, const DataAction &source, Point to) {
   const ChannelModel &channel = model.channels[source.channel];
-  ProgramAction action;
-  action.kind = ActionKind::Read;
-  action.label = channel.label;
-  setDefined(action, setTarget(action, source.target));
-  const ProgramVariable &target = program.variables[action.target];
-  ProgramVariable type = variableOf({}, channel.type);
-  if (type.low && (!target.low || *target.low < *type.low || *type.high < *target.high)) {
-    action.low = type.low;
-    action.high = type.high;
-  }
-  SortKind element = target.sort.kind == SortKind::Array ? target.sort.element : target.sort.kind;
-  action.integral = element == SortKind::Real && channel.type.kind != DataType::Kind::Real;
+  DefinedTerm index = indexOf(source.target);
+  ProgramAction action = ProgramAction::read(terms, channel.label, variableOf({}, channel.type), program.variables,
+                                             source.target.variable, index.value);
+  setDefined(action, index.defined);
   add(from, action, to, source.range, sourceText(source.target.range));
 }
 
 void ComponentBuilder::addWrite(Point from, const DataAction &source, Point to) {
   const ChannelModel &channel = model.channels[source.channel];
-  ProgramAction action;
-  action.kind = ActionKind::Write;
-  action.label = channel.label;
   DefinedTerm value = expressions.lower(*source.value);
-  action.value = value.value;
+  ProgramAction action = ProgramAction::write(channel.label, value.value);
   setDefined(action, {value.defined, withinRange(terms, variableOf({}, channel.type), value.value)});
   add(from, action, to, source.range, sourceText(source.value->range));
 }
@@ -161,16 +146,37 @@ static std::string assignmentText(const DataAction &action) {
 }
 
 void ComponentBuilder::addAssignment(Point from, const DataAction &source, Point to) {
-  ProgramAction action;
-  action.kind = ActionKind::Assign;
-  DefinedTerm value = expressions.lower(*source.value);
-  action.value = value.value;
-  Term inside = setTarget(action, source.target);
-  setDefined(action, {value.defined, inside});
+  DefinedTerm value = expressions.lower(*source.value), index = indexOf(source.target);
+  ProgramAction action = ProgramAction::assignment(source.target.variable, value.value, index.value);
+  setDefined(action, {value.defined, index.defined});
   add(from, action, to, source.range, assignmentText(source));
 }
 
-void ComponentBuilder::addAction(Point from, const DataAction &source, Point to) {
+std::vector<AtomicStep> ComponentBuilder::stepsOf(const DataAction &action, const DataExpr *test, bool outcome) {
+  return atomicSteps(action, test, outcome, model, component, withTemporaries, terms, problem);
+}
+
+ProgramTransition ComponentBuilder::transitionOf(Point from, const AtomicStep &step, const DataAction &source,
+                                                 Point to) const {
+  constexpr size_t MaxText = 60;
+  if (const DataAction *own = step.communication)
+    return {from,       step.action, to, source.range, sourceText(own->value ? own->value->range : own->target.range),
+            own->remark};
+  std::string text = llvm::StringRef(sourceText(source.range)).rtrim(';').str();
+  if (size_t cut = text.rfind(' ', MaxText); text.size() > MaxText && cut != std::string::npos)
+    text = text.substr(0, cut) + (text.back() == '}' ? " ... }" : " ...");
+  return {from, step.action, to, source.range, text};
+}
+
+void ComponentBuilder::addAction(Point from, const DataAction &source, Point to, Exits exits) {
+  bool communicates = source.kind == DataAction::Kind::Read || source.kind == DataAction::Kind::Write;
+  if (source.body || !source.target.parts.empty() || (communicates && model.channels[source.channel].message)) {
+    points[leaderOf(from)].hasTransitions = true;
+    for (const AtomicStep &step : stepsOf(source))
+      transitions.push_back(
+          transitionOf(from, step, source, step.exit == Statement::Kind::Block ? to : exits(step.exit)));
+    return;
+  }
   ProgramAction action;
   switch (source.kind) {
   case DataAction::Kind::Label:
@@ -187,10 +193,13 @@ void ComponentBuilder::addAction(Point from, const DataAction &source, Point to)
     return addAssignment(from, source, to);
   case DataAction::Kind::Constraint:
     break;
+  case DataAction::Kind::Call:
+  case DataAction::Kind::Reply:
+  case DataAction::Kind::Atomic:
+    llvm_unreachable("these are within atomic actions");
   }
   DefinedTerm condition = expressions.lower(*source.value);
-  action.kind = ActionKind::Constraint;
-  action.value = condition.value;
+  action = ProgramAction::constraint(condition.value);
   setDefined(action, condition.defined);
   add(from, action, to, source.range, source.isElse ? "else" : sourceText(source.value->range));
 }
@@ -216,13 +225,18 @@ static std::string negatedText(const DataExpr &condition) {
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 
-void ComponentBuilder::addTest(Point from, const DataExpr &condition, bool negated, Point to, llvm::SMRange range) {
+void ComponentBuilder::addTest(Point from, const Statement &statement, bool negated, Point to) {
+  const DataExpr &condition = *statement.condition;
+  if (statement.action.body) {
+    points[leaderOf(from)].hasTransitions = true;
+    for (const AtomicStep &step : stepsOf(statement.action, &condition, !negated))
+      transitions.push_back(transitionOf(from, step, statement.action, to));
+    return;
+  }
   DefinedTerm lowered = expressions.lower(condition);
-  ProgramAction action;
-  action.kind = ActionKind::Constraint;
-  action.value = negated ? terms.notOf(lowered.value) : lowered.value;
+  ProgramAction action = ProgramAction::constraint(negated ? terms.notOf(lowered.value) : lowered.value);
   setDefined(action, lowered.defined);
-  add(from, action, to, range, negated ? negatedText(condition) : sourceText(condition.range));
+  add(from, action, to, statement.range, negated ? negatedText(condition) : sourceText(condition.range));
 }
 
 //===----------------------------------------------------------------------===//
@@ -246,8 +260,36 @@ Program ComponentBuilder::build(Point initial) {
   for (Point point : leaders)
     buildLocation(point, transitionsOf, locationOf);
   program.initial = initial == ErrorPoint ? ErrorLocation : locationOf.lookup(leaderOf(initial));
+  if (component.crash || !component.operations.empty())
+    addEverywhere();
   nameLocations();
   return std::move(program);
+}
+
+/// Operations are offered between any two steps and after the last. A crash can come instead of any step.
+void ComponentBuilder::addEverywhere() {
+  std::vector<ProgramTransition> offers, added;
+  for (const DataAction &operation : component.operations)
+    for (const AtomicStep &step : stepsOf(operation))
+      offers.push_back(transitionOf(0, step, operation, 0));
+  auto crashed = static_cast<Location>(program.locations.size());
+  for (Location at = 0; at < crashed; ++at) {
+    ProgramLocation &location = program.locations[at];
+    if (location.end && !component.operations.empty())
+      location = {"Idle", location.accepting, /*end=*/false, location.range, /*idle=*/true};
+    for (ProgramTransition offer : offers) {
+      offer.from = offer.to = at;
+      added.push_back(std::move(offer));
+    }
+    if (component.crash && !(offers.empty() && program.from(at).empty()))
+      added.emplace_back(ProgramTransition{at, {}, crashed, component.crash->range, {}}).action.label =
+          component.crash->labels.front();
+  }
+  if (component.crash)
+    program.locations.push_back({"End", !component.hasAccept, /*end=*/true, component.crash->range});
+  llvm::append_range(program.transitions, added);
+  llvm::stable_sort(program.transitions,
+                    [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
 /// The least number of a transition that can be done at the point.
@@ -276,8 +318,10 @@ void ComponentBuilder::buildLocation(Point point, llvm::ArrayRef<std::vector<uin
     program.transitions.push_back(std::move(transition));
   }
   ProgramLocation location{data.name, false, false, data.range};
-  for (Point part : closure)
+  for (Point part : closure) {
     location.accepting |= points[part].accepting;
+    location.idle |= points[part].idle;
+  }
   auto ending = llvm::find_if(closure, [&](Point part) { return points[part].end; });
   if (ending != closure.end() && own.empty())
     location.end = true;
@@ -311,7 +355,7 @@ static std::string nameAfter(llvm::ArrayRef<ProgramTransition> transitions, cons
     break;
   case ActionKind::Assign:
     append("Set");
-    append(program.variables[action.target].name);
+    append(program.variables[action.stores.front().variable].name);
     break;
   case ActionKind::Constraint:
     append("Test");

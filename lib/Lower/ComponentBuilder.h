@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_LOWER_COMPONENTBUILDER_H
 #define TENON_LIB_LOWER_COMPONENTBUILDER_H
 
-#include "DataTerms.h"
+#include "AtomicSteps.h"
 
 #include "tenon/Sema/Model.h"
 
@@ -22,22 +22,26 @@ constexpr Point ErrorPoint = ErrorLocation;
 
 class ComponentBuilder {
 public:
-  ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &context);
+  ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &context,
+                   std::optional<Diagnostic> &problem);
 
   Point newPoint();
   /// What the location is called, unless it has a name already.
   void suggestName(Point point, llvm::StringRef name, llvm::SMRange range);
   void setAccepting(Point point, bool accepting) { points[leaderOf(point)].accepting = accepting; }
+  void setIdle(Point point) { points[leaderOf(point)].idle = true; }
   void setEnd(Point point) { points[leaderOf(point)].end = true; }
   /// More than one branch begins here: control never comes back to a point that is merged with this one.
   void setChoice(Point point) { points[leaderOf(point)].isChoice = true; }
   /// Whether what is done from here would also be done wherever control joins later.
   bool isOccupied(Point point) const;
 
+  /// Where an `atomic` block goes by `break`, `continue` and `return`.
+  using Exits = llvm::function_ref<Point(Statement::Kind)>;
   /// Adds what an action does; a set of labels is several transitions.
-  void addAction(Point from, const DataAction &action, Point to);
-  /// Adds the constraint `condition`, or its negation.
-  void addTest(Point from, const DataExpr &condition, bool negated, Point to, llvm::SMRange range);
+  void addAction(Point from, const DataAction &action, Point to, Exits exits = {});
+  /// Adds the condition of the statement, or its negation, as a constraint.
+  void addTest(Point from, const Statement &statement, bool negated, Point to);
   /// Control at `from` goes on at `to` without a step.
   void pass(Point from, Point to);
 
@@ -48,7 +52,7 @@ private:
   struct PointData {
     std::string name;
     llvm::SMRange range;
-    bool accepting = true, end = false;
+    bool accepting = true, end = false, idle = false;
     bool hasTransitions = false, isChoice = false;
     bool diverges = false;          ///< Control can go round here for ever without a step.
     Point mergedInto = ErrorPoint;  ///< Another point, or none.
@@ -60,7 +64,10 @@ private:
   void addRead(Point from, const DataAction &action, Point to);
   void addWrite(Point from, const DataAction &action, Point to);
   void addAssignment(Point from, const DataAction &action, Point to);
-  Term setTarget(ProgramAction &action, const DataTarget &target);
+  DefinedTerm indexOf(const DataTarget &target);
+  ProgramTransition transitionOf(Point from, const AtomicStep &step, const DataAction &source, Point to) const;
+  std::vector<AtomicStep> stepsOf(const DataAction &action, const DataExpr *test = nullptr, bool outcome = true);
+  void addEverywhere();
   void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
   /// Leaders of the points whose transitions are those of `point`: its own and those where it continues.
   std::vector<Point> closureOf(Point point) const;
@@ -74,12 +81,15 @@ private:
   TermContext &terms;
   Program program;
   DataTerms expressions;
+  std::vector<ProgramVariable> withTemporaries;
+  std::optional<Diagnostic> &problem;
   std::vector<PointData> points;
   std::vector<ProgramTransition> transitions; ///< Between points.
 };
 
 /// The automaton of a C-like body.
-Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms);
+Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
+                  std::optional<Diagnostic> &problem);
 
 } // namespace tenon
 

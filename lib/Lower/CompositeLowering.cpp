@@ -2,6 +2,7 @@
 
 #include "CompositeLowering.h"
 
+#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Transform.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -15,6 +16,16 @@ namespace tenon {
 bool needsComposition(const CompositeModel &composite) {
   const ModifierSet &m = composite.modifiers;
   return composite.hiding || composite.prioritySet || m.minimal || m.deterministic || m.property || m.compose;
+}
+
+LtsRef asPart(LtsRef lts, StringRef name, const Model &model) {
+  const ProcessModel *process = model.findProcess(name);
+  const CompositeModel *composite = model.findComposite(name);
+  bool isProperty = process ? process->modifiers.property : composite && composite->modifiers.property;
+  auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
+  if (!isProperty || (!model.hasIdle && none_of(model.imports, importsIdle)))
+    return lts;
+  return std::make_shared<const Lts>(lts->withIdle(std::vector<bool>(lts->stateCount(), true)));
 }
 
 std::optional<std::vector<Component>> CompositeLowering::run() {
@@ -197,7 +208,7 @@ bool CompositeLowering::instantiateReference(const CompositeBodyModel &body, con
   }
   if (!lts)
     return false;
-  unit.machines.push_back({unit.name, lts});
+  unit.machines.push_back({unit.name, asPart(lts, body.name.text, model)});
   units.push_back(std::move(unit));
   return true;
 }

@@ -55,6 +55,10 @@ private:
 /// Whether the composite must be composed where it is used.
 bool needsComposition(const CompositeModel &composite);
 
+/// The LTS of the definition with this name as a part of a system. A property only watches, so it is idle everywhere in
+/// a model with idle states.
+LtsRef asPart(LtsRef lts, llvm::StringRef name, const Model &model);
+
 } // namespace tenon
 
 #endif // TENON_LIB_LOWER_COMPOSITELOWERING_H

@@ -12,8 +12,11 @@ Sort tenon::sortOf(const DataType &type) {
   switch (type.kind) {
   case DataType::Kind::Int:
   case DataType::Kind::Range:
+  case DataType::Kind::Enum:
     sort = Sort::integer();
     break;
+  case DataType::Kind::Record:
+    llvm_unreachable("Sema has taken records apart");
   case DataType::Kind::Real:
     sort = Sort::real();
     break;
@@ -31,7 +34,8 @@ ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
   ProgramVariable variable;
   variable.name = std::move(name);
   variable.sort = sortOf(type);
-  if (type.kind == DataType::Kind::Range) {
+  variable.enumeration = type.named;
+  if (type.hasBounds()) {
     variable.low = Rational(type.low);
     variable.high = Rational(type.high);
   }
@@ -44,7 +48,8 @@ std::string tenon::sourceText(llvm::SMRange range) {
   llvm::StringRef text(range.Start.getPointer(),
                        static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
   llvm::SmallVector<llvm::StringRef, 8> words;
-  llvm::SplitString(text, words);
+  for (llvm::StringRef line : llvm::split(text, '\n'))
+    llvm::SplitString(line.split("//").first, words);
   return llvm::join(words, " ");
 }
 
@@ -118,6 +123,13 @@ Term DataTerms::apply(const DataExpr &expression, llvm::ArrayRef<Term> operands)
   Term a = operands[0], b = operands.back();
   Sort sort = sortOf(expression.type);
   switch (expression.op) {
+  case DataOp::Aggregate: {
+    Term array = terms.fill(a, operands.size());
+    for (size_t i = 1; i < operands.size(); ++i)
+      if (operands[i] != a)
+        array = terms.store(array, terms.integer(static_cast<int64_t>(i)), operands[i]);
+    return array;
+  }
   case DataOp::IntToReal:
     return terms.make(TermOp::IntToReal, a, sort);
   case DataOp::IntToBits:

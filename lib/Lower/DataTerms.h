@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_LOWER_DATATERMS_H
 #define TENON_LIB_LOWER_DATATERMS_H
 
+#include "tenon/Lower/VariableTypes.h"
 #include "tenon/Program/Program.h"
 #include "tenon/Sema/DataExpr.h"
 
@@ -16,8 +17,6 @@ Sort sortOf(const DataType &type);
 inline Rational numberOf(const ScalarValue &value) {
   return {value.numerator, value.denominator};
 }
-/// Name, sort and range of a variable of this type.
-ProgramVariable variableOf(std::string name, const DataType &type);
 
 /// A term and when it is well-defined: divisors are not zero, indices inside, `&&`, `||` and `?:` evaluated from the
 /// left as far as needed. An operand counts even where its value cannot matter (`0*(x/y)`).

@@ -10,6 +10,7 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringMap.h"
 
+#include "llvm/ADT/SetVector.h"
 #include <cmath>
 #include <deque>
 
@@ -46,9 +47,12 @@ public:
 
   llvm::Expected<Lts> run() {
     for (const ProgramTransition &transition : program.transitions)
-      if (transition.action.kind == ActionKind::Read && !hasFewValues(transition.action))
-        return tooLarge("reads an array on '" + table->text(transition.action.label).str() +
-                        "' that can have more than " + std::to_string(maxStates) + " values");
+      if (const ProgramAction &action = transition.action;
+          countValues(action.inputs) > maxStates &&
+          (action.isCompound || action.inputs.front().name->sort().length > 1))
+        return tooLarge((action.isCompound ? "receives a message on '" : "reads an array on '") +
+                        table->text(transition.action.label).str() + "' that can have more than " +
+                        std::to_string(maxStates) + " values");
     collectChannels();
     StateId start = addInitialStates();
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
@@ -56,6 +60,8 @@ public:
       StateId from = numberOf[next];
       if (program.locations[state.location].end)
         builder.setEnd(from);
+      if (program.locations[state.location].idle)
+        builder.setIdle(from);
       for (const ProgramTransition &transition : program.from(state.location))
         addSteps(from, state, transition);
       checkBudget();
@@ -75,15 +81,6 @@ private:
   llvm::Error tooLarge(const std::string &what) const {
     return llvm::createStringError(std::make_error_code(std::errc::value_too_large),
                                    "'" + program.name + "' " + what + "; --max-states raises the limit");
-  }
-
-  /// Whether a read, if it is of an array, takes no more values than there may be states.
-  bool hasFewValues(const ProgramAction &action) const {
-    uint64_t count = 1, size = domains[action.target].size();
-    size_t length = action.index ? 1 : layout.size(action.target);
-    for (size_t i = 0; length > 1 && i < length && size > 1 && count <= maxStates; ++i)
-      count *= size;
-    return count <= maxStates;
   }
 
   /// The variables with the most values, which a user would look at first.
@@ -172,7 +169,10 @@ private:
   }
 
   void addEdge(StateId from, LabelId label, StateId to) {
-    ++edgeCount;
+    if (++edgeCount % 1024 == 0 && limit == Budget::Limit::None) {
+      budget.progress({states.size(), edgeCount, 0});
+      limit = budget.exceeded();
+    }
     builder.add(from, label, to);
   }
 
@@ -182,22 +182,17 @@ private:
 
   struct ChannelUse {
     bool isRead = false, isWritten = false;
-    /// Values that some read takes, by their text.
-    llvm::MapVector<LabelId, DataValue> read;
+    llvm::SetVector<LabelId> read; ///< Values that some read takes.
   };
 
-  LabelId open(LabelId base, ChannelMark mark, size_t valueParts) {
-    return table->intern(openLabel(table->text(base), mark, static_cast<unsigned>(valueParts)));
+  LabelId open(LabelId channel, LabelId base, ChannelMark mark) {
+    llvm::StringRef text = table->text(base);
+    return table->intern(
+        openLabel(text, mark, static_cast<unsigned>(text.substr(table->text(channel).size()).count('.'))));
   }
 
   LabelId undefined(LabelId channel, ChannelMark mark) {
     return table->intern(openLabel((table->text(channel) + ".undefined").str(), mark, 1));
-  }
-
-  /// The values that a read can take: those of its target, and of the channel where it has fewer.
-  std::vector<DataValue> valuesRead(const ProgramAction &action) const {
-    const Sort &sort = program.variables[action.target].sort;
-    return valuesBetween(action.index ? sort.elementSort() : sort, domains[action.target], action.low, action.high);
   }
 
   void collectChannels() {
@@ -211,8 +206,9 @@ private:
         continue;
       ChannelUse &use = channels[action.label];
       use.isRead = true;
-      for (const DataValue &value : valuesRead(action))
-        use.read.insert({valueLabel(*table, action.label, value), value});
+      if (!action.isOperation())
+        forEachValue(action.inputs,
+                     [&](llvm::ArrayRef<DataValue> values) { use.read.insert(valueLabel(*table, action, values)); });
     }
     for (auto &[channel, use] : channels) {
       // Also one that no action uses is in the alphabet: nobody else has it for himself.
@@ -221,8 +217,8 @@ private:
         builder.addLabel(undefined(channel, ChannelMark::Fail));
       if (use.isWritten || isIdle)
         builder.addLabel(undefined(channel, ChannelMark::Write));
-      for (const auto &[base, value] : use.read)
-        builder.addLabel(open(base, ChannelMark::Read, value.elements.size()));
+      for (LabelId base : use.read)
+        builder.addLabel(open(channel, base, ChannelMark::Read));
     }
   }
 
@@ -233,60 +229,80 @@ private:
   void addSteps(StateId from, const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     bool defined = evaluator.holds(action.defined, state.row);
-    switch (action.kind) {
-    case ActionKind::Read:
-      return addReads(from, state, transition, defined);
-    case ActionKind::Write:
-      return addWrite(from, state, transition, defined);
-    case ActionKind::Assign:
-      return addEdge(from, LabelTable::Tau,
-                     defined ? stored(state, transition, evaluator.evaluate(action.value, state.row)) : ErrorState);
-    case ActionKind::Constraint:
-      if (!defined)
-        addEdge(from, LabelTable::Tau, ErrorState);
-      else if (evaluator.holds(action.value, state.row))
-        addEdge(from, LabelTable::Tau, visit(transition.to, state.row));
+    if (defined && !evaluator.holds(action.guard, state.row))
       return;
-    case ActionKind::Event:
-      return addEdge(from, action.label, visit(transition.to, state.row));
-    }
+    if (action.kind == ActionKind::Read)
+      addReads(from, state, transition, defined);
+    else if (action.kind != ActionKind::Write)
+      addEdge(from, action.label, defined ? *finish(state, transition) : ErrorState);
+    else if (defined)
+      addWrites(from, state, transition);
+    else
+      addEdge(from, undefined(action.label, ChannelMark::Write), ErrorState);
   }
 
-  /// The state after a value has gone into the target.
-  StateId stored(const State &state, const ProgramTransition &transition, const DataValue &value) {
+  /// The state after the step with the evaluator's inputs; nothing if it does not take these.
+  std::optional<StateId> finish(const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
-    if (llvm::any_of(value.elements, [&](const Rational &v) { return !domains[action.target].contains(v); }))
+    if (!evaluator.holds(action.definedAfter, state.row))
       return ErrorState;
+    if (!evaluator.holds(action.guardAfter, state.row))
+      return std::nullopt;
     std::vector<int64_t> row = state.row;
-    size_t place = layout.offset(action.target);
-    if (action.index)
-      place += static_cast<size_t>(static_cast<int64_t>(evaluator.scalar(action.index, state.row).numerator));
-    for (const Rational &number : value.elements)
-      row[place++] = static_cast<int64_t>(number.numerator);
+    for (const ProgramAction::Store &store : action.stores) {
+      size_t place = layout.offset(store.variable);
+      if (store.index)
+        place += static_cast<size_t>(static_cast<int64_t>(evaluator.scalar(store.index, state.row).numerator));
+      for (const Rational &number : evaluator.evaluate(store.value, state.row).elements) {
+        if (!domains[store.variable].contains(number))
+          return ErrorState;
+        row[place++] = static_cast<int64_t>(number.numerator);
+      }
+    }
     return visit(transition.to, std::move(row));
   }
 
   void addReads(StateId from, const State &state, const ProgramTransition &transition, bool defined) {
     const ProgramAction &action = transition.action;
     llvm::SmallDenseSet<LabelId, 8> own;
-    for (const DataValue &value : valuesRead(action))
-      own.insert(valueLabel(*table, action.label, value));
-    for (const auto &[base, value] : channels[action.label].read) {
-      bool fits = own.contains(base);
-      addEdge(from, open(base, fits ? ChannelMark::Read : ChannelMark::Fail, value.elements.size()),
-              fits && defined ? stored(state, transition, value) : ErrorState);
-    }
+    forEachValue(action.inputs, [&](llvm::ArrayRef<DataValue> values) {
+      evaluator.inputs = values;
+      std::optional<StateId> to = defined ? finish(state, transition) : ErrorState;
+      // An operation that fails has no result. It says so as if it wrote, and every caller listens.
+      if (to == ErrorState && !action.sent.empty())
+        return addEdge(from,
+                       open(action.label, valueLabel(*table, action, values, Delivery::Failed), ChannelMark::Write),
+                       ErrorState);
+      if (!to && action.isOperation())
+        return;
+      std::vector<DataValue> message = values;
+      for (Term result : action.sent)
+        message.push_back(evaluator.evaluate(result, state.row));
+      LabelId base = *own.insert(valueLabel(*table, action, message)).first;
+      if (to)
+        addEdge(from, open(action.label, base, ChannelMark::Read), *to);
+    });
+    for (LabelId base : channels[action.label].read)
+      if (!own.contains(base))
+        addEdge(from, open(action.label, base, ChannelMark::Fail), ErrorState);
     // What is undefined is the writer's error.
     addEdge(from, undefined(action.label, ChannelMark::Fail), from);
   }
 
-  void addWrite(StateId from, const State &state, const ProgramTransition &transition, bool defined) {
+  void addWrites(StateId from, const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
-    if (!defined)
-      return addEdge(from, undefined(action.label, ChannelMark::Write), ErrorState);
-    DataValue value = evaluator.evaluate(action.value, state.row);
-    addEdge(from, open(valueLabel(*table, action.label, value), ChannelMark::Write, value.elements.size()),
-            visit(transition.to, state.row));
+    std::vector<DataValue> message;
+    for (Term value : action.sent)
+      message.push_back(evaluator.evaluate(value, state.row));
+    if (!action.inputs.empty())
+      addEdge(from, open(action.label, valueLabel(*table, action, message, Delivery::Failed), ChannelMark::Fail), from);
+    forEachValue(action.inputs, [&](llvm::ArrayRef<DataValue> result) {
+      evaluator.inputs = result;
+      message.resize(action.sent.size());
+      llvm::append_range(message, result);
+      if (std::optional<StateId> to = finish(state, transition))
+        addEdge(from, open(action.label, valueLabel(*table, action, message), ChannelMark::Write), *to);
+    });
   }
 
   const Program &program;

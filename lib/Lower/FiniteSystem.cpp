@@ -14,11 +14,13 @@ namespace {
 
 class SystemEnumeration {
 public:
-  SystemEnumeration(const ProgramSystem &source, const Budget &runBudget)
-      : system(source), budget(runBudget), states(source), builder(source.labels) {
+  SystemEnumeration(const ProgramSystem &source, const Budget &runBudget, ChannelValues *values)
+      : values(values), system(source), budget(runBudget), states(source), builder(source.labels) {
     for (const Program &component : system.components)
       for (LabelId event : component.events)
-        if (!llvm::is_contained(system.hidden, event))
+        if (!llvm::is_contained(system.hidden, event) && llvm::none_of(system.components, [&](const Program &other) {
+              return llvm::binary_search(other.channels, event);
+            }))
           builder.addLabel(event);
   }
 
@@ -68,6 +70,8 @@ private:
     }
     if (ends)
       point = endState;
+    else if (hasEnded(system, states.place(state)))
+      builder.setIdle(*point);
     return *point;
   }
 
@@ -95,14 +99,15 @@ private:
     const ProgramAction &action = successor.action;
     if (action.label == LabelTable::Tau || llvm::is_contained(system.hidden, action.label))
       return LabelTable::Tau;
-    if (successor.input)
-      return valueLabel(*system.labels, action.label, *successor.input);
-    if (action.kind != ActionKind::Write)
-      return action.label;
-    std::vector<int64_t> row = states.row(state);
-    return states.evaluator().holds(action.defined, row)
-               ? valueLabel(*system.labels, action.label, states.evaluator().evaluate(action.value, row))
-               : system.labels->intern((system.labels->text(action.label) + ".undefined").str());
+    std::vector<DataValue> message;
+    for (Term value : successor.message)
+      message.push_back(states.evaluator().evaluate(value, states.row(state)));
+    LabelId label =
+        action.communicates() ? valueLabel(*system.labels, action, message, successor.delivery) : action.label;
+    if (values && label != action.label && occurring.insert(label).second &&
+        !llvm::is_contained((*values)[action.label], label))
+      (*values)[action.label].push_back(label);
+    return label;
   }
 
   void addSteps(uint32_t state) {
@@ -113,6 +118,8 @@ private:
     });
   }
 
+  ChannelValues *values;
+  llvm::DenseSet<LabelId> occurring;
   const ProgramSystem &system;
   const Budget &budget;
   FiniteStates states;
@@ -125,7 +132,7 @@ private:
 
 } // namespace
 
-llvm::Expected<Lts> tenon::lowerToLts(const ProgramSystem &system, const Budget &budget) {
+llvm::Expected<Lts> tenon::lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values) {
   assert(!findInfiniteVariable(system.variables));
-  return SystemEnumeration(system, budget).run();
+  return SystemEnumeration(system, budget, values).run();
 }

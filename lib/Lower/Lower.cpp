@@ -124,7 +124,20 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 // Definitions
 //===----------------------------------------------------------------------===//
 
+const SystemModel *Lowering::flatSystem(const DefinitionRef &definition) const {
+  bool mayHaveData = definition.kind == DefinitionKind::Composite || definition.kind == DefinitionKind::Component;
+  const SystemModel *system = mayHaveData ? model.findSystem(model.definitionName(definition)) : nullptr;
+  return system && system->isFlat ? system : nullptr;
+}
+
 LtsRef Lowering::lts(const DefinitionRef &definition) {
+  if (const SystemModel *system = flatSystem(definition)) {
+    const FlatSystem *flat = lowerFlat(*system);
+    if (!flat)
+      return nullptr;
+    Expected<Lts> whole = compose(flat->network, budget);
+    return whole ? std::make_shared<const Lts>(std::move(*whole)) : outOfBudget(whole.takeError());
+  }
   switch (definition.kind) {
   case DefinitionKind::Process:
     return process(model.processes[definition.index], {});
@@ -144,21 +157,16 @@ LtsRef Lowering::component(const ComponentModel &component) {
   if (auto cached = componentCache.find(component.name); cached != componentCache.end())
     return cached->second;
   TermContext terms;
-  Program program = lowerComponent(component, model, terms);
-  if (const ProgramVariable *variable = findInfiniteVariable(program.variables)) {
-    diagnostics
-        .error(component.range,
-               "component '" + component.declaredName + "' has no transition system: its data has too many values")
-        .note(variable->range, "'" + variable->name + "' is of type " + printType(*variable) +
-                                   "; at most 65536 values can be enumerated")
-        .note(
-            "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
+  std::optional<Program> lowered = program(component, terms, {});
+  if (!lowered || !checkFinite(component))
     return nullptr;
-  }
-  Expected<Lts> lts = lowerToLts(program, model.labels, budget, maxStates);
+  Expected<Lts> lts = lowerToLts(*lowered, model.labels, budget, maxStates);
   if (!lts)
     return outOfBudget(lts.takeError());
-  return componentCache[component.name] = std::make_shared<const Lts>(std::move(*lts));
+  auto machine = std::make_shared<const Lts>(std::move(*lts));
+  bool wantsRest = component.extended.isValid() && !machine->hasIdle() &&
+                   any_of(lowered->locations, [](const ProgramLocation &l) { return l.end || l.idle; });
+  return componentCache[component.name] = wantsRest ? withEnd(machine) : machine;
 }
 
 bool Lowering::close(std::vector<std::vector<Component>> &groups) {
@@ -192,6 +200,10 @@ LtsRef Lowering::property(const DefinitionRef &definition, const Network &networ
 }
 
 std::optional<Network> Lowering::network(const DefinitionRef &definition) {
+  if (const SystemModel *system = flatSystem(definition)) {
+    const FlatSystem *flat = lowerFlat(*system);
+    return flat ? std::optional(flat->network) : std::nullopt;
+  }
   if (definition.kind == DefinitionKind::Composite) {
     std::optional<Network> network = compositeNetwork(model.composites[definition.index], {});
     if (!network)
@@ -218,7 +230,10 @@ std::optional<std::vector<Operand>> Lowering::operands(const DefinitionRef &defi
   std::optional<Network> whole = network(definition);
   if (!whole)
     return std::nullopt;
-  if (definition.kind == DefinitionKind::Composite) {
+  if (const SystemModel *system = flatSystem(definition)) {
+    if (const std::vector<Operand> &all = lowerFlat(*system)->operands; all.size() > 1)
+      return all;
+  } else if (definition.kind == DefinitionKind::Composite) {
     const CompositeModel &composite = model.composites[definition.index];
     CompositeLowering lowering(*this, composite, environmentFor(composite.parameters, {}, composite.slotCount));
     std::optional<std::vector<Operand>> all = lowering.operands();
@@ -250,18 +265,22 @@ std::optional<std::vector<Operand>> Lowering::closedOperands(std::vector<Operand
 }
 
 std::optional<Network> Lowering::defaultNetwork() {
+  if (const SystemModel *system = model.findSystem("DEFAULT"); system && system->isFlat) {
+    const FlatSystem *flat = lowerFlat(*system);
+    return flat ? std::optional(flat->network) : std::nullopt;
+  }
   Network network;
   network.name = "DEFAULT";
   network.table = model.labels;
   network.ltsaEndRule = options.ltsa;
   for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind == DefinitionKind::Composite)
+    if (definition.kind == DefinitionKind::Composite || model.library.contains(model.definitionName(definition)))
       continue;
     bool isOpen = definition.kind == DefinitionKind::Component;
     LtsRef part = isOpen ? component(model.components[definition.index]) : lts(definition);
     if (!part)
       return std::nullopt;
-    network.components.push_back({part->name(), part});
+    network.components.push_back({part->name(), asPart(part, part->name(), model)});
   }
   std::vector<std::vector<Component>> groups{std::move(network.components)};
   if (!close(groups))

@@ -46,6 +46,13 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
       done.insert(transition.action.label);
     add(program.events, false);
     add(program.channels, true);
+    const ComponentModel &component = *participant.leaf.component;
+    const Model &model = lowering.theModel();
+    for (Participant::Part &part : parts)
+      if (std::optional<uint32_t> channel = part.isChannel ? model.findChannel(part.written) : std::nullopt;
+          channel ? model.channels[*channel].isOperation() : component.isBuffer)
+        part.role = channel && binary_search(component.writes, *channel) ? Participant::Part::Role::Call
+                                                                         : Participant::Part::Role::Offer;
   } else if (LtsRef lts = lowerProcess(participant.leaf, lowering)) {
     done = labelsDoneBy(*lts, participant.isProperty);
     add(lts->alphabet().labels(), false);
@@ -66,8 +73,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   LabelOperations operations;
   DenseSet<LabelId> channels;
   for (SystemLeaf &leaf : system->leaves) {
-    bool isProperty = leaf.kind == DefinitionKind::Composite ||
-                      (leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property);
+    bool isProperty = leaf.isProperty;
     Participant &participant = participants.emplace_back(Participant{std::move(leaf), isProperty, {}});
     std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);
     if (!written)
@@ -80,7 +86,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
         part.label = image;
         if (image != LabelTable::Tau)
           participant.parts.push_back(part);
-        if (part.isChannel)
+        if (part.isChannel || part.role == Participant::Part::Role::Offer)
           channels.insert(image);
       }
   }

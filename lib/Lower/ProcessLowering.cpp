@@ -215,6 +215,8 @@ bool ProcessLowering::emitBlock(const Block &block) {
   StateId state = block.base;
   return evaluator.forEachIndex(block.local->indices, env, [&](ArrayRef<Value>) {
     StateId current = state++;
+    if (block.local->idle)
+      idleStates.push_back(current);
     const BodyModel *body = block.local->body;
     if (!chooseBranch(body, env))
       return false;
@@ -226,7 +228,9 @@ bool ProcessLowering::emitBlock(const Block &block) {
     std::optional<StateId> other = target(body, env);
     if (!other)
       return false;
-    alias[current] = *other;
+    // An idle mark must not come to the state that every STOP shares.
+    if (*other != stopState || !hasIdleLocal)
+      alias[current] = *other;
     return withinBudget();
   });
 }
@@ -379,6 +383,9 @@ std::optional<StateId> ProcessLowering::insert(const CallModel &call, const Envi
       if (!addEdge({base + s, alphabet.label(t.action), to}))
         return std::nullopt;
     }
+  for (StateId s = 0; s < callee->stateCount(); ++s)
+    if (callee->isIdle(s))
+      idleStates.push_back(base + s);
   return base + Lts::initial();
 }
 
@@ -479,6 +486,9 @@ LtsRef ProcessLowering::build() {
   LtsBuilder builder(lowering.theModel().labels);
   builder.reserveStates(states);
   builder.setEnd(endState);
+  for (StateId s : idleStates)
+    if (resolved(s) != ErrorState)
+      builder.setIdle(resolved(s));
   for (const Edge &edge : edges)
     builder.add(edge.from, edge.label, resolved(edge.to));
   edges = {};

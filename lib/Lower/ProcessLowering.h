@@ -91,6 +91,8 @@ private:
   StateId stopState = 0, endState = 0;
   llvm::DenseMap<StateId, StateId> alias; ///< Of explicit states that are another state.
   bool startsInError = false;
+  bool hasIdleLocal = llvm::any_of(process.locals, [](const LocalModel &local) { return local.idle; });
+  std::vector<StateId> idleStates; ///< Aliases among them are not resolved.
   std::vector<Edge> edges;
   std::vector<LabelId> extraLabels;
   std::vector<Pending> pending;

@@ -5,9 +5,12 @@
 #include "ComponentBuilder.h"
 #include "SystemLeaves.h"
 
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Program/Clean.h"
 #include "tenon/Program/Printer.h"
 
+#include "OpenLabels.h"
+#include "SystemChannels.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -16,14 +19,17 @@ using namespace tenon;
 // Components
 //===----------------------------------------------------------------------===//
 
-static Program lowerAutomaton(const ComponentModel &component, const Model &model, TermContext &terms) {
-  ComponentBuilder builder(component, model, terms);
+static Program lowerAutomaton(const ComponentModel &component, const Model &model, TermContext &terms,
+                              std::optional<Diagnostic> &problem) {
+  ComponentBuilder builder(component, model, terms, problem);
   for (const ComponentState &state : component.states) {
     Point point = builder.newPoint();
     builder.suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
     builder.setAccepting(point, state.accepting);
     if (state.isEnd)
       builder.setEnd(point);
+    if (state.isIdle)
+      builder.setIdle(point);
   }
   for (Point point = 0; point < component.states.size(); ++point)
     for (const ComponentTransition &transition : component.states[point].transitions)
@@ -33,12 +39,23 @@ static Program lowerAutomaton(const ComponentModel &component, const Model &mode
 
 Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                               const ProgramOptions &options) {
-  Program program =
-      component.isAutomaton ? lowerAutomaton(component, model, terms) : lowerBody(component, model, terms);
+  std::optional<Diagnostic> unheard;
+  Program program = (component.isAutomaton ? lowerAutomaton : lowerBody)(component, model, terms,
+                                                                         options.problem ? *options.problem : unheard);
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
   return cleaned(std::move(program), variables, terms);
+}
+
+std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
+  std::optional<Diagnostic> problem;
+  how.problem = &problem;
+  Program lowered = lowerComponent(component, model, terms, how);
+  if (!problem)
+    return lowered;
+  diagnostics.error(problem->range, problem->message).notes = problem->notes;
+  return std::nullopt;
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -48,6 +65,7 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
     ProgramLocation location;
     location.name = "Q" + std::to_string(s);
     location.end = lts.end() == s;
+    location.idle = lts.isIdle(s);
     program.locations.push_back(std::move(location));
     for (const Transition &transition : lts.successors(s)) {
       ProgramAction action;
@@ -61,178 +79,269 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
   return program;
 }
 
-namespace {
-
-//===----------------------------------------------------------------------===//
-// Processes
-//===----------------------------------------------------------------------===//
-
-/// The channels of a system's components, by the names that the system knows them by.
-using SystemChannels = llvm::DenseMap<LabelId, const ChannelModel *>;
-
-SystemChannels channelsOf(const SystemModel &system, const Model &model) {
-  LabelOperations operations;
-  SystemChannels channelOf;
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (!leaf.component)
-      continue;
-    LeafLabels labels(leaf, model.labels, operations);
-    for (llvm::ArrayRef<uint32_t> channels :
-         {llvm::ArrayRef(leaf.component->reads), llvm::ArrayRef(leaf.component->writes)})
-      for (uint32_t number : channels)
-        for (LabelId label : labels.imagesOf(model.channels[number].label))
-          channelOf[label] = &model.channels[number];
-  }
-  return channelOf;
-}
-
-/// The channel of which `label` is a value, such as `enc.3`; null if there is none.
-const ChannelModel *channelOfValue(LabelId label, const SystemChannels &channels, const LabelTable &table) {
-  llvm::StringRef text = table.text(label);
-  for (size_t dot = text.rfind('.'); dot != llvm::StringRef::npos; dot = text.take_front(dot).rfind('.')) {
-    LabelId name;
-    if (table.lookup(text.take_front(dot), name))
-      if (const ChannelModel *channel = channels.lookup(name))
-        return channel;
-  }
-  return nullptr;
-}
-
-/// A process that knows values on a channel.
-struct ValueLabel {
-  const SystemLeaf *leaf;
-  LabelId label;
-  const ChannelModel *channel;
-};
-
-std::optional<ValueLabel> findValueLabel(const SystemModel &system, const SystemChannels &channels,
-                                         Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  LabelOperations operations;
-  for (const SystemLeaf &leaf : system.leaves) {
-    LtsRef lts = leaf.component ? nullptr : lowerProcess(leaf, lowering);
-    if (!lts)
-      continue;
-    LeafLabels labels(leaf, model.labels, operations);
-    for (Action action = 1; action <= lts->alphabet().size(); ++action)
-      for (LabelId label : labels.imagesOf(lts->alphabet().label(action)))
-        if (const ChannelModel *channel = channelOfValue(label, channels, *model.labels))
-          return ValueLabel{&leaf, label, channel};
-  }
-  return std::nullopt;
-}
-
 //===----------------------------------------------------------------------===//
 // Systems
 //===----------------------------------------------------------------------===//
 
-class SystemLowering {
-public:
-  SystemLowering(const SystemModel &systemModel, Lowering &theLowering, const ProgramOptions &programOptions)
-      : source(systemModel), lowering(theLowering), model(theLowering.theModel()), options(programOptions) {
-    result.terms = std::make_shared<TermContext>();
-    result.labels = model.labels;
-  }
-
-  std::optional<ProgramSystem> run() {
-    if (std::optional<ValueLabel> found = findValueLabel(source, channelsOf(source, model), lowering)) {
-      lowering.theDiagnostics()
-          .error(found->leaf->range, "'" + found->leaf->definition + "' takes part in communications by the label '" +
-                                         model.labels->text(found->label) +
-                                         "', so the system cannot be checked with constraints over its data")
-          .note(found->channel->range, "the channel is declared here")
-          .note("a property with the label '" + found->channel->name + "' sees every value");
+std::optional<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering,
+                                             const ProgramOptions &options) {
+  SystemParts result{std::make_shared<TermContext>(), {}};
+  for (const SystemLeaf &leaf : system.leaves) {
+    std::optional<Program> program;
+    if (leaf.component)
+      program = lowering.program(*leaf.component, *result.terms, options);
+    else if (LtsRef lts = lowerProcess(leaf, lowering))
+      program = programOf(*lts, leaf.name);
+    if (!program || !lowering.withinBudget(result.programs.size()))
       return std::nullopt;
-    }
-    for (const SystemLeaf &leaf : source.leaves)
-      if (!(leaf.component ? addComponent(leaf) : addProcess(leaf)))
-        return std::nullopt;
-    result.hidden.assign(operations.hidden.begin(), operations.hidden.end());
-    llvm::sort(result.hidden);
-    return std::move(result);
+    result.programs.push_back(std::move(*program));
   }
+  return result;
+}
 
-private:
-  bool addComponent(const SystemLeaf &leaf) {
-    if (!lowering.withinBudget(result.components.size()))
-      return false;
-    Program program = lowerComponent(*leaf.component, model, *result.terms, options);
-    program.name = leaf.name;
-    VariableId offset = static_cast<VariableId>(result.variables.size());
-    shiftVariables(program, offset);
-    for (ProgramVariable &variable : program.variables) {
-      variable.name = leaf.name + "." + variable.name;
-      variable.component = static_cast<uint32_t>(result.components.size());
-      result.variables.push_back(std::move(variable));
-    }
-    program.variables.clear();
-    LeafLabels(leaf, model.labels, operations).apply(program);
-    result.components.push_back(std::move(program));
-    return true;
+bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model) {
+  const SystemModel *around = model.findSystem(name);
+  return name == leaf.name || name == leaf.definition || name == leaf.prefix + ":" + leaf.definition ||
+         (around &&
+          llvm::any_of(around->leaves, [&](const SystemLeaf &inner) { return inner.range.Start == leaf.range.Start; }));
+}
+
+std::string tenon::printPart(Program part, const Model &model) {
+  for (const ChannelModel &channel : model.channels) {
+    if (channel.isOperation() || channel.buffer)
+      llvm::erase(part.channels, channel.label);
+    // The source reads from a buffer by the name of the channel.
+    for (ProgramTransition &transition : part.transitions)
+      if (channel.buffer && transition.action.communicates() && transition.action.label == channel.label)
+        transition.action.label = model.channels[channel.buffer->reads.front()].label;
   }
+  return printProgram(part, part.variables, 0, *model.labels);
+}
 
-  /// Makes the actions speak of the system's variables.
-  void shiftVariables(Program &program, VariableId offset) {
-    if (offset == 0)
-      return;
-    std::vector<Sort> sorts;
-    for (const ProgramVariable &variable : program.variables)
-      sorts.push_back(variable.sort);
-    auto shift = [&](Term &term) {
-      if (term)
-        term = result.terms->substitute(term,
-                                        [&](VariableId id) { return result.terms->variable(id + offset, sorts[id]); });
-    };
-    for (ProgramTransition &transition : program.transitions) {
-      ProgramAction &action = transition.action;
-      action.target += action.kind == ActionKind::Read || action.kind == ActionKind::Assign ? offset : 0;
-      shift(action.index);
-      shift(action.value);
-      shift(action.defined);
-    }
-  }
-
-  bool addProcess(const SystemLeaf &leaf) {
-    LtsRef lts = lowerProcess(leaf, lowering);
-    if (!lts)
-      return false;
-    Program program = programOf(*lts, leaf.name);
-    LeafLabels(leaf, model.labels, operations).apply(program);
-    result.components.push_back(std::move(program));
-    return true;
-  }
-
-  const SystemModel &source;
-  Lowering &lowering;
-  const Model &model;
-  ProgramOptions options;
+/// The parts with the labels of the system, but still with their own variables.
+static std::optional<ProgramSystem> lowerLeaves(const SystemModel &system, std::optional<SystemParts> parts,
+                                                const SystemChannels &channels, const Model &model,
+                                                const ProgramOptions &options) {
+  if (!parts)
+    return std::nullopt;
   ProgramSystem result;
+  result.terms = parts->terms;
+  result.labels = model.labels;
+  result.components = std::move(parts->programs);
   LabelOperations operations;
-};
+  for (auto [leaf, program] : llvm::zip(system.leaves, result.components)) {
+    program.name = leaf.name;
+    for (ProgramLocation &location : program.locations)
+      location.idle |= leaf.isProperty && model.hasIdle;
+    LeafLabels(leaf, model.labels, operations).apply(program);
+  }
+  if (system.isFlat)
+    channels.settleCalls(result.components, system.isAlone || options.isOpen, *result.terms);
+  result.hidden.assign(operations.hidden.begin(), operations.hidden.end());
+  llvm::sort(result.hidden);
+  return result;
+}
 
-} // namespace
+std::optional<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
+                                                const ProgramOptions &options) {
+  std::optional<SystemParts> parts = lowerParts(system, lowering, options);
+  return parts ? joinParts(system, std::move(*parts), lowering, options) : std::nullopt;
+}
 
-bool tenon::takesValues(const SystemModel &system, Lowering &lowering, const DefinitionRef *property) {
+std::optional<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                              const ProgramOptions &options) {
+  SystemChannels channels(system, lowering.theModel());
+  std::optional<ProgramSystem> result = lowerLeaves(system, std::move(parts), channels, lowering.theModel(), options);
+  for (auto [number, leaf, program] : llvm::enumerate(system.leaves, result->components)) {
+    if (!leaf.component) {
+      if (!channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
+        return std::nullopt;
+      channels.followValues(program, *result->terms);
+    } else if (auto offset = static_cast<VariableId>(result->variables.size())) {
+      for (ProgramTransition &transition : program.transitions)
+        transition.action.renumber(*result->terms, [&](VariableId id) { return id + offset; });
+    }
+    for (ProgramVariable &variable : std::exchange(program.variables, {})) {
+      variable.name = leaf.name + "." + variable.name;
+      variable.component = static_cast<uint32_t>(number);
+      result->variables.push_back(std::move(variable));
+    }
+  }
+  return result;
+}
+
+/// Spells the values that a process names as the components do, which matters for hidden channels. It cannot do those
+/// that no component has.
+static void keepKnownValues(Program &process, const SystemChannels &channels, const llvm::StringSet<> &known,
+                            LabelTable &labels) {
+  auto isUnknown = [&](LabelId &label) {
+    std::optional<SystemChannels::Suffix> suffix = channels.suffixOf(label);
+    if (!suffix || !suffix->values)
+      return false;
+    label = labels.intern((labels.text(suffix->name) + "." + suffix->text).str());
+    return !known.contains(labels.text(label));
+  };
+  for (LabelId label : std::exchange(process.events, {}))
+    if (!isUnknown(label))
+      process.events.push_back(label);
+  for (ProgramTransition &transition : std::exchange(process.transitions, {}))
+    if (!isUnknown(transition.action.label))
+      process.transitions.push_back(std::move(transition));
+}
+
+/// Whether hasEnded() could let the program wait because the others have ended. A transition system cannot tell, since
+/// it lacks the places and values that its data keeps it from.
+static bool canBeExcused(const Program &program, llvm::ArrayRef<Program> all) {
+  auto ends = [](const Program &other) {
+    return llvm::any_of(other.locations, [](const ProgramLocation &l) { return l.end; });
+  };
+  return !ends(program) && llvm::none_of(program.locations, [](const ProgramLocation &l) { return l.idle; }) &&
+         llvm::all_of(program.transitions, [&](const ProgramTransition &t) {
+           if (t.action.isOperation())
+             return false;
+           return !t.action.communicates() || llvm::any_of(all, [&](const Program &other) {
+             return (llvm::binary_search(other.channels, t.action.label) ||
+                     llvm::binary_search(other.events, t.action.label)) &&
+                    ends(other);
+           });
+         });
+}
+
+const Lowering::FlatSystem *Lowering::lowerFlat(const SystemModel &system) {
+  if (auto cached = flatCache.find(system.name); cached != flatCache.end())
+    return &cached->second;
+  if (llvm::any_of(system.leaves,
+                   [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
+    return nullptr;
+  // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
+  // the parts and the whole are tried in turn, with a limit of transitions that grows.
+  for (uint64_t most = 500'000; budget.exceeded() == Budget::Limit::None; most *= 16)
+    for (bool inParts : {true, false}) {
+      Budget limits;
+      limits.inherit(budget);
+      limits.onProgress = [&](const SearchProgress &progress) {
+        budget.progress(progress);
+        if (progress.transitions > most || budget.exceeded() != Budget::Limit::None)
+          limits.cancel();
+      };
+      if (inParts) {
+        const FlatSystem *flat = lowerApart(system, limits);
+        if (limits.exceeded() != Budget::Limit::Cancelled || flat)
+          return flat;
+        setLimit(Budget::Limit::None);
+      } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
+        std::optional<Lts> lts = llvm::expectedToStdOptional(lowerToLts(*whole, limits, &channelValues));
+        if (!lts)
+          continue;
+        Component only{system.name, std::make_shared<const Lts>(lts->renamed(system.name))};
+        return &(flatCache[system.name] = {{{system.name, {only}}}, {system.name, model.labels, {only}, {}, {}}});
+      }
+    }
+  setLimit(budget.exceeded());
+  return nullptr;
+}
+
+const Lowering::FlatSystem *Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
+  SystemChannels channels(system, model);
+  std::optional<ProgramSystem> programs = lowerLeaves(system, lowerParts(system, *this), channels, model, {});
+  if (!programs)
+    return nullptr;
+  std::vector<LtsRef> machines(system.leaves.size());
+  std::vector<LabelId> operations;
+  llvm::StringSet<> known;
+  for (bool isComponent : {true, false})
+    for (auto [leaf, program, machine] : llvm::zip(system.leaves, programs->components, machines)) {
+      if (isComponent != (leaf.component != nullptr))
+        continue;
+      if (!isComponent)
+        keepKnownValues(program, channels, known, *model.labels);
+      llvm::Expected<Lts> lts = lowerToLts(program, model.labels, limits, isComponent ? maxStates : UINT64_MAX);
+      if (!lts)
+        return outOfBudget(lts.takeError());
+      machine = std::make_shared<const Lts>(std::move(*lts));
+      if (!machine->hasIdle() && !canBeExcused(program, programs->components))
+        machine = withEnd(machine);
+      for (LabelId label : machine->alphabet().labels())
+        if (std::optional<OpenLabel> open = parseOpenLabel(model.labels->text(label)))
+          known.insert(open->base);
+      for (const ProgramTransition &transition : program.transitions)
+        if (transition.action.isOperation())
+          operations.push_back(transition.action.label);
+    }
+  llvm::sort(operations);
+  std::vector<std::vector<Component>> groups;
+  for (auto [leaf, machine] : llvm::zip(system.leaves, machines)) {
+    groups.resize(std::max<size_t>(groups.size(), leaf.operand + size_t(1)));
+    groups[leaf.operand].push_back({leaf.name, machine});
+  }
+  if (llvm::Error error = closeChannels(groups, model.labels, channelValues, limits, operations))
+    return outOfBudget(std::move(error));
+  FlatSystem &flat = flatCache[system.name];
+  flat.network.name = system.name;
+  flat.network.table = model.labels;
+  if (!programs->hidden.empty())
+    flat.network.hiding = Hiding{LabelMatcher(model.labels, programs->hidden), false};
+  for (const std::vector<Component> &group : groups) {
+    llvm::append_range(flat.network.components, group);
+    flat.operands.push_back({group.front().name, group});
+  }
+  return &flat;
+}
+
+bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property) {
+  if (system.isFlat || !whyInfinite(system).empty())
+    return false;
   const Model &model = lowering.theModel();
-  SystemChannels channels = channelsOf(system, model);
-  if (findValueLabel(system, channels, lowering))
+  SystemChannels channels(system, model);
+  auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
+  LtsRef watcher = property && whyNotExplicit(system).empty() ? lowering.lts(*property) : nullptr;
+  bool namesValues = watcher && llvm::any_of(watcher->alphabet().labels(), isValue);
+  LabelOperations operations;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (LtsRef lts = leaf.component ? nullptr : lowerProcess(leaf, lowering)) {
+      LeafLabels names(leaf, model.labels, operations);
+      for (LabelId label : lts->alphabet().labels())
+        namesValues |= llvm::any_of(names.imagesOf(label), isValue);
+    }
+  if (!namesValues)
+    return false;
+  if (llvm::all_of(system.leaves,
+                   [&](const SystemLeaf &leaf) { return !leaf.component || lowering.component(*leaf.component); }) ||
+      lowering.limit() != Budget::Limit::States)
     return true;
-  LtsRef lts = property ? lowering.lts(*property) : nullptr;
-  return lts && llvm::any_of(lts->alphabet().labels(),
-                             [&](LabelId label) { return channelOfValue(label, channels, *model.labels) != nullptr; });
+  lowering.setLimit(Budget::Limit::None);
+  return false;
+}
+
+/// Of the variables of a component, and of what it receives, the first that has too many values.
+static const VariableModel *findInfinite(const ComponentModel &component) {
+  std::vector<const VariableModel *> all;
+  llvm::append_range(all, llvm::make_pointer_range(component.variables));
+  for (uint32_t number : component.received)
+    all.push_back(&component.variable(number));
+  auto found = llvm::find_if(
+      all, [](const VariableModel *variable) { return findInfiniteVariable(variableOf({}, variable->type)); });
+  return found == all.end() ? nullptr : *found;
+}
+
+bool Lowering::checkFinite(const ComponentModel &component) {
+  const VariableModel *variable = findInfinite(component);
+  if (variable)
+    diagnostics
+        .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
+                                    "' has no transition system: its data has too many values")
+        .note(variable->range, "'" + variable->name + "' is of type " + toString(variable->type.element()) +
+                                   "; at most 65536 values can be enumerated")
+        .note(
+            "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
+  return !variable;
 }
 
 std::string tenon::whyInfinite(const SystemModel &system) {
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (!leaf.component)
-      continue;
-    for (const VariableModel &variable : leaf.component->variables) {
-      ProgramVariable lowered = variableOf(variable.name, variable.type);
-      if (findInfiniteVariable(lowered))
-        return "'" + leaf.name + "." + variable.name + "' has too many values (" + printType(lowered) +
-               "); it takes a range or a few bits";
-    }
-  }
+  for (const SystemLeaf &leaf : system.leaves)
+    if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
+      return "'" + leaf.name + "." + variable->name + "' has too many values (" + toString(variable->type.element()) +
+             "); it takes a range or a few bits";
   return {};
 }
 
@@ -252,14 +361,9 @@ std::string tenon::whyNotExplicit(const SystemModel &system) {
 
 std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId label) {
   std::optional<uint32_t> channel = model.findChannel(label);
-  if (!channel)
+  if (!channel || model.channels[*channel].message)
     return std::nullopt;
   return variableOf({}, model.channels[*channel].type);
-}
-
-std::optional<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
-                                                const ProgramOptions &options) {
-  return SystemLowering(system, lowering, options).run();
 }
 
 //===----------------------------------------------------------------------===//
@@ -289,13 +393,19 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
       if (!transition.constraint) {
         for (LabelId label : transition.labels) {
           action.label = label;
+          DefinedTerm guard = transition.guard ? expressions.lower(*transition.guard) : DefinedTerm();
+          action.guard = guard.value ? lowered.terms->andOf({guard.defined, guard.value}) : nullptr;
           program.transitions.push_back({i, action, to, transition.range, {}});
+          if (guard.value && guard.defined != lowered.terms->boolean(true)) {
+            action.guard = lowered.terms->notOf(guard.defined);
+            program.transitions.push_back({i, action, ErrorLocation, transition.range, {}});
+          }
         }
         continue;
       }
       DefinedTerm condition = expressions.lower(*transition.constraint);
       action.kind = ActionKind::Constraint;
-      action.value = condition.value;
+      action.guard = condition.value;
       action.defined = condition.defined == lowered.terms->boolean(true) ? nullptr : condition.defined;
       program.transitions.push_back(
           {i, action, to, transition.range, transition.isElse ? "else" : sourceText(transition.constraint->range)});
@@ -312,14 +422,21 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
     if (!bound)
       return false;
   }
-  if (bound) {
+  if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
-    return true;
-  }
-  LtsRef process = lowering.lts(*model.findDefinition(property));
-  if (!process)
+  else if (LtsRef process = lowering.lts(*model.findDefinition(property)))
+    lowered.monitor = monitorOf(*process);
+  else
     return false;
-  lowered.monitor = monitorOf(*process);
+  SystemChannels channels(system, model);
+  const ProcessModel *process = model.findProcess(property);
+  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/true,
+                            bound     ? bound->range
+                            : process ? process->name.range
+                                      : system.range,
+                            lowering.theDiagnostics()))
+    return false;
+  channels.followValues(lowered.monitor->program, *lowered.terms);
   return true;
 }
 

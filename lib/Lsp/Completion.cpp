@@ -52,6 +52,11 @@ static int64_t itemKind(SymbolKind kind) {
   case SymbolKind::Fluent:
   case SymbolKind::Menu:
     return 8; // Interface
+  case SymbolKind::Record:
+    return 22; // Struct
+  case SymbolKind::Member:
+    return 5; // Field
+  case SymbolKind::Operation:
   case SymbolKind::Function:
     return 3;
   case SymbolKind::Channel:
@@ -104,7 +109,7 @@ private:
   }
   template <typename Predicate> void addNames(Predicate wanted, char rank) {
     auto offer = [&](const KnownName &name) {
-      bool isVisible = name.parent.empty() || name.parent == definitionName;
+      bool isVisible = name.parent.empty() || name.parent == definitionName || name.kind == SymbolKind::Member;
       if (isVisible && wanted(name.kind))
         add(name.name, itemKind(name.kind), (symbolKindName(name.kind) + "  " + name.detail).str(), rank);
     };
@@ -163,11 +168,22 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
   static const StringSet<> Always = {"const",     "range",         "set",     "progress",   "menu",
                                      "animation", "fluent",        "assert",  "import",     "include",
                                      "property",  "deterministic", "minimal", "constraint", "compose"};
-  static const StringSet<> Contextual = {"component", "observer", "channel"};
+  static const StringSet<> Contextual = {"component", "observer", "channel", "struct", "operation", "given"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
   bool isGoalWord = token.text == "check" || token.text == "repair" || token.text == "interface";
   return isGoalWord && (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
+}
+
+/// The name of the function that the tokens begin with, or nothing. Only a type stands in front of it, on its line.
+static StringRef functionNameAt(ArrayRef<TextToken> tokens) {
+  for (size_t i = 1; i + 1 < tokens.size() && !StringRef("={;.").contains(tokens[i - 1].text); ++i) {
+    if (std::count(tokens[i - 1].text.end(), tokens[i].text.begin(), '\n'))
+      break;
+    if (tokens[i].kind == TextToken::Kind::LowerName && tokens[i + 1].text == "(")
+      return tokens[i].text;
+  }
+  return {};
 }
 
 namespace {
@@ -181,8 +197,11 @@ public:
   std::vector<size_t> find() {
     for (size_t i = 0; i < tokens.size(); ++i)
       if (tokens[i].kind != TextToken::Kind::Comment) {
-        if (!inComponent && depth == 0 && beginsAt(i))
-          starts.push_back(i);
+        if (!inComponent && depth == 0) {
+          inComponent = !functionNameAt(tokens.drop_front(i)).empty();
+          if (inComponent || beginsAt(i))
+            starts.push_back(i);
+        }
         enter(tokens[i]);
         if (endsAt(i)) {
           depth = 0;
@@ -215,7 +234,7 @@ private:
     return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
   }
   void enter(const TextToken &token) {
-    if (token.text == "component" && token.kind == TextToken::Kind::Keyword)
+    if ((token.text == "component" || token.text == "struct") && token.kind == TextToken::Kind::Keyword)
       inComponent = true;
     if (token.text == "{" || token.text == "(" || token.text == "[")
       ++depth;
@@ -225,6 +244,8 @@ private:
   bool endsAt(size_t i) const {
     const TextToken &token = tokens[i];
     bool isLast = i + 1 == tokens.size();
+    if (token.text == "given" && token.kind == TextToken::Kind::Keyword)
+      return true;
     if (token.text == ";")
       return depth == 0;
     if (token.text == "}")
@@ -287,6 +308,7 @@ bool Completer::locate() {
 
 /// Names that the definition itself declares, whether it is well-formed or not.
 void Completer::readDefinition() {
+  definitionName = functionNameAt(definition).str();
   size_t depth = 0;
   for (size_t i = 0; i < definition.size(); ++i) {
     const TextToken &token = definition[i];
@@ -328,7 +350,8 @@ Place Completer::placeFromTokens() const {
   }
   bool isComposite =
       any_of(ArrayRef(before).take_front(5), [](const TextToken &t) { return t.text == "||"; }) && first != "assert";
-  if (first == "component" && is_contained(open, "{"))
+  if (((first == "component" || first == "struct") && is_contained(open, "{")) || first == "operation" ||
+      !functionNameAt(before).empty())
     return Place::Component;
   if (!open.empty() && open.back() == "[")
     return Place::Values;
@@ -370,6 +393,9 @@ void Completer::offerDefinitions() {
                                                                {"include", "include \"file.fsp\""},
                                                                {"channel", "channel c : int;"},
                                                                {"component", "component C { … }"},
+                                                               {"struct", "struct Packet { 0..9 id; }"},
+                                                               {"operation", "operation bool swap(int, int);"},
+                                                               {"given", "given component C { … }"},
                                                                {"observer", "observer P = …"},
                                                                {"check", "check S satisfies P;"},
                                                                {"repair", "repair M in S for P;"},
@@ -422,7 +448,7 @@ void Completer::offer(Place place) {
   case Place::Composite:
     addKinds(
         {SymbolKind::Process, SymbolKind::Composite, SymbolKind::Component, SymbolKind::Property, SymbolKind::Import});
-    addKinds({SymbolKind::Action, SymbolKind::Channel}, '4');
+    addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '4');
     addKinds({SymbolKind::Parameter, SymbolKind::Constant, SymbolKind::Variable, SymbolKind::Range, SymbolKind::Set},
              '5');
     return addWords({"forall", "if", "then", "else"});
@@ -431,20 +457,21 @@ void Completer::offer(Place place) {
     add(definitionName, 7, "process", '1');
     for (StringRef state : {"STOP", "END", "ERROR"})
       add(state, 20, "predefined", '3');
-    addKinds({SymbolKind::Action, SymbolKind::Channel}, '2');
+    addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable}, '4');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Process, SymbolKind::Component},
              '5');
-    return addWords({"when", "if", "then", "else"});
+    return addWords({"when", "if", "then", "else", "idle", "atomic"});
   case Place::Component:
     addKinds({SymbolKind::DataVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
-    addKinds({SymbolKind::Channel}, '2');
-    addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range}, '4');
-    return addWords({"int", "real", "bool", "bits", "void", "if", "else", "while", "for", "do", "select", "or", "break",
-                     "continue", "return", "accept", "assume", "assert"});
+    addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
+    addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
+    return addWords({"int",    "real",   "bool",   "bits",   "void",  "if",       "else",   "while",
+                     "for",    "do",     "select", "or",     "break", "continue", "return", "accept",
+                     "assume", "assert", "when",   "atomic", "idle",  "operation"});
   case Place::Formula:
     addKinds({SymbolKind::Fluent, SymbolKind::Assertion}, '1');
-    addKinds({SymbolKind::Action, SymbolKind::Channel}, '2');
+    addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Variable, SymbolKind::Parameter},
              '4');
     return addWords({"forall", "exists", "rigid", "X", "U", "W"});
@@ -453,7 +480,11 @@ void Completer::offer(Place place) {
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
     return addKinds({SymbolKind::Component}, '4');
   case Place::Labels:
-    addKinds({SymbolKind::Action, SymbolKind::Channel}, '1');
+    if (before.front().text == "channel") {
+      addKinds({SymbolKind::Record});
+      addWords({"buffer", "lossy", "duplicating", "reordering"});
+    }
+    addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '1');
     addKinds({SymbolKind::Set}, '2');
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::Constant, SymbolKind::Range}, '4');
     return addWords({"forall", "if", "then", "initially", "int", "real", "bool", "bits"});
@@ -465,6 +496,8 @@ void Completer::completeModel() {
     return;
   current = namesOf(parsed);
   readDefinition();
+  if (word(0) == ".")
+    addKinds({SymbolKind::Member}, '0');
   offer(placeFromTokens());
 }
 

@@ -88,11 +88,17 @@ const ast::IncludeDefinition *ParsedText::includeOf(SMLoc place) const {
   for (const ast::Definition *definition : definitions())
     if (const auto *include = dyn_cast<ast::IncludeDefinition>(definition)) {
       StringRef name = sources().getMemoryBuffer(buffer)->getBufferIdentifier();
-      if (name.ends_with(include->file.name))
+      if (include->isLibrary ? name.trim("<>") == include->file.name : name.ends_with(include->file.name))
         return include;
       found = include;
     }
   return found;
+}
+
+bool ParsedText::isInLibrary(SMLoc place) const {
+  unsigned buffer = sources().FindBufferContainingLoc(place);
+  return model &&
+         any_of(model->files(), [&](const ast::SourceFile &file) { return file.isLibrary && file.bufferId == buffer; });
 }
 
 Document::Document(std::string documentUri, std::string text, bool isProgram, int64_t number, PositionEncoding unit)
@@ -194,6 +200,8 @@ std::string Locator::uri(SMLoc place) const {
 }
 
 json::Object Locator::location(SMRange where) const {
+  if (parsed.isInLibrary(where.Start))
+    where = parsed.includeOf(where.Start)->file.range;
   return json::Object{{"uri", jsonText(uri(where.Start))}, {"range", range(where)}};
 }
 

@@ -58,6 +58,8 @@ public:
   llvm::ArrayRef<const ast::Definition *> definitions() const;
   /// The definition of the text that includes a file which `place` is in, directly or not; null if there is none.
   const ast::IncludeDefinition *includeOf(llvm::SMLoc place) const;
+  /// The library is part of the program, so an editor can neither open nor change it.
+  bool isInLibrary(llvm::SMLoc place) const;
 
   SymbolTable symbols;
   std::unique_ptr<Frontend> model;      ///< Of a model.

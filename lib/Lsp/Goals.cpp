@@ -9,6 +9,7 @@
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
 #include "tenon/Repair/ComponentMutation.h"
+#include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -94,7 +95,7 @@ static json::Object resultJson(const Snapshot &snapshot, const CheckResult &resu
   if (result.counterexample) {
     json::Array trace;
     for (const Counterexample::Step &step : result.counterexample->trace)
-      trace.push_back(jsonText(step.action));
+      trace.push_back(jsonText(step.shown()));
     entry["trace"] = std::move(trace);
   }
   if (result.vacuous)
@@ -119,7 +120,7 @@ static CheckOptions checkOptions(const ServerOptions &options) {
   check.language = options.language;
   VerifyOptions rules;
   rules.jobs = options.jobs;
-  check.runners = {interfaceGoals({}), ruleRunner(rules)};
+  check.runners = {interfaceGoals({}), dataRuleRunner({.jobs = rules.jobs}), ruleRunner(rules)};
   return check;
 }
 

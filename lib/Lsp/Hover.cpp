@@ -93,17 +93,16 @@ static std::string dataOf(const Model &model, StringRef name) {
   const ComponentModel *component = model.findComponent(name);
   if (!component)
     return "";
-  auto channels = [&](const std::vector<uint32_t> &numbers) {
-    std::string text;
+  auto sentence = [&](const char *verb, ArrayRef<uint32_t> numbers, bool isOperation) {
+    std::vector<std::string> names;
     for (uint32_t number : numbers)
-      text += (text.empty() ? "`" : ", `") + model.channels[number].name + "`";
-    return text;
+      if (model.channels[number].isOperation() == isOperation)
+        names.push_back("`" + model.channels[number].name + "`");
+    return names.empty() ? "" : verb + join(names, ", ") + ". ";
   };
-  std::string text;
-  if (!component->reads.empty())
-    text += "Reads from " + channels(component->reads) + ". ";
-  if (!component->writes.empty())
-    text += "Writes to " + channels(component->writes) + ". ";
+  std::string text = sentence("Reads from ", component->reads, false) +
+                     sentence("Writes to ", component->writes, false) + sentence("Offers ", component->reads, true) +
+                     sentence("Calls ", component->writes, true);
   return text.empty() ? "" : text + "\n\n";
 }
 
@@ -172,6 +171,7 @@ json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
     break;
   case SymbolKind::Action:
   case SymbolKind::Channel:
+  case SymbolKind::Operation:
     more = usersOf(table, occurrence.symbol);
     break;
   case SymbolKind::Process:

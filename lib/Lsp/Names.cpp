@@ -48,7 +48,8 @@ json::Value definitionsOf(const Snapshot &snapshot, SymbolId id) {
   const SymbolTable &table = snapshot.parsed.symbols;
   std::vector<Occurrence> uses = table.occurrencesOf(id);
   json::Array places;
-  if (table[id].kind == SymbolKind::Channel) {
+  if (table[id].kind == SymbolKind::Channel ||
+      (table[id].kind == SymbolKind::Action && table[id].definition.isValid())) {
     places.push_back(snapshot.locator.location(table[id].definition));
   } else if (table[id].kind == SymbolKind::Action) {
     std::set<const char *> seen;
@@ -72,7 +73,7 @@ json::Value definitionsOf(const Snapshot &snapshot, SymbolId id) {
 json::Value referencesTo(const Snapshot &snapshot, SymbolId symbol, bool withDefinitions) {
   json::Array places;
   for (const Occurrence &use : snapshot.parsed.symbols.occurrencesOf(symbol))
-    if (withDefinitions || !use.isDefinition)
+    if ((withDefinitions || !use.isDefinition) && !snapshot.parsed.isInLibrary(use.range.Start))
       places.push_back(snapshot.locator.location(use.range));
   return places;
 }
@@ -128,6 +129,11 @@ static int64_t outlineKind(SymbolKind kind) {
     return 1; // File
   case SymbolKind::Fluent:
     return 17; // Boolean
+  case SymbolKind::Record:
+    return 23; // Struct
+  case SymbolKind::Member:
+    return 8; // Field
+  case SymbolKind::Operation:
   case SymbolKind::Function:
     return 12;
   case SymbolKind::Channel:
@@ -158,7 +164,7 @@ json::Value outlineOf(const Snapshot &snapshot) {
   for (SymbolId id = 0; id < table.symbols().size(); ++id) {
     const Symbol &symbol = table[id];
     if (!symbol.definition.isValid() || !snapshot.parsed.isMain(symbol.definition.Start) ||
-        symbol.kind == SymbolKind::Variable)
+        symbol.kind == SymbolKind::Variable || symbol.kind == SymbolKind::Action)
       continue;
     json::Object entry = outlineEntry(snapshot, symbol.name, symbolKindName(symbol.kind), outlineKind(symbol.kind),
                                       symbol.extent, symbol.definition);

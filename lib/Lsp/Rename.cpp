@@ -106,6 +106,8 @@ json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, S
   if (snapshot.parsed.diagnostics().hasErrors())
     return refused("the text has syntax errors, where the name may stand unseen");
   std::vector<Occurrence> uses = table.occurrencesOf(occurrence.symbol);
+  if (any_of(uses, [&](const Occurrence &use) { return snapshot.parsed.isInLibrary(use.range.Start); }))
+    return refused("'" + symbol.name + "' is a name of the library");
   std::map<unsigned, std::string> texts = changedTexts(snapshot, uses, newName);
   const SourceMgr &sources = snapshot.parsed.sources();
   std::map<std::string, std::string> byPath;

@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 #include <map>
 
@@ -30,6 +31,9 @@ private:
   void declareVariables(SymbolId component, llvm::ArrayRef<const ast::Statement *> items);
   void declareVariables(SymbolId owner, const ast::Declaration &declaration);
   void declareChannels(const ast::ChannelDefinition &definition);
+  void declareRecord(const ast::StructDefinition &definition);
+  void declareFunction(Names &names, const ast::FunctionStatement &function);
+  void declareValues(const ast::SetDefinition &definition);
   void noteInstances(const ast::CompositeBody *body, llvm::ArrayRef<llvm::StringRef> prefixes);
 
   // Variables in scope.
@@ -84,14 +88,19 @@ private:
   void visit(const ast::SimpleStatement &step);
   void visit(const ast::TypeName &type);
   void declaration(const ast::Declaration &declaration);
+  void useVariable(SymbolId variable, llvm::ArrayRef<ast::Identifier> names);
+  void callee(const ast::LabelElement *label);
   std::optional<SymbolId> variableOf(SymbolId component, llvm::StringRef name) const;
 
   SymbolTable table;
-  Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions;
-  Names localNames; ///< Of the process at work.
+  Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions, records, functions;
+  llvm::StringMap<const ast::SetDefinition *> setDefinitions;
+  llvm::StringSet<> values;                      ///< The members of sets.
+  std::map<SymbolId, llvm::StringRef> typeNames; ///< Of variables and of the members of records.
+  Names localNames;                              ///< Of the process at work.
   std::optional<SymbolId> owner;
   std::vector<Scoped> scope;
-  /// Of each component: its variables, those of its functions as `f.x`, and its functions.
+  /// Of each component: its variables, those of its functions as `f.x`, and its functions. Of each record: its members.
   std::map<SymbolId, Names> members;
   llvm::StringMap<std::vector<SymbolId>> instances; ///< Components by the first part of a prefix.
 };
@@ -186,6 +195,7 @@ void SymbolCollector::declare(const ast::Definition &definition) {
   case ast::Definition::Kind::Range:
     return enter(ranges, SymbolKind::Range);
   case ast::Definition::Kind::Set:
+    declareValues(cast<ast::SetDefinition>(definition));
     return enter(sets, SymbolKind::Set);
   case ast::Definition::Kind::Process: {
     const ast::Modifiers &modifiers = cast<ast::ProcessDefinition>(definition).modifiers;
@@ -209,6 +219,10 @@ void SymbolCollector::declare(const ast::Definition &definition) {
     return declareComponent(cast<ast::ComponentDefinition>(definition));
   case ast::Definition::Kind::Channel:
     return declareChannels(cast<ast::ChannelDefinition>(definition));
+  case ast::Definition::Kind::Struct:
+    return declareRecord(cast<ast::StructDefinition>(definition));
+  case ast::Definition::Kind::Function:
+    return declareFunction(functions, *cast<ast::FunctionDefinition>(definition).function);
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
     return;
@@ -267,6 +281,16 @@ void SymbolCollector::visit(const ast::Definition &definition) {
       visit(label);
     }
     visit(channel->type);
+    visit(channel->capacity);
+  } else if (const auto *record = dyn_cast<ast::StructDefinition>(&definition)) {
+    owner = records.lookup(record->name.name);
+    for (const ast::Declaration &member : record->members) {
+      Region region(*this);
+      declaration(member);
+    }
+  } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition)) {
+    owner = (function->function->isOperation ? actions : functions).lookup(function->name.name);
+    visitFunction(*function->function);
   }
 }
 
@@ -367,6 +391,7 @@ void SymbolCollector::visit(const ast::Action &action) {
     visit(action.label);
   place(action.place);
   visit(action.value);
+  visit(action.statement);
 }
 
 void SymbolCollector::decoration(const ast::Decoration &decoration) {
@@ -453,6 +478,8 @@ void SymbolCollector::name(const ast::NameExpr &expr, bool isIndex) {
     return use(name, *variable);
   if (isUpper(expr.name))
     useFirst(name, {&constants, &ranges, &sets});
+  else if (values.contains(expr.name))
+    useAction(expr.name, expr.range);
 }
 
 void SymbolCollector::visit(const ast::Expr *expr) {
@@ -478,10 +505,11 @@ void SymbolCollector::visit(const ast::Expr *expr) {
   } else if (const auto *dotted = dyn_cast<ast::PathExpr>(expr)) {
     path(*dotted);
   } else if (const auto *call = dyn_cast<ast::CallExpr>(expr)) {
-    if (owner && members.contains(*owner))
-      useFirst(call->callee, {&members[*owner]});
+    callee(call->label);
     visit(call->width);
     expressions(call->arguments);
+  } else if (const auto *list = dyn_cast<ast::ListExpr>(expr)) {
+    expressions(list->items);
   } else if (const auto *conditional = dyn_cast<ast::ConditionalExpr>(expr)) {
     visit(conditional->condition);
     visit(conditional->whenTrue);
@@ -562,6 +590,41 @@ void SymbolCollector::declareChannels(const ast::ChannelDefinition &definition) 
       }
 }
 
+/// The members of a set that are single names, and so can be values.
+static std::vector<ast::Identifier> valueNames(const ast::SetDefinition &definition) {
+  std::vector<ast::Identifier> names;
+  for (const ast::LabelElement *label : definition.value->elements)
+    if (label->parts.size() == 1 && label->parts.front().kind == ast::LabelPart::Kind::Name)
+      names.push_back({label->parts.front().name, label->range});
+  return names;
+}
+
+void SymbolCollector::declareValues(const ast::SetDefinition &definition) {
+  setDefinitions.try_emplace(definition.name.name, &definition);
+  for (const ast::Identifier &value : valueNames(definition))
+    values.insert(value.name);
+}
+
+void SymbolCollector::declareRecord(const ast::StructDefinition &definition) {
+  owner = define(records, SymbolKind::Record, definition.name, definition.range);
+  for (const ast::Declaration &member : definition.members)
+    declareVariables(*owner, member);
+  owner.reset();
+}
+
+/// An operation belongs to the file, wherever it is defined.
+void SymbolCollector::declareFunction(Names &names, const ast::FunctionStatement &function) {
+  if (!function.isOperation) {
+    define(names, SymbolKind::Function, function.name, function.range);
+    return;
+  }
+  SymbolId id = action(function.name.name);
+  if (table.all[id].kind == SymbolKind::Action)
+    table.all[id] = {SymbolKind::Operation, function.name.name, function.name.range,
+                     function.range,        std::nullopt,       false};
+  use(function.name, id, /*isDefinition=*/true);
+}
+
 /// What properties can speak about: the variables that are declared outside of blocks, and those of functions.
 void SymbolCollector::declareComponent(const ast::ComponentDefinition &definition) {
   SymbolId component = define(processes, SymbolKind::Component, definition.name, definition.range);
@@ -578,13 +641,14 @@ void SymbolCollector::declareVariables(SymbolId component, ArrayRef<const ast::S
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
       declareVariables(component, declare->declaration);
     else if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
-      define(members[component], SymbolKind::Function, function->name, function->range);
+      declareFunction(members[component], *function);
   }
 }
 
 void SymbolCollector::declareVariables(SymbolId component, const ast::Declaration &declaration) {
+  SymbolKind kind = table.all[component].kind == SymbolKind::Record ? SymbolKind::Member : SymbolKind::DataVariable;
   for (const ast::Declarator &item : declaration.items)
-    define(members[component], SymbolKind::DataVariable, item.name, declaration.range);
+    typeNames[define(members[component], kind, item.name, declaration.range)] = declaration.type.name.name;
 }
 
 void SymbolCollector::noteInstances(const ast::CompositeBody *body, ArrayRef<StringRef> prefixes) {
@@ -629,8 +693,33 @@ std::optional<SymbolId> SymbolCollector::variableOf(SymbolId component, StringRe
   return entry == names->second.end() ? std::nullopt : std::optional<SymbolId>(entry->second);
 }
 
-/// `a[i]` within a component; `Client.pw`, `c[1].pw` in a property: the last name is a variable, those before it say
-/// whose.
+/// The first of the names is the variable, and each of the others a member of the one before.
+void SymbolCollector::useVariable(SymbolId variable, ArrayRef<ast::Identifier> names) {
+  use(names.front(), variable);
+  for (const ast::Identifier &name : names.drop_front()) {
+    auto record = records.find(typeNames[variable]);
+    std::optional<SymbolId> member = record == records.end() ? std::nullopt : variableOf(record->second, name.name);
+    if (!member)
+      return;
+    use(name, variable = *member);
+  }
+}
+
+/// A function of the component goes before one of the file, and that before an operation.
+void SymbolCollector::callee(const ast::LabelElement *label) {
+  if (label && owner && label->parts.size() == 1) {
+    ast::Identifier name{label->parts.front().name, label->range};
+    if (std::optional<SymbolId> own = variableOf(*owner, name.name);
+        own && table.all[*own].kind == SymbolKind::Function)
+      return use(name, *own);
+    if (useFirst(name, {&functions}))
+      return;
+  }
+  visit(label);
+}
+
+/// `a[i].id` within a component; `Client.pw`, `c[1].pw` in a property, where the names before the variable say whose it
+/// is.
 void SymbolCollector::path(const ast::PathExpr &path) {
   for (const ast::PathStep &step : path.steps)
     visit(step.index);
@@ -638,10 +727,15 @@ void SymbolCollector::path(const ast::PathExpr &path) {
   for (const ast::PathStep &step : path.steps)
     if (!step.name.name.empty())
       names.push_back(step.name);
-  if (const SymbolId *variable = inScope(path.root.name); variable && names.size() == 1)
-    return use(path.root, *variable);
+  if (const SymbolId *variable = inScope(path.root.name);
+      variable && (names.size() == 1 || typeNames.contains(*variable)))
+    return useVariable(*variable, names);
   std::vector<SymbolId> candidates;
   for (const ast::Identifier &name : ArrayRef(names).drop_back()) {
+    for (SymbolId component : candidates)
+      if (std::optional<SymbolId> variable = variableOf(component, name.name);
+          variable && records.contains(typeNames[*variable]))
+        return useVariable(*variable, ArrayRef(names).drop_front(&name - names.data()));
     if (auto entry = processes.find(name.name); entry != processes.end()) {
       use(name, entry->second);
       candidates = {entry->second};
@@ -661,38 +755,45 @@ void SymbolCollector::path(const ast::PathExpr &path) {
 void SymbolCollector::place(const ast::LabelElement *label) {
   if (!label)
     return;
-  bool isFirst = true;
+  std::vector<ast::Identifier> names;
   for (const ast::LabelPart &part : label->parts) {
-    const SymbolId *variable = isFirst && part.kind == ast::LabelPart::Kind::Name ? inScope(part.name) : nullptr;
-    isFirst = false;
-    if (variable)
-      use({part.name, part.range}, *variable);
+    if (part.kind == ast::LabelPart::Kind::Name)
+      names.push_back({part.name, part.range});
     else if (part.kind == ast::LabelPart::Kind::Index)
       visit(part.index);
   }
+  if (const SymbolId *variable = inScope(label->parts.front().name))
+    useVariable(*variable, names);
 }
 
 void SymbolCollector::visit(const ast::TypeName &type) {
   visit(type.width);
   if (type.kind == ast::TypeName::Kind::Named)
-    useFirst(type.name, {&ranges, &sets, &constants});
+    useFirst(type.name, {&records, &ranges, &sets, &constants});
+  // Only a set that is used as a type defines its members.
+  if (const ast::SetDefinition *set = setDefinitions.lookup(type.name.name))
+    for (const ast::Identifier &value : valueNames(*set))
+      if (Symbol &symbol = table.all[action(value.name)]; !symbol.definition.isValid()) {
+        symbol.definition = value.range;
+        symbol.extent = set->range;
+      }
   visit(type.low);
   visit(type.high);
-  visit(type.size);
+  expressions(type.sizes);
 }
 
 void SymbolCollector::declaration(const ast::Declaration &declaration) {
   visit(declaration.type);
   for (const ast::Declarator &item : declaration.items) {
-    visit(item.size);
+    expressions(item.sizes);
     visit(item.initial);
-    expressions(item.cells);
     // Those outside of blocks are known already.
     std::optional<SymbolId> member = owner ? variableOf(*owner, item.name.name) : std::nullopt;
     if (member && table.all[*member].definition.Start == item.name.range.Start)
       scope.push_back({item.name.name, *member});
     else
       bind(SymbolKind::DataVariable, item.name, declaration.range);
+    typeNames[scope.back().symbol] = declaration.type.name.name;
   }
 }
 
@@ -711,8 +812,12 @@ void SymbolCollector::visitFunction(const ast::FunctionStatement &function) {
   visit(function.result);
   for (const ast::Formal &formal : function.formals) {
     visit(formal.type);
+    if (formal.name.name.empty())
+      continue;
     bind(SymbolKind::DataVariable, formal.name, {formal.type.range.Start, formal.name.range.End});
+    typeNames[scope.back().symbol] = formal.type.name.name;
   }
+  visit(function.guard);
   visit(function.body);
   if (!owner)
     return;
@@ -765,6 +870,13 @@ void SymbolCollector::visit(const ast::Statement *statement) {
     visit(claim->condition);
   } else if (const auto *step = dyn_cast<ast::StepStatement>(statement)) {
     visit(step->step);
+  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
+    visit(atomic->body);
+  } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
+    visit(guarded->condition);
+    visit(guarded->step);
+  } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
+    visit(idle->marked);
   }
 }
 
@@ -781,9 +893,7 @@ void SymbolCollector::visit(const ast::SimpleStatement &step) {
     place(step.target);
     break;
   case Kind::Call:
-    if (owner && step.target && !step.target->parts.empty())
-      if (std::optional<SymbolId> function = variableOf(*owner, step.target->parts.front().name))
-        use({step.target->parts.front().name, step.target->parts.front().range}, *function);
+    callee(step.target);
     break;
   }
   place(step.place);

@@ -43,12 +43,16 @@ void writeAut(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
     std::replace(labels.begin(), labels.end(), autLabel("i"), visible);
     labels[TauAction] = "i";
   }
-  os << "des(0," << lts.transitionCount() << ',' << lts.stateCount() << ")\n";
+  os << "des(0," << lts.transitionCount() + llvm::count(lts.idleStates(), true) << ',' << lts.stateCount() << ")\n";
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s)) {
       os << '(' << s << ',' << labels[t.action] << ',';
       t.target == ErrorState ? os << "-1)\n" : os << t.target << ")\n";
     }
+  // The format has no marks. To other tools, a state with this loop is no deadlock either.
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    if (lts.isIdle(s))
+      os << '(' << s << ',' << autLabel(IdleStateMark) << ',' << s << ")\n";
 }
 
 //===----------------------------------------------------------------------===//
@@ -63,7 +67,7 @@ constexpr uint64_t MaxStates = (uint64_t(1) << 31) - 1;
 class AutReader {
 public:
   AutReader(llvm::StringRef text, const std::shared_ptr<LabelTable> &table, DiagnosticEngine &diagnostics)
-      : cursor(text, diagnostics), labels(table, diagnostics), builder(table) {}
+      : cursor(text, diagnostics), labels(table, diagnostics), builder(table), labelTable(*table) {}
   std::optional<Lts> read(std::string name);
 
 private:
@@ -87,6 +91,7 @@ private:
   TextCursor cursor;
   ImportedLabels labels;
   LtsBuilder builder;
+  const LabelTable &labelTable;
   uint64_t wantedTransitions = 0, states = 0;
   StateId initial = 0;                         ///< In the file; it changes places with 0, where an Lts begins.
   llvm::StringRef transitionsText, statesText; ///< In the header.
@@ -250,7 +255,10 @@ bool AutReader::readTransition() {
   std::optional<StateId> to = state(/*isTarget=*/true);
   if (!to || !expect(')') || !expectEndOfLine())
     return false;
-  builder.add(*from, *action, *to);
+  if (*from == *to && labelTable.text(*action) == IdleStateMark)
+    builder.setIdle(*from);
+  else
+    builder.add(*from, *action, *to);
   return true;
 }
 

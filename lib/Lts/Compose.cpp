@@ -22,8 +22,12 @@ public:
 
   Visit expanded(unsigned, StateId s, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
     rowStart.push_back(rowStart.back() + successors.size() - first);
-    if (successors.size() == first && product.isEnd(vector))
+    if (successors.size() == first && product.isEnd(vector)) {
       ends.push_back(s);
+    } else if (product.isIdle(vector)) {
+      idle.resize(s);
+      idle.push_back(true);
+    }
     return Visit::Continue;
   }
   void transition(unsigned, Action action, StateId target) {
@@ -43,6 +47,7 @@ private:
   std::vector<size_t> rowStart{0};
   std::deque<std::vector<Transition>> pieces{1};
   std::vector<StateId> ends;
+  std::vector<bool> idle;
 };
 
 /// Keeps the state vectors, too, and ends where there are too many.
@@ -109,7 +114,7 @@ Lts RowCollector::finish(LtsBuilder::Keep keep) {
     isRenumbered = true;
   }
   return LtsBuilder::fromRows(network.name, alphabet, std::move(rowStart), std::move(transitions), end,
-                              isRenumbered ? keep : LtsBuilder::Keep::All);
+                              isRenumbered ? keep : LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
 
 llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics) {
@@ -147,7 +152,9 @@ static Lts inOrder(const Lts &lts, const std::vector<StateId> &order) {
     numberOf[order[i]] = static_cast<StateId>(i);
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
+  std::vector<bool> idle;
   for (StateId s : order) {
+    idle.push_back(lts.isIdle(s));
     for (const Transition &t : lts.successors(s))
       transitions.push_back({t.action, t.target == ErrorState ? ErrorState : numberOf[t.target]});
     rowStart.push_back(transitions.size());
@@ -156,7 +163,7 @@ static Lts inOrder(const Lts &lts, const std::vector<StateId> &order) {
   if (end)
     end = numberOf[*end] == ErrorState ? std::nullopt : std::optional(numberOf[*end]);
   return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(transitions), end,
-                              LtsBuilder::Keep::All);
+                              LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
 
 llvm::Expected<std::optional<ComposedStates>> composeUpTo(const Network &network, uint64_t maxStates,

@@ -264,13 +264,8 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-} // namespace
-
-namespace detail {
-
-SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
-                                 const Budget &budget, CompositionalStatistics *statistics) {
-  CommonAlphabet common(network);
+SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, ReductionGoals goals,
+                             const Budget &budget, CompositionalStatistics *statistics) {
   CompositionalReducer reducer(common, goals, budget);
   reducer.stateLimit = options.maxStates;
   std::shared_ptr<const Group> root = reducer.run();
@@ -289,12 +284,34 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
     findTo(RunGoal::Ending::Error, result.error);
   if (root && reducer.deadlockPossible())
     findTo(RunGoal::Ending::Stable, result.deadlock);
-  if (options.stopAtFirst)
-    keepShorter(result);
   result.statistics.states = reducer.totalStates + finder.stateCount();
   result.statistics.transitions = reducer.totalTransitions;
   if (statistics)
     *statistics = reducer.statistics;
+  return result;
+}
+
+} // namespace
+
+namespace detail {
+
+SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
+                                 const Budget &budget, CompositionalStatistics *statistics) {
+  SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, budget, statistics);
+  // The end mark tells of one condition for a rest, so each further one takes a search of its own.
+  RestRule rule(network);
+  goals.error = false;
+  for (const RestRule::Cover &cover : rule.covers()) {
+    if (!goals.deadlock || !rule.isPossible() || result.deadlock || result.limit != Budget::Limit::None)
+      break;
+    SafetySearch more = reduceAndSearch(CommonAlphabet(network, cover), options, goals, budget, nullptr);
+    result.deadlock = std::move(more.deadlock);
+    result.limit = more.limit;
+    result.statistics.states += more.statistics.states;
+    result.statistics.transitions += more.statistics.transitions;
+  }
+  if (options.stopAtFirst)
+    keepShorter(result);
   return result;
 }
 

@@ -14,7 +14,8 @@ namespace tenon::detail {
 //===----------------------------------------------------------------------===//
 
 /// The labels are replaced by their numbers, so that the table of the network does not get new ones.
-CommonAlphabet::CommonAlphabet(const Network &source) : net(source) {
+CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
+    : net(source), rule(source), cover(std::move(cover)) {
   std::vector<LabelId> labels;
   for (const Component &c : net.components)
     llvm::append_range(labels, c.lts->alphabet().labels());
@@ -25,22 +26,6 @@ CommonAlphabet::CommonAlphabet(const Network &source) : net(source) {
   for (Action a = 1; a <= labelCount + 2; ++a)
     all.push_back(numbers->intern(std::to_string(a)));
   actions = Alphabet(numbers, std::move(all));
-  hasEnd = canTerminate();
-}
-
-/// Whether the END rule can be met: some component counts as terminating, and those that do have all labels. Otherwise
-/// END is a deadlock.
-bool CommonAlphabet::canTerminate() const {
-  llvm::BitVector terminating(labelCount + 1);
-  bool some = false;
-  for (const Component &c : net.components) {
-    if (!c.lts->end() || (net.ltsaEndRule && c.lts->end() == Lts::initial()))
-      continue;
-    some = true;
-    for (LabelId label : c.lts->alphabet().labels())
-      terminating.set(*names.find(label));
-  }
-  return some && terminating.count() == labelCount;
 }
 
 Lts CommonAlphabet::component(uint32_t index) const {
@@ -54,7 +39,7 @@ Lts CommonAlphabet::component(uint32_t index) const {
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s))
       transitions.push_back({global[t.action], t.target});
-    if (hasEnd && lts.end() == s)
+    if (sharesEndMark(index) ? rule.allows(index, s) : lts.end() == s && llvm::is_contained(cover, index))
       transitions.push_back({endMark(), s});
     rowStart.push_back(transitions.size());
   }
@@ -66,7 +51,7 @@ std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
   std::vector<Action> result;
   for (LabelId label : lts.alphabet().labels())
     result.push_back(*names.find(label));
-  if (hasEnd && lts.end())
+  if (sharesEndMark(index))
     result.push_back(endMark());
   return result;
 }

@@ -1,14 +1,16 @@
 //===- CompositionalReducer.h - Groups of components ------------*- C++ -*-===//
 //
 // All LTSs here are over one alphabet: the labels of the network, and two marks. The end mark is a loop of a
-// component's END and takes part in composition like a label that all components with END share, so that a group offers
-// it when all of these are in END. The divergence mark is a loop of states that move silently for ever and silently
-// nowhere else; it belongs to each component alone.
+// component's END and idle states and takes part in composition like a label that all components with such states
+// share, so that a group offers it when all of these rest. The divergence mark is a loop of states that move silently
+// for ever and silently nowhere else; it belongs to each component alone.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_LTS_COMPOSITIONALREDUCER_H
 #define TENON_LIB_LTS_COMPOSITIONALREDUCER_H
+
+#include "RestRule.h"
 
 #include "tenon/Lts/Compositional.h"
 #include "tenon/Lts/Minimize.h"
@@ -40,7 +42,9 @@ struct Group {
 /// The labels and components of a network as the reduction sees them.
 class CommonAlphabet {
 public:
-  explicit CommonAlphabet(const Network &source);
+  /// With a cover, the end mark is a loop of the END of its members that nobody shares, so that a group offers it when
+  /// one of them has ended.
+  explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
 
   const Network &network() const { return net; }
   const Alphabet &alphabet() const { return actions; }
@@ -56,13 +60,14 @@ public:
   std::vector<uint32_t> componentsWith(Action action) const;
 
 private:
-  bool canTerminate() const;
+  bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }
 
   const Network &net;
   Alphabet names;   ///< Of the network.
   Alphabet actions; ///< Numbers instead of names, and the marks.
   Action labelCount;
-  bool hasEnd;
+  RestRule rule;
+  RestRule::Cover cover;
 };
 
 /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` for the transitions of a pair of states, before

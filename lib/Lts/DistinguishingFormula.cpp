@@ -164,9 +164,11 @@ private:
 
   Pieces pieces(const Distinction &step) const {
     Pieces result;
-    bool isMark = step.action > alphabet.size();
+    // A run may go on from an idle state, so its mark is written as a step that stays there.
+    bool isIdle = step.action == graph.idleMark;
+    bool isMark = step.action > alphabet.size() && !isIdle;
     std::string mark = step.action == graph.errorMark ? "ERROR" : "END";
-    std::string label = isMark ? "tau" : alphabet.text(step.action).str();
+    std::string label = isMark ? "tau" : isIdle ? "IDLE" : alphabet.text(step.action).str();
     if (equivalence == Equivalence::Branching) {
       append(result, step.onFirst ? "(" : "!(");
       appendList(result, step.along, " && ", "true");

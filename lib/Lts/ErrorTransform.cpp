@@ -16,8 +16,7 @@ static Dangers findDangers(const Lts &lts) {
 template <typename TargetOf> static Lts mapTargets(const Lts &lts, TargetOf targetOf) {
   LtsBuilder builder(lts.alphabet());
   builder.reserveStates(lts.stateCount());
-  if (lts.end())
-    builder.setEnd(*lts.end());
+  builder.copyMarks(lts);
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (std::optional<StateId> target = targetOf(s, t))

@@ -31,7 +31,7 @@ public:
         return watch.error("weak bisimulation");
     }
     return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(kept), lts.end(),
-                                LtsBuilder::Keep::Reachable);
+                                LtsBuilder::Keep::Reachable, Lts::initial(), lts.idleStates());
   }
 
 private:

@@ -22,6 +22,12 @@ void writeJson(const Lts &lts, llvm::json::OStream &json) {
     json.attribute("states", lts.stateCount());
     json.attribute("initial", Lts::initial());
     json.attribute("end", lts.end() ? llvm::json::Value(*lts.end()) : llvm::json::Value(nullptr));
+    if (lts.hasIdle())
+      json.attributeArray("idle", [&] {
+        for (StateId s = 0; s < lts.stateCount(); ++s)
+          if (lts.isIdle(s))
+            json.value(s);
+      });
     json.attributeArray("alphabet", [&] {
       for (Action a = 1; a < texts.size(); ++a)
         json.value(texts[a]);

@@ -343,6 +343,8 @@ void FspWriter::writeState(StateId s, llvm::raw_ostream &os) {
   std::string head = isAccepting ? reference(s) + "@ = " : (s == Lts::initial() ? name : localName(s)) + " = ";
   if (options.property && s == Lts::initial() && !isAccepting)
     head = "property " + head;
+  if (lts.isIdle(s) && !options.property)
+    head = "idle " + head;
   os << head;
   llvm::MapVector<uint64_t, std::vector<LabelParts>> labelsTo; // ErrorState cannot be a key of 32 bits.
   for (const Transition &t : lts.successors(s))

@@ -53,7 +53,9 @@ void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
     llvm::SmallMapVector<uint64_t, llvm::SmallVector<Action, 4>, 4> actionsTo; // ErrorState cannot be a key of 32 bits.
     for (const Transition &t : lts.successors(s))
       actionsTo[t.target].push_back(t.action);
-    if (actionsTo.empty() && s != 0 && s != lts.end())
+    if (lts.isIdle(s))
+      os << "  " << s << " [shape=doublecircle, style=dashed, " << IdleStateMark << "=true];\n";
+    else if (actionsTo.empty() && s != 0 && s != lts.end())
       os << "  " << s << ";\n";
     for (const auto &[target, actions] : actionsTo) {
       os << "  " << s << " -> ";

@@ -22,6 +22,7 @@ namespace {
 struct DotAttributes {
   std::optional<std::string> label, shape, style, peripheries;
   llvm::StringRef labelText; ///< As it is written.
+  bool isIdle = false;
 };
 
 /// What `node [...]` and `edge [...]` give to those that are mentioned first behind them.
@@ -153,6 +154,8 @@ bool DotReader::readAttribute(DotAttributes &attributes) {
   if (name == "label") {
     attributes.label = value;
     attributes.labelText = where;
+  } else if (name == IdleStateMark) {
+    attributes.isIdle = value == "true";
   } else if (name == "shape") {
     attributes.shape = value;
   } else if (name == "style") {
@@ -420,6 +423,8 @@ bool DotReader::build() {
       continue;
     }
     stateOf[node] = builder.addState();
+    if (nodes[node].attributes.isIdle)
+      builder.setIdle(stateOf[node]);
     if (nodes[node].isEnd())
       end = stateOf[node];
   }

@@ -58,7 +58,10 @@ llvm::Error writeHoa(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
   writePropositions(lts, hasTau, style, os);
   os << "--BODY--\n";
   for (StateId s = 0; s < lts.stateCount(); ++s) {
-    os << "State: " << s << (s == lts.end() ? " \"END\"\n" : "\n");
+    os << "State: " << s;
+    if (lts.isIdle(s))
+      os << " \"" << IdleStateMark << '"';
+    os << (s == lts.end() ? " \"END\"\n" : "\n");
     for (const Transition &t : lts.successors(s))
       os << "[@" << (hasTau ? t.action : t.action - 1) << "] " << (t.target == ErrorState ? error : t.target) << '\n';
   }
@@ -559,6 +562,8 @@ void HoaReader::build() {
       return;
     bool isEnd = isDead && state.name == "END";
     stateOf[number] = isEnd && end ? *end : builder.addState();
+    if (state.name == IdleStateMark)
+      builder.setIdle(stateOf[number]);
     if (isEnd)
       end = stateOf[number];
   };

@@ -78,20 +78,23 @@ ReplayOutcome Interpreter::outcome(const Configuration &c) const {
   return isTermination(c) ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;
 }
 
-/// All components that have END are there, and no other component has a label of its own.
+/// Each component is at its END, is idle, or has neither kind of state and only labels of those at their END.
 bool Interpreter::isTermination(const Configuration &c) const {
   std::set<LabelId> terminating, others;
-  bool some = false;
+  bool some = false, allIdle = !c.empty();
   for (size_t i = 0; i < c.size(); ++i) {
     const Lts &lts = *network.components[i].lts;
-    if (lts.end() && c[i] != *lts.end())
+    if (lts.isIdle(c[i]))
+      continue;
+    allIdle = false;
+    if ((lts.end() || lts.hasIdle()) && lts.end() != c[i])
       return false;
     bool counts = lts.end() && !(network.ltsaEndRule && *lts.end() == Lts::initial());
     some |= counts;
     for (LabelId label : lts.alphabet().labels())
       (counts ? terminating : others).insert(label);
   }
-  return some && llvm::all_of(others, [&](LabelId label) { return terminating.count(label) != 0; });
+  return (some || allIdle) && llvm::all_of(others, [&](LabelId label) { return terminating.count(label) != 0; });
 }
 
 } // namespace tenon

@@ -57,6 +57,20 @@ Lts Lts::renamed(std::string name) const {
   return copy;
 }
 
+Lts Lts::withIdle(std::vector<bool> flags) && {
+  idle = std::move(flags);
+  normalizeIdle();
+  return std::move(*this);
+}
+
+void Lts::normalizeIdle() {
+  assert(idle.size() <= stateCount() && "only states are idle");
+  if (endState && isIdle(*endState))
+    idle[*endState] = false;
+  while (!idle.empty() && !idle.back())
+    idle.pop_back();
+}
+
 //===----------------------------------------------------------------------===//
 // LtsBuilder
 //===----------------------------------------------------------------------===//
@@ -112,10 +126,29 @@ void Lts::renumberFrom(StateId start) {
   rowStart = std::move(newStart);
   if (endState)
     endState = numberOf[*endState] == ErrorState ? std::nullopt : std::optional(numberOf[*endState]);
+  if (hasIdle()) {
+    std::vector<bool> newIdle(order.size());
+    for (StateId s : order)
+      newIdle[numberOf[s]] = isIdle(s);
+    idle = std::move(newIdle);
+  }
+}
+
+void LtsBuilder::setIdle(StateId s) {
+  assert(s != ErrorState && "ERROR is no state");
+  if (s >= idle.size())
+    idle.resize(s + size_t(1));
+  idle[s] = true;
+}
+
+void LtsBuilder::copyMarks(const Lts &lts) {
+  endState = lts.end();
+  idle = lts.idleStates();
 }
 
 Lts LtsBuilder::fromRows(std::string name, const Alphabet &alphabet, std::vector<size_t> rowStart,
-                         std::vector<Transition> transitions, std::optional<StateId> end, Keep keep, StateId initial) {
+                         std::vector<Transition> transitions, std::optional<StateId> end, Keep keep, StateId initial,
+                         std::vector<bool> idle) {
   assert(rowStart.size() >= 2 && rowStart.back() == transitions.size() && "rows cover the transitions");
   assert(initial + size_t(1) < rowStart.size() && "an LTS has an initial state");
   assert((keep == Keep::Reachable || initial == 0) && "state 0 is initial");
@@ -125,10 +158,12 @@ Lts LtsBuilder::fromRows(std::string name, const Alphabet &alphabet, std::vector
   lts.rowStart = std::move(rowStart);
   lts.transitions = std::move(transitions);
   lts.endState = end;
+  lts.idle = std::move(idle);
   assert((!end || lts.successors(*end).empty()) && "END has no transitions");
   lts.normalizeRows();
   if (keep == Keep::Reachable)
     lts.renumberFrom(initial);
+  lts.normalizeIdle();
   return lts;
 }
 
@@ -172,7 +207,8 @@ Lts LtsBuilder::build(std::string name, Keep keep, StateId initial) {
   states = 0;
   edges = {};
   extraLabels = {};
-  return fromRows(std::move(name), alphabet, std::move(rowStart), std::move(transitions), end, keep, initial);
+  return fromRows(std::move(name), alphabet, std::move(rowStart), std::move(transitions), end, keep, initial,
+                  std::exchange(idle, {}));
 }
 
 } // namespace tenon

@@ -45,6 +45,14 @@ Partition canonicalPartition(llvm::ArrayRef<uint32_t> classOf, StateId states) {
   return result;
 }
 
+std::vector<bool> idleBlocks(const Lts &lts, const Partition &partition) {
+  std::vector<bool> idle(lts.hasIdle() ? partition.blockCount : 0);
+  for (StateId s = 0; s < lts.idleStates().size(); ++s)
+    if (lts.isIdle(s))
+      idle[partition.blockOf[s]] = true;
+  return idle;
+}
+
 Lts quotient(const Lts &lts, const Partition &partition, bool silentInside, LtsBuilder::Keep keep) {
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
@@ -80,7 +88,8 @@ Lts quotient(const Lts &lts, const Partition &partition, bool silentInside, LtsB
   std::optional<StateId> end;
   if (lts.end())
     end = partition.blockOf[*lts.end()];
-  return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(transitions), end, keep);
+  return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(transitions), end, keep,
+                              Lts::initial(), idleBlocks(lts, partition));
 }
 
 llvm::Expected<Lts> minimized(const Lts &lts, Equivalence equivalence, const Budget &budget) {

@@ -256,7 +256,18 @@ bool Product::isEnd(const uint64_t *vector) const {
   for (auto [c, component] : llvm::enumerate(net.components))
     if (component.lts->end() && component.lts->end() != componentState(vector, c))
       return false;
-  return true;
+  return !restRule.hasIdle() || mayRest(vector);
+}
+
+bool Product::mayRest(const uint64_t *vector) const {
+  if (!restRule.isPossible())
+    return false;
+  for (size_t c = 0; c < net.components.size(); ++c)
+    if (!restRule.allows(c, componentState(vector, c)))
+      return false;
+  return llvm::all_of(restRule.covers(), [&](const RestRule::Cover &cover) {
+    return llvm::any_of(cover, [&](uint32_t c) { return net.components[c].lts->end() == componentState(vector, c); });
+  });
 }
 
 LabelId Product::visible(Action action) const {

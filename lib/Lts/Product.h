@@ -13,6 +13,8 @@
 #ifndef TENON_LIB_LTS_PRODUCT_H
 #define TENON_LIB_LTS_PRODUCT_H
 
+#include "RestRule.h"
+
 #include "tenon/Lts/Compose.h"
 
 #include "llvm/ADT/bit.h"
@@ -89,6 +91,10 @@ public:
   StateId observerState(const uint64_t *vector) const { return componentState(vector, net.components.size()); }
   /// Whether a state without successors is successful termination.
   bool isEnd(const uint64_t *vector) const;
+  /// Whether the network has idle states and may rest in this state, which may have successors.
+  bool isIdle(const uint64_t *vector) const { return restRule.hasIdle() && mayRest(vector); }
+  /// Whether a state without successors is no deadlock.
+  bool mayRest(const uint64_t *vector) const;
   /// Whether a trace (tau counted as a label) leads to at most one state.
   bool isDeterministic() const { return deterministic; }
   /// Whether some component or the observer has a transition to ERROR.
@@ -176,6 +182,7 @@ private:
   bool deterministic = true;
   bool error = false;
   bool canTerminate = false;
+  RestRule restRule{net};
   bool gathers = false; ///< Enabled actions are gathered from rows; there are no bit sets but lowSet.
 };
 

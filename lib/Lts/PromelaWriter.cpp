@@ -6,6 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "RestRule.h"
+
 #include "tenon/Lts/Formats.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -207,28 +209,25 @@ void PromelaWriter::addTau() {
     addOption({alwaysFails ? "" : "(" + join(failing, " || ") + ")"}, {"assert(false)"});
 }
 
-/// The states without steps that are successful termination (see Product::isEnd).
+/// The states without steps that are no deadlock.
 std::optional<std::string> PromelaWriter::terminationGuard() const {
-  DenseSet<LabelId> terminating;
-  bool some = false;
-  for (const Component &component : net.components) {
-    std::optional<StateId> end = component.lts->end();
-    if (!end || (net.ltsaEndRule && *end == Lts::initial()))
-      continue;
-    some = true;
-    for (LabelId label : component.lts->alphabet().labels())
-      terminating.insert(label);
-  }
-  if (!some)
+  detail::RestRule rule(net);
+  if (!rule.isPossible())
     return std::nullopt;
   std::vector<std::string> guard;
+  if (rule.hasIdle()) // Idle components go on as long as they can.
+    guard.emplace_back("timeout");
+  for (const detail::RestRule::Cover &cover : rule.covers()) {
+    std::vector<std::string> ended;
+    for (uint32_t c : cover)
+      ended.push_back(isIn(c, *net.components[c].lts->end()));
+    guard.push_back("(" + join(ended, " || ") + ")");
+  }
   for (auto [c, component] : enumerate(net.components)) {
     const Lts &lts = *component.lts;
-    if (any_of(lts.alphabet().labels(), [&](LabelId label) { return !terminating.contains(label); }))
-      return std::nullopt;
     std::vector<StateId> quiet;
     for (StateId s = 0; s < lts.stateCount(); ++s)
-      if (lts.end() ? lts.end() == s : lts.successors(s, TauAction).empty())
+      if (rule.constrains(c) ? rule.allows(c, s) : lts.successors(s, TauAction).empty())
         quiet.push_back(s);
     std::string condition = isIn(c, quiet);
     if (!condition.empty())

@@ -79,7 +79,7 @@ template <unsigned Words> void ReducedExplorer<Words>::expand(const uint64_t *st
 /// Looks for violations among the successors; false if the search has found all it wants.
 template <unsigned Words> bool ReducedExplorer<Words>::look(StateId s) {
   if (buffer.size() == 0) {
-    if (options.wantDeadlock && !deadlock && !product.isEnd(table.vector(s)))
+    if (options.wantDeadlock && !deadlock && !product.mayRest(table.vector(s)))
       deadlock = s;
   } else if (canError && !error) {
     for (size_t i = 0; i < buffer.size() && !error; ++i)

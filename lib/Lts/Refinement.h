@@ -48,6 +48,9 @@ llvm::Expected<Partition> refineWeak(const Lts &lts, const Budget &budget);
 /// Renumbers blocks in order of their least state. `classOf` may have one more entry, the class of ERROR.
 Partition canonicalPartition(llvm::ArrayRef<uint32_t> classOf, StateId states);
 
+/// A flag for each block with an idle member.
+std::vector<bool> idleBlocks(const Lts &lts, const Partition &partition);
+
 /// One state for each block, with the transitions between blocks. Transitions into the error block go to ERROR; its
 /// state keeps nothing but a silent transition into ERROR. For strong bisimilarity the first member of a block speaks
 /// for all; otherwise (`silentInside`) all members do, and silent transitions within a block are dropped.

@@ -45,8 +45,11 @@ Union disjointUnion(const Lts &left, const Lts &right) {
   std::optional<StateId> end = left.end();
   if (!end && right.end())
     end = place(*right.end());
-  Lts both =
-      LtsBuilder::fromRows("", alphabet, std::move(rowStart), std::move(transitions), end, LtsBuilder::Keep::All);
+  std::vector<bool> idle = left.idleStates();
+  idle.resize(offset);
+  llvm::append_range(idle, right.idleStates());
+  Lts both = LtsBuilder::fromRows("", alphabet, std::move(rowStart), std::move(transitions), end, LtsBuilder::Keep::All,
+                                  Lts::initial(), std::move(idle));
   return {std::move(both), place(Lts::initial())};
 }
 

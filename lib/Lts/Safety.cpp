@@ -77,7 +77,7 @@ template <typename Explorer>
 Visit SafetyVisitor<Explorer>::expanded(unsigned worker, StateId s, const uint64_t *vector,
                                         const SuccessorBuffer &successors, size_t first) {
   if (successors.size() == first) {
-    if (options.wantDeadlock && !product.isEnd(vector))
+    if (options.wantDeadlock && !product.mayRest(vector))
       record(deadlock, found[worker].deadlocks, deadlockSeen, s);
   } else if (canError) {
     for (size_t i = first; i < successors.size(); ++i)

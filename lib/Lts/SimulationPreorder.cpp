@@ -81,7 +81,7 @@ void SimulationRefiner::groupNodes() {
 
 /// The groups that offer all that a group does: among those that offer its rarest action.
 void SimulationRefiner::findCandidates() {
-  std::vector<std::vector<uint32_t>> offering(graph.endMark + size_t(1));
+  std::vector<std::vector<uint32_t>> offering(graph.idleMark + size_t(1));
   for (uint32_t group = 0; group < groups.size(); ++group)
     for (Action action : offers[group])
       offering[action].push_back(group);
@@ -278,7 +278,7 @@ llvm::Expected<Lts> minimizedBySimulation(const Lts &lts, const Budget &budget) 
   if (lts.end())
     end = classes.blockOf[*lts.end()];
   return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(transitions), end,
-                              LtsBuilder::Keep::Reachable);
+                              LtsBuilder::Keep::Reachable, Lts::initial(), idleBlocks(lts, classes));
 }
 
 } // namespace tenon

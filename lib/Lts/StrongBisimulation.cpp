@@ -116,6 +116,8 @@ private:
       signature.push_back(uint64_t(t.action) << 32 | partition.of(std::min(t.target, states)));
     }
     sortFrom(actionBegin);
+    if (lts.isIdle(s))
+      signature.push_back(~uint64_t(2));
   }
 
   size_t sortFrom(size_t begin) {
@@ -227,7 +229,7 @@ public:
     assert(lts.transitionCount() < None && "transitions are numbered by 32 bits");
   }
 
-  /// Bisimilarity; `start` must not be finer, and separate ERROR and END from the other states.
+  /// Bisimilarity; `start` must not be finer, and separate ERROR, END and idle states from the other states.
   llvm::Expected<Partition> run(const RoundPartition &start) {
     indexTransitions();
     std::vector<uint32_t> order(states + 1);

@@ -1,11 +1,11 @@
 //===- Symmetry.h - Automorphisms of a product ------------------*- C++ -*-===//
 //
 // A permutation of labels is an automorphism of a network if every component, its labels permuted, is isomorphic to a
-// component of the network, by a bijection of states that keeps the initial state, END and ERROR, so that the
-// components are permuted too; and if it keeps priority. (Hiding changes neither deadlocks nor ERROR.) Reachable states
-// are mapped to reachable ones, deadlocks to deadlocks, and moves to ERROR to such moves, so a search may replace each
-// state by another of its orbit (Ip and Dill, "Better verification through symmetry", 1996). Any one is sound; the
-// fewer there are for an orbit, the smaller the search.
+// component of the network, by a bijection of states that keeps the initial state, idle states, END and ERROR, so that
+// the components are permuted too; and if it keeps priority. (Hiding changes neither deadlocks nor ERROR.) Reachable
+// states are mapped to reachable ones, deadlocks to deadlocks, and moves to ERROR to such moves, so a search may
+// replace each state by another of its orbit (Ip and Dill, "Better verification through symmetry", 1996). Any one is
+// sound; the fewer there are for an orbit, the smaller the search.
 //
 // Candidates are permutations of index values, a value being a part of a label between dots: of those that follow a
 // certain prefix (`phil.`), of those at a certain position, and of those everywhere. Two values are

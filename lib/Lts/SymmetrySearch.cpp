@@ -72,7 +72,7 @@ bool Verifier::matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> lo
   std::vector<Transition> row;
   for (size_t i = 0; i < queue.size(); ++i) {
     StateId s = queue[i];
-    if ((a.end() == s) != (b.end() == map[s]))
+    if ((a.end() == s) != (b.end() == map[s]) || a.isIdle(s) != b.isIdle(map[s]))
       return false;
     row.assign(a.successors(s).begin(), a.successors(s).end());
     llvm::ArrayRef<Transition> other = b.successors(map[s]);
@@ -103,7 +103,8 @@ bool Verifier::matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> lo
 std::optional<ComponentMove> Verifier::isomorphism(uint32_t from, uint32_t to, const ActionMap &images) {
   const Lts &a = *network.components[from].lts, &b = *network.components[to].lts;
   if (a.stateCount() != b.stateCount() || a.transitionCount() != b.transitionCount() ||
-      a.alphabet().size() != b.alphabet().size() || a.end().has_value() != b.end().has_value())
+      a.alphabet().size() != b.alphabet().size() || a.end().has_value() != b.end().has_value() ||
+      a.hasIdle() != b.hasIdle())
     return std::nullopt;
   std::vector<Action> localImage(a.alphabet().size() + size_t(1), TauAction);
   work += localImage.size();

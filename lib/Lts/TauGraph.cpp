@@ -10,7 +10,7 @@
 namespace tenon {
 
 TauGraph::TauGraph(const Lts &lts, bool contractSilentCycles)
-    : errorMark(lts.alphabet().size() + 1), endMark(lts.alphabet().size() + 2) {
+    : errorMark(lts.alphabet().size() + 1), endMark(lts.alphabet().size() + 2), idleMark(lts.alphabet().size() + 3) {
   uint32_t nodes = lts.stateCount() + 1;
   if (contractSilentCycles) {
     nodes = numberSilentComponents(lts);
@@ -96,6 +96,9 @@ void TauGraph::collectEdges(const Lts &lts, uint32_t nodes, bool contracted) {
   edges.push_back({errorNode(), {errorMark, errorNode()}});
   if (lts.end())
     edges.push_back({nodeOf(*lts.end()), {endMark, nodeOf(*lts.end())}});
+  for (StateId s = 0; s < lts.idleStates().size(); ++s)
+    if (lts.isIdle(s))
+      edges.push_back({nodeOf(s), {idleMark, nodeOf(s)}});
   std::sort(edges.begin(), edges.end());
   edges.erase(std::unique(edges.begin(), edges.end()), edges.end());
 

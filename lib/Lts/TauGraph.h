@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// The states of an LTS and ERROR as nodes of a plain graph. What makes ERROR and END special is turned into
-/// observations: self-loops with the actions `errorMark` and `endMark`.
+/// The states of an LTS and ERROR as nodes of a plain graph. What makes ERROR, END and idle states special is turned
+/// into observations: self-loops with the actions `errorMark`, `endMark` and `idleMark`.
 ///
 /// If contracted, the states on a silent cycle are one node, there are no silent self-loops, and silent edges lead from
 /// greater to smaller nodes: ascending order is reverse topological.
@@ -33,7 +33,7 @@ public:
   /// Of each state, and last of ERROR.
   llvm::ArrayRef<uint32_t> nodesOfStates() const { return nodeOfState; }
 
-  const Action errorMark, endMark;
+  const Action errorMark, endMark, idleMark;
 
 private:
   static llvm::ArrayRef<Transition> slice(const std::vector<Transition> &from, const std::vector<size_t> &start,

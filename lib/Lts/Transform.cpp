@@ -108,8 +108,7 @@ static Lts mapActions(const Lts &lts, const std::shared_ptr<LabelTable> &table, 
 
   LtsBuilder builder(alphabet);
   builder.reserveStates(lts.stateCount());
-  if (lts.end())
-    builder.setEnd(*lts.end());
+  builder.copyMarks(lts);
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       for (Action a : actionsOf[t.action])
@@ -188,6 +187,7 @@ private:
   /// Closes under tau and sorts; false if a silent move to ERROR is among the moves.
   bool close(std::vector<StateId> &subset);
   StateId numberOf(std::vector<StateId> subset);
+  bool isIdle(llvm::ArrayRef<StateId> subset) const;
   void expand(StateId number);
 
   const Lts &lts;
@@ -220,6 +220,12 @@ bool SubsetConstruction::close(std::vector<StateId> &subset) {
   return isSafe;
 }
 
+/// A member with a silent step does not wait, so it need not be allowed to.
+bool SubsetConstruction::isIdle(llvm::ArrayRef<StateId> subset) const {
+  return llvm::any_of(subset, [&](StateId s) { return lts.isIdle(s); }) &&
+         llvm::all_of(subset, [&](StateId s) { return lts.mayRest(s) || !lts.successors(s, TauAction).empty(); });
+}
+
 StateId SubsetConstruction::numberOf(std::vector<StateId> subset) {
   auto [entry, isNew] = numbers.try_emplace(std::move(subset), builder.stateCount());
   if (isNew) {
@@ -228,6 +234,8 @@ StateId SubsetConstruction::numberOf(std::vector<StateId> subset) {
     StateId number = builder.addState();
     if (entry->first.size() == 1 && lts.end() == entry->first.front())
       builder.setEnd(number);
+    else if (lts.hasIdle() && isIdle(entry->first))
+      builder.setIdle(number);
   }
   return entry->second;
 }
@@ -286,8 +294,7 @@ llvm::Expected<Lts> determinized(const Lts &lts, const Budget &budget) {
 Lts reachable(const Lts &lts) {
   LtsBuilder builder(lts.alphabet());
   builder.reserveStates(lts.stateCount());
-  if (lts.end())
-    builder.setEnd(*lts.end());
+  builder.copyMarks(lts);
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       builder.addAction(s, t.action, t.target);

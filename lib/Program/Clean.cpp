@@ -201,15 +201,14 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
   std::vector<ProgramTransition> kept;
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
-    if (action.defined)
-      action.defined = simplifiedByRanges(action.defined, variables, terms);
-    if (action.defined == terms.boolean(true))
-      action.defined = nullptr;
-    if (action.kind == ActionKind::Constraint) {
-      action.value = simplifiedByRanges(action.value, variables, terms);
-      if (action.value == terms.boolean(false) && !action.defined)
-        continue;
+    for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter}) {
+      if (*condition)
+        *condition = simplifiedByRanges(*condition, variables, terms);
+      if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
+        *condition = nullptr;
     }
+    if (action.guard == terms.boolean(false) && !action.defined)
+      continue;
     bool isRepeated = false;
     for (size_t i = kept.size(); i-- > 0 && kept[i].from == transition.from && !isRepeated;)
       isRepeated = isSame(kept[i], transition);

@@ -22,10 +22,8 @@ FiniteStates::FiniteStates(const ProgramSystem &source)
   if (!system.monitor)
     return;
   for (const ProgramTransition &transition : system.monitor->program.transitions)
-    for (Term term : {transition.action.value, transition.action.defined})
-      if (term)
-        for (VariableId id : variablesOf(term))
-          watched.set(id);
+    for (VariableId id : transition.action.variablesRead())
+      watched.set(id);
 }
 
 //===----------------------------------------------------------------------===//
@@ -136,9 +134,13 @@ void FiniteStates::store(VariableId variable, size_t element, const Rational &va
 void FiniteStates::assign(VariableId variable, Term value) {
   if (value->sort().kind != SortKind::Array)
     return store(variable, 0, terms.scalar(value, before));
-  // Most assignments to an array change one element, for which the others need not be computed.
-  if (value->op() == TermOp::Store && value->operand(0)->op() == TermOp::Variable &&
-      value->operand(0)->variable() == variable) {
+  // Most assignments to an array change a few elements, for which the others need not be computed.
+  if (value->op() == TermOp::Variable && value->variable() == variable)
+    return;
+  if (value->op() == TermOp::IfThenElse)
+    return assign(variable, value->operand(terms.holds(value->operand(0), before) ? 1 : 2));
+  if (value->op() == TermOp::Store) {
+    assign(variable, value->operand(0));
     DynamicAPInt index = terms.scalar(value->operand(1), before).numerator;
     if (index >= 0 && index < static_cast<int64_t>(layout.size(variable)))
       store(variable, static_cast<size_t>(static_cast<int64_t>(index)), terms.scalar(value->operand(2), before));
@@ -183,8 +185,11 @@ void FiniteStates::initialStates(function_ref<bool(uint32_t)> visitState) {
     for (auto [field, number] : zip(numbers, row))
       field.set(after.data(), number);
     for (VariableId id = 0; id < system.variables.size(); ++id)
-      if (Term initial = system.variables[id].initial; initial && isLive(place, id))
-        assign(id, initial);
+      if (Term initial = system.variables[id].initial; initial && isLive(place, id)) {
+        DataValue value = terms.evaluate(initial, before);
+        for (auto [i, element] : enumerate(value.elements))
+          store(id, i, element);
+      }
     if (!visitState(intern()))
       return;
     more = false;
@@ -231,7 +236,18 @@ void FiniteStates::findLeaders() {
 
 FiniteStates::Move FiniteStates::compile(const SystemStep &step) const {
   Move move;
-  move.guard = step.guard == system.terms->boolean(true) ? nullptr : step.guard;
+  move.guard = step.guard;
+  if (!step.inputs.empty() && mentionsInputs(step.guard)) {
+    SmallVector<Term, 4> parts(step.guard->op() == TermOp::And ? step.guard->operands() : ArrayRef<Term>());
+    erase_if(parts, mentionsInputs);
+    move.filter = std::exchange(move.guard, system.terms->andOf(parts));
+  }
+  if (move.guard == system.terms->boolean(true))
+    move.guard = nullptr;
+  move.inputs = step.inputs;
+  move.inputCount = countValues(step.inputs);
+  move.message = step.message;
+  move.delivery = step.delivery;
   move.updates.assign(step.updates.begin(), step.updates.end());
   for (uint32_t component = 0; component < from.size(); ++component)
     if (step.target[component] != from[component])
@@ -281,60 +297,25 @@ uint32_t FiniteStates::arrive(const Move &move) {
   return intern();
 }
 
-/// The numbers of the domain between the integer bounds that are given. It may be empty.
-static SmallDomain narrowedTo(SmallDomain domain, const std::optional<Rational> &low,
-                              const std::optional<Rational> &high) {
-  if ((low && low->numerator > domain.high) || (high && high->numerator < domain.low))
-    return {1, 0};
-  return {low && domain.contains(*low) ? static_cast<int64_t>(low->numerator) : domain.low,
-          high && domain.contains(*high) ? static_cast<int64_t>(high->numerator) : domain.high};
-}
-
-bool FiniteStates::takeInputs(const Move &move, Successor successor, uint64_t &maxSteps, Visitor visit) {
-  const SystemStep::Update &update = move.updates.front();
-  const ProgramVariable &variable = system.variables[update.variable];
-  SmallDomain sent = domains[update.variable];
-  // A domain on trial must not cut off values that can be sent.
-  if (variable.low || smallDomainOf(variable) ||
-      (update.low && update.high && sent.contains(*update.low) && sent.contains(*update.high)))
-    sent = narrowedTo(sent, update.low, update.high);
-  if (sent.low > sent.high)
-    return true;
-  DataValue input{update.index ? variable.sort.elementSort() : variable.sort, {}};
-  input.elements.resize(update.index ? 1 : layout.size(update.variable));
-  uint64_t count = 1;
-  for (size_t i = 0; i < input.elements.size(); ++i)
-    count = SaturatingMultiply(count, sent.size());
-  if (count > maxSteps)
-    return false;
-  maxSteps -= count;
-  size_t first =
-      update.index ? static_cast<size_t>(static_cast<int64_t>(terms.scalar(update.index, before).numerator)) : 0;
-  successor.input = &input;
-  for (uint64_t number = 0; number < count; ++number) {
-    uint64_t digits = number;
-    for (size_t i = input.elements.size(); i-- > 0; digits /= sent.size()) {
-      input.elements[i].numerator = sent.low + static_cast<int64_t>(digits % sent.size());
-      store(update.variable, first + i, input.elements[i]);
-    }
-    successor.state = arrive(move);
-    visit(successor);
-  }
-  return true;
-}
-
 /// `successor` comes with the state that the move starts from.
 bool FiniteStates::take(const Move &move, Successor successor, uint64_t &maxSteps, Visitor visit) {
-  std::copy_n(&packed[successor.state * width], width, after.begin());
-  if (move.updates.size() == 1 && !move.updates.front().value)
-    return takeInputs(move, successor, maxSteps, visit);
-  if (maxSteps == 0)
+  if (move.inputCount > maxSteps || move.inputCount == UINT64_MAX)
     return false;
-  --maxSteps;
-  for (const SystemStep::Update &update : move.updates)
-    assign(update.variable, update.value);
-  successor.state = arrive(move);
-  visit(successor);
+  maxSteps -= move.inputCount;
+  auto takeWith = [&, start = successor.state](ArrayRef<DataValue> inputs) {
+    successor.inputs = terms.inputs = inputs;
+    if (move.filter && !terms.holds(move.filter, before))
+      return;
+    std::copy_n(&packed[start * width], width, after.begin());
+    for (const SystemStep::Update &update : move.updates)
+      assign(update.variable, update.value);
+    successor.state = arrive(move);
+    visit(successor);
+  };
+  if (move.inputs.empty())
+    takeWith({});
+  else
+    forEachValue(move.inputs, takeWith);
   return true;
 }
 
@@ -351,7 +332,7 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, Visitor visit)
     for (const Leader &leader : leaders[component][from[component]])
       for (const Move &move : movesOf(component, leader)) {
         if (terms.holds(move.guard, before) &&
-            !take(move, {leader.transition->action, position, nullptr, state}, maxSteps, visit))
+            !take(move, {leader.transition->action, position, {}, move.message, move.delivery, state}, maxSteps, visit))
           return false;
         ++position;
       }

@@ -5,6 +5,7 @@
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
+#include "llvm/Support/MathExtras.h"
 #include <limits>
 
 using namespace tenon;
@@ -48,32 +49,59 @@ std::optional<SmallDomain> tenon::smallDomainOf(const ProgramVariable &variable)
   return domain;
 }
 
-std::vector<DataValue> tenon::valuesBetween(const Sort &sort, SmallDomain domain, const std::optional<Rational> &low,
-                                            const std::optional<Rational> &high) {
-  auto isLess = [](int64_t a, const Rational &b) { return Rational(llvm::DynamicAPInt(a)) < b; };
-  while (low && domain.low <= domain.high && isLess(domain.low, *low))
-    ++domain.low;
-  while (high && domain.low <= domain.high && *high < Rational(llvm::DynamicAPInt(domain.high)))
-    --domain.high;
-  std::vector<DataValue> values{{sort, {}}};
-  for (uint64_t i = 0; i < (sort.kind == SortKind::Array ? sort.length : 1); ++i) {
-    std::vector<DataValue> longer;
-    for (const DataValue &value : values)
-      for (int64_t number = domain.low; number <= domain.high; ++number) {
-        longer.push_back(value);
-        longer.back().elements.emplace_back(llvm::DynamicAPInt(number));
-      }
-    values = std::move(longer);
-  }
-  return values;
+static std::optional<SmallDomain> domainOfInput(const StepInput &input) {
+  SmallDomain word{INT32_MIN, INT32_MAX};
+  if (input.low && *input.high < *input.low)
+    return SmallDomain{1, 0};
+  if (input.low && word.contains(*input.low) && word.contains(*input.high))
+    return SmallDomain{static_cast<int64_t>(input.low->numerator), static_cast<int64_t>(input.high->numerator)};
+  return smallDomainOf(input.type());
 }
 
-LabelId tenon::valueLabel(LabelTable &labels, LabelId channel, const DataValue &value) {
-  std::string text = labels.text(channel).str();
-  Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
-  for (const Rational &number : value.elements)
-    text += "." + printValue({sort, {number}});
-  return labels.intern(text);
+uint64_t tenon::countValues(llvm::ArrayRef<StepInput> inputs) {
+  uint64_t count = 1;
+  for (const StepInput &input : inputs) {
+    std::optional<SmallDomain> domain = domainOfInput(input);
+    for (uint64_t i = 0; i < std::max<uint64_t>(input.name->sort().length, 1); ++i)
+      count = llvm::SaturatingMultiply(count, domain ? domain->size() : UINT64_MAX);
+  }
+  return count;
+}
+
+void tenon::forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<void(llvm::ArrayRef<DataValue>)> visit) {
+  if (countValues(inputs) == 0)
+    return;
+  llvm::SmallVector<DataValue, 1> values(inputs.size());
+  llvm::SmallVector<std::pair<llvm::DynamicAPInt *, SmallDomain>, 2> digits;
+  for (auto [input, value] : llvm::zip(inputs, values)) {
+    SmallDomain domain = *domainOfInput(input);
+    value.sort = input.name->sort();
+    value.elements.resize(std::max<uint64_t>(value.sort.length, 1));
+    for (Rational &number : value.elements)
+      digits.emplace_back(&(number.numerator = domain.low), domain);
+  }
+  while (true) {
+    visit(values);
+    auto digit = digits.rbegin();
+    for (; digit != digits.rend() && *digit->first == digit->second.high; ++digit)
+      *digit->first = digit->second.low;
+    if (digit == digits.rend())
+      return;
+    ++*digit->first;
+  }
+}
+
+LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
+                          Delivery delivery) {
+  std::string text = labels.text(action.label).str();
+  for (auto [i, value] : llvm::enumerate(message)) {
+    Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
+    for (const Rational &number : value.elements)
+      text += "." + printValue({sort, {number}}, action.message ? action.message->scalars[i].named.get() : nullptr);
+  }
+  return labels.intern(text + (delivery == Delivery::Undefined ? ".undefined"
+                               : delivery == Delivery::Failed  ? ".failed"
+                                                               : ""));
 }
 
 std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t variableCount) {
@@ -82,13 +110,11 @@ std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t
   for (const ProgramTransition &transition : program.transitions) {
     llvm::BitVector &uses = used.emplace_back(static_cast<unsigned>(variableCount));
     const ProgramAction &action = transition.action;
-    for (Term term : {action.index, action.value, action.defined})
-      if (term)
-        for (VariableId id : variablesOf(term))
-          uses.set(id);
-    bool writes = action.kind == ActionKind::Read || action.kind == ActionKind::Assign;
-    if (writes && action.index) // The other elements stay.
-      uses.set(action.target);
+    for (VariableId id : action.variablesRead())
+      uses.set(id);
+    for (const ProgramAction::Store &store : action.stores)
+      if (store.index) // The other elements stay.
+        uses.set(store.variable);
   }
   for (bool changed = true; changed;) {
     changed = false;
@@ -98,8 +124,8 @@ std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t
       llvm::BitVector before = used[i];
       if (transition.to != ErrorLocation) {
         llvm::BitVector after = live[transition.to];
-        if (action.kind == ActionKind::Read || action.kind == ActionKind::Assign)
-          after.reset(action.target);
+        for (const ProgramAction::Store &store : action.stores)
+          after.reset(store.variable);
         before |= after;
       }
       if (before.test(live[transition.from])) {
@@ -115,9 +141,14 @@ std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t
 // Evaluation
 //===----------------------------------------------------------------------===//
 
+DataValue RowEvaluator::slowly(Term term, ValueRow row) const {
+  return tenon::evaluate(
+      term, [&](VariableId id) { return id < FirstInput ? layout.valueOf(id, row) : inputs[id - FirstInput]; });
+}
+
 DataValue RowEvaluator::evaluate(Term term, ValueRow row) {
   if (term->sort().kind == SortKind::Array)
-    return tenon::evaluate(term, [&](VariableId id) { return layout.valueOf(id, row); });
+    return slowly(term, row);
   return {term->sort(), {scalar(term, row)}};
 }
 
@@ -126,7 +157,7 @@ Rational RowEvaluator::scalar(Term term, ValueRow row) {
   std::optional<int64_t> number = compiled.fits ? run(compiled, row) : std::nullopt;
   if (number)
     return llvm::DynamicAPInt(*number);
-  return tenon::evaluate(term, [&](VariableId id) { return layout.valueOf(id, row); }).scalar();
+  return slowly(term, row).scalar();
 }
 
 bool RowEvaluator::holds(Term condition, ValueRow row) {
@@ -177,10 +208,10 @@ bool RowEvaluator::compileNode(Term node, const llvm::DenseMap<Term, uint32_t> &
     instruction.constant = static_cast<int64_t>(number);
   }
   if (node->op() == TermOp::Variable)
-    instruction.place = layout.offset(node->variable());
+    instruction.place = node->variable() < FirstInput ? layout.offset(node->variable()) : node->variable();
   llvm::ArrayRef<Term> operands = node->operands();
   if (node->op() == TermOp::Select) {
-    if (operands[0]->op() != TermOp::Variable)
+    if (operands[0]->op() != TermOp::Variable || operands[0]->variable() >= FirstInput)
       return false;
     instruction.place = layout.offset(operands[0]->variable());
     instruction.constant = static_cast<int64_t>(operands[0]->sort().length);
@@ -215,7 +246,9 @@ std::optional<int64_t> RowEvaluator::step(const Instruction &instruction, ValueR
   case TermOp::Constant:
     return instruction.constant;
   case TermOp::Variable:
-    return row[instruction.place];
+    return instruction.place < FirstInput
+               ? row[instruction.place]
+               : static_cast<int64_t>(inputs[instruction.place - FirstInput].scalar().numerator);
   case TermOp::Select: {
     int64_t index = operand(0);
     return index < 0 || index >= instruction.constant ? 0 : row[instruction.place + static_cast<size_t>(index)];

@@ -74,6 +74,7 @@ void PowerBuilder::addLocation(ArrayRef<Location> tuple) {
     const ProgramLocation &part = program.locations[location];
     whole.name += "_" + part.name;
     whole.accepting &= part.accepting;
+    whole.idle = (whole.idle || part.idle) && (whole.idle || whole.end) && (part.idle || part.end);
     whole.end &= part.end;
   }
   while (!names.insert(whole.name).second)

@@ -9,6 +9,8 @@
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/raw_ostream.h"
 
+#include <map>
+
 using namespace tenon;
 
 static constexpr size_t LineWidth = 100;
@@ -69,6 +71,211 @@ std::string tenon::printType(const ProgramVariable &variable) {
   }
 }
 
+static std::string printDeclarator(const ProgramVariable &variable, llvm::StringRef name) {
+  return printType(variable) + " " + name.str() +
+         (variable.sort.kind == SortKind::Array ? "[" + std::to_string(variable.sort.length) + "]" : "");
+}
+
+//===----------------------------------------------------------------------===//
+// Compound steps
+//===----------------------------------------------------------------------===//
+
+static bool isOffer(const ProgramTransition &transition) {
+  return transition.action.kind == ActionKind::Read && transition.action.isOperation();
+}
+
+static std::vector<DataType> partsOfType(const DataType &type) {
+  return type.isArray() ? std::vector(type.size, type.element())
+         : type.named   ? type.named->types
+                        : std::vector<DataType>();
+}
+
+namespace {
+
+/// Prints one step as statements. Variables hold numbers, so enumerations and records are converted where they pass.
+class StepPrinter {
+public:
+  StepPrinter(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables,
+              llvm::function_ref<std::string(VariableId)> nameOf)
+      : action(action), variables(variables), nameOf(nameOf) {
+    for (VariableId id = 0; id < variables.size(); ++id)
+      names.unique(nameOf(id));
+  }
+
+  std::string atomic(const std::string &label) {
+    names.unique(label.substr(0, label.find_first_of(".[")));
+    require(action.defined, action.guard);
+    if (action.communicates())
+      communicate(label);
+    else if (action.label != LabelTable::Tau)
+      add(label);
+    require(action.definedAfter, action.guardAfter);
+    store();
+    return "atomic { " + text + "}";
+  }
+
+  /// The head and the statements of an operation.
+  std::pair<std::string, std::string> operation(const std::string &label) {
+    const std::optional<DataType> &type = action.message->result;
+    std::vector<std::string> formals;
+    for (const DataType &parameter : action.message->parameters) {
+      std::string name = names.unique("argument");
+      formals.push_back(toString(parameter) + " " + name);
+      receive(parameter, name);
+    }
+    require(action.defined, action.guard);
+    require(action.definedAfter, action.guardAfter);
+    std::string result = names.unique("result");
+    if (type)
+      add(toString(*type) + " " + result + " = " + nextSent(*type));
+    store();
+    if (type)
+      add("return " + result);
+    return {"operation " + (type ? toString(*type) : "void") + " " + label + "(" + llvm::join(formals, ", ") + ")",
+            text};
+  }
+
+private:
+  void add(const std::string &statement) { text += statement + "; "; }
+  std::string print(Term term) const {
+    return printTerm(term, [&](VariableId id) { return id < FirstInput ? nameOf(id) : inputs[id - FirstInput]; });
+  }
+
+  void require(Term defined, Term guard) {
+    if (defined)
+      add("assert(" + print(defined) + ")");
+    if (guard)
+      add("assume(" + print(guard) + ")");
+  }
+
+  /// The next inputs are the single values of this place.
+  void receive(const DataType &type, const std::string &place) {
+    std::vector<DataType> parts = partsOfType(type);
+    for (auto [i, part] : llvm::enumerate(parts))
+      receive(part, place + (type.isArray() ? "[" + std::to_string(i) + "]" : "." + type.named->members[i]));
+    if (!parts.empty())
+      return;
+    std::string number;
+    for (size_t i = 1; type.named && i < type.named->members.size(); ++i)
+      number += place + " == '" + type.named->members[i] + " ? " + std::to_string(i) + " : ";
+    inputs.push_back(type.named ? "(" + number + "0)" : place);
+  }
+
+  std::string nextSent(llvm::ArrayRef<DataType> types) {
+    std::vector<std::string> values;
+    for (const DataType &type : types)
+      values.push_back(nextSent(type));
+    return llvm::join(values, ", ");
+  }
+
+  std::string nextSent(const DataType &type) {
+    if (std::vector<DataType> parts = partsOfType(type); !parts.empty())
+      return "{" + nextSent(parts) + "}";
+    Term value = action.sent[sent++];
+    if (!type.named)
+      return print(value);
+    if (isConstant(value))
+      return "'" + printValue({value->sort(), {value->constant()}}, type.named.get());
+    std::string member;
+    for (size_t i = 1; i < type.named->members.size(); ++i)
+      member += "(" + print(value) + ") == " + std::to_string(i) + " ? '" + type.named->members[i] + " : ";
+    return "(" + member + "'" + type.named->members.front() + ")";
+  }
+
+  void communicate(const std::string &label) {
+    const MessageType *message = action.message.get();
+    std::string name = names.unique("received");
+    if (message && !action.inputs.empty()) {
+      const DataType &type = message->result ? *message->result : message->parameters.front();
+      add(toString(type) + " " + name);
+      receive(type, name);
+    } else if (!action.inputs.empty()) {
+      add(printDeclarator(action.inputs.front().type(), inputs.emplace_back(name)));
+    }
+    if (action.kind == ActionKind::Read)
+      return add(label + "?" + name);
+    if (message && message->isOperation)
+      return add((message->result ? name + " = " : "") + label + "(" + nextSent(message->parameters) + ")");
+    if (message)
+      return add(label + "!" + nextSent(message->parameters));
+    Term value = action.sent.front();
+    add(label + "!" +
+        (value->sort().kind == SortKind::Array ? computed(StepInput{value, {}, {}}.type(), value) : print(value)));
+  }
+
+  /// The array that one is made from, or null.
+  static Term originOf(Term array) {
+    return array->op() == TermOp::Store        ? array->operand(0)
+           : array->op() == TermOp::IfThenElse ? array->operand(2)
+                                               : nullptr;
+  }
+
+  /// What both are made from is built once, or the text would double with each `if`.
+  static Term commonOrigin(Term first, Term second) {
+    for (; first; first = originOf(first))
+      for (Term other = second; other; other = originOf(other))
+        if (first == other)
+          return first;
+    return nullptr;
+  }
+
+  /// No expression changes an array, so statements do. `present` is what the variable holds already.
+  void assign(const std::string &name, Term value, Term present = nullptr) {
+    if (value == present)
+      return;
+    if (value->op() == TermOp::Fill) {
+      add(name + " = {" + llvm::join(std::vector(value->sort().length, print(value->operand(0))), ", ") + "}");
+    } else if (value->op() == TermOp::Store) {
+      assign(name, value->operand(0), present);
+      add(name + "[" + print(value->operand(1)) + "] = " + print(value->operand(2)));
+    } else if (value->op() == TermOp::IfThenElse && value->sort().kind == SortKind::Array) {
+      if (Term common = commonOrigin(value->operand(1), value->operand(2)))
+        assign(name, common, std::exchange(present, common));
+      text += "if (" + print(value->operand(0)) + ") { ";
+      assign(name, value->operand(1), present);
+      text += "} else { ";
+      assign(name, value->operand(2), present);
+      text += "} ";
+    } else {
+      add(name + " = " + print(value));
+    }
+  }
+
+  std::string computed(const ProgramVariable &type, Term value) {
+    std::string name = names.unique("computed");
+    add(printDeclarator(type, name));
+    assign(name, value);
+    return name;
+  }
+
+  /// The stores happen at once, so a variable that is still to be read gets its value last.
+  void store() {
+    std::vector<std::string> last;
+    for (auto [i, one] : llvm::enumerate(action.stores)) {
+      std::string place = nameOf(one.variable) + (one.index ? "[" + print(one.index) + "]" : "");
+      auto readsIt = [&](const ProgramAction::Store &other) {
+        return llvm::is_contained(variablesOf(other.value), one.variable);
+      };
+      if (one.value->sort().kind == SortKind::Array || llvm::any_of(llvm::drop_begin(action.stores, i + 1), readsIt))
+        last.push_back(place + " = " + computed(variables[one.variable], one.value));
+      else
+        assign(place, one.value);
+    }
+    for (const std::string &statement : last)
+      add(statement);
+  }
+
+  const ProgramAction &action;
+  llvm::ArrayRef<ProgramVariable> variables;
+  llvm::function_ref<std::string(VariableId)> nameOf;
+  SourceNames names;
+  std::vector<std::string> inputs;
+  size_t sent = 0;
+  std::string text;
+};
+
+} // namespace
+
 //===----------------------------------------------------------------------===//
 // Layout
 //===----------------------------------------------------------------------===//
@@ -78,9 +285,9 @@ namespace {
 /// Prints the locations of a program as local processes. `nameOf` says how its actions name variables.
 class AutomatonPrinter {
 public:
-  AutomatonPrinter(const Program &automaton, const LabelTable &table,
+  AutomatonPrinter(const Program &automaton, llvm::ArrayRef<ProgramVariable> variables, const LabelTable &table,
                    llvm::function_ref<std::string(VariableId)> variableName, llvm::raw_ostream &stream)
-      : program(automaton), labels(table), nameOf(variableName), out(stream) {
+      : program(automaton), variables(variables), labels(table), nameOf(variableName), out(stream) {
     SourceNames chosen;
     for (const ProgramLocation &location : program.locations)
       names.push_back(isLocationName(location.name) ? chosen.unique(location.name)
@@ -96,6 +303,8 @@ public:
         printLocation(i);
       }
     printExtension();
+    if (llvm::any_of(program.transitions, [&](const ProgramTransition &t) { return isCrash(t); }))
+      out << " or crash";
     out << ".\n";
   }
 
@@ -111,9 +320,20 @@ private:
     return spellLabel(text).value_or(text.str());
   }
 
-  std::string actionText(const ProgramAction &action) const {
-    if (action.kind == ActionKind::Event)
-      return action.label == LabelTable::Tau ? "[true]" : labelText(action.label);
+  /// Nothing else ends a component that offers operations.
+  bool isCrash(const ProgramTransition &transition) const {
+    return hasOffers && transition.to != ErrorLocation && program.locations[transition.to].end;
+  }
+
+  std::string actionText(const ProgramTransition &transition) const {
+    const ProgramAction &action = transition.action;
+    if (action.isCompound || action.message)
+      return StepPrinter(action, variables, nameOf).atomic(labelText(action.label));
+    if (action.kind == ActionKind::Event && action.label == LabelTable::Tau)
+      return "[true]";
+    if (action.kind == ActionKind::Event) // The text of one that picks a value is the label with that value.
+      return (action.guard ? "when (" + printTerm(action.guard, nameOf) + ") " : "") +
+             spellLabel(action.guardAfter ? transition.text : "").value_or(labelText(action.label));
     std::string text = describeAction(action, {}, labels, nameOf);
     if (action.kind == ActionKind::Read || action.kind == ActionKind::Write)
       return labelText(action.label) + text.substr(labels.text(action.label).size());
@@ -121,11 +341,14 @@ private:
   }
 
   void printLocation(Location location) {
-    std::string head = (program.locations[location].accepting ? "  " : "  reject ") + names[location];
+    std::string head = (program.locations[location].accepting ? "  " : "  reject ") +
+                       std::string(program.locations[location].idle ? "idle " : "") + names[location];
     std::vector<std::string> alternatives;
     size_t width = head.size() + 5;
     for (const ProgramTransition &transition : program.from(location)) {
-      alternatives.push_back(actionText(transition.action) + " -> " + nameOfLocation(transition.to));
+      if (isOffer(transition) || isCrash(transition) || transition.isBystander)
+        continue;
+      alternatives.push_back(actionText(transition) + " -> " + nameOfLocation(transition.to));
       width += alternatives.back().size() + 3;
     }
     if (alternatives.empty())
@@ -152,6 +375,8 @@ private:
   }
 
   const Program &program;
+  llvm::ArrayRef<ProgramVariable> variables;
+  bool hasOffers = llvm::any_of(program.transitions, isOffer);
   const LabelTable &labels;
   llvm::function_ref<std::string(VariableId)> nameOf;
   llvm::raw_ostream &out;
@@ -165,9 +390,7 @@ private:
 //===----------------------------------------------------------------------===//
 
 static std::string printDeclaration(const ProgramVariable &variable, llvm::StringRef name) {
-  std::string text = printType(variable) + " " + name.str();
-  if (variable.sort.kind == SortKind::Array)
-    text += "[" + std::to_string(variable.sort.length) + "]";
+  std::string text = printDeclarator(variable, name);
   if (variable.initial)
     text += " = " + printValue(evaluate(variable.initial, [](VariableId) -> DataValue {
               llvm_unreachable("initializers are constants");
@@ -187,6 +410,15 @@ std::string tenon::printProgram(const Program &program, llvm::ArrayRef<ProgramVa
     if (isOwn)
       declarations.push_back(printDeclaration(variable, names.back()));
   }
+  auto nameOf = [&](VariableId id) { return names[id]; };
+  std::map<std::string, std::vector<std::string>> operations;
+  for (const ProgramTransition &offer : llvm::make_filter_range(program.from(program.initial), isOffer)) {
+    auto [head, way] = StepPrinter(offer.action, variables, nameOf).operation(labels.text(offer.action.label).str());
+    operations[head].push_back(way);
+  }
+  for (const auto &[head, ways] : operations)
+    declarations.push_back(head + " { " +
+                           (ways.size() == 1 ? ways.front() : "select { " + llvm::join(ways, "or ") + "} ") + "}");
   std::string text;
   llvm::raw_string_ostream out(text);
   out << "component " << SourceNames().choose(program.name, true) << " {";
@@ -197,8 +429,7 @@ std::string tenon::printProgram(const Program &program, llvm::ArrayRef<ProgramVa
     out << " " << line << " } = ";
   else
     out << "\n  " << llvm::join(declarations, "\n  ") << "\n} = ";
-  auto nameOf = [&](VariableId id) { return names[id]; };
-  AutomatonPrinter(program, labels, nameOf, out).print();
+  AutomatonPrinter(program, variables, labels, nameOf, out).print();
   return text;
 }
 
@@ -208,6 +439,6 @@ std::string tenon::printMonitor(const Monitor &monitor, llvm::ArrayRef<ProgramVa
   llvm::raw_string_ostream out(text);
   out << (monitor.partial ? "observer " : "property ") << SourceNames().choose(monitor.program.name, true) << " = ";
   auto nameOf = [&](VariableId id) { return variables[id].name; };
-  AutomatonPrinter(monitor.program, labels, nameOf, out).print();
+  AutomatonPrinter(monitor.program, variables, labels, nameOf, out).print();
   return text;
 }

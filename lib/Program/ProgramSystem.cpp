@@ -4,8 +4,10 @@
 
 #include "StepParts.h"
 
+#include "tenon/Program/Clean.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace tenon;
 
@@ -38,22 +40,28 @@ Place tenon::initialPlace(const ProgramSystem &system) {
 bool tenon::hasEnded(const ProgramSystem &system, const Place &place) {
   llvm::DenseSet<LabelId> ofEnding;
   std::vector<const Program *> others;
+  bool isAnyAtEnd = false;
   for (auto [component, location] : llvm::zip(system.components, place)) {
-    if (llvm::none_of(component.locations, [](const ProgramLocation &l) { return l.end; })) {
+    if (llvm::none_of(component.locations, [](const ProgramLocation &l) { return l.end || l.idle; })) {
       others.push_back(&component);
       continue;
     }
-    if (location == ErrorLocation || !component.locations[location].end)
+    if (location == ErrorLocation)
       return false;
+    if (!component.locations[location].end) {
+      if (!component.locations[location].idle)
+        return false;
+      continue;
+    }
+    isAnyAtEnd = true;
     ofEnding.insert(component.channels.begin(), component.channels.end());
     ofEnding.insert(component.events.begin(), component.events.end());
   }
   auto isShared = [&](LabelId label) { return ofEnding.contains(label); };
-  return others.size() < system.components.size() && llvm::all_of(others, [&](const Program *component) {
+  return (others.empty() || isAnyAtEnd) && llvm::all_of(others, [&](const Program *component) {
            return llvm::all_of(component->events, isShared) &&
                   llvm::all_of(component->transitions, [&](const ProgramTransition &t) {
-                    bool communicates = t.action.kind == ActionKind::Read || t.action.kind == ActionKind::Write;
-                    return !communicates || isShared(t.action.label);
+                    return !t.action.communicates() || (!t.action.isOperation() && isShared(t.action.label));
                   });
          });
 }
@@ -98,7 +106,7 @@ struct Part {
 class StepCollector {
 public:
   StepCollector(const ProgramSystem &system, const Place &place)
-      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)) {}
+      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)) {}
 
   std::vector<SystemStep> run() {
     if (!system.monitor || !isMonitorUrgent(system, monitorLocation()))
@@ -129,56 +137,69 @@ private:
     return system.monitor->program.from(monitorLocation());
   }
 
-  using Failure = std::pair<Term, uint32_t>; ///< When it happens, and to whom.
-
-  /// Adds a step with this label, once for each way in which the components that have it among their events, and the
-  /// monitor, can take part; and how it fails, if there is one.
-  void addJoint(LabelId label, const SystemStep &step, llvm::ArrayRef<Failure> failures = {}) {
-    std::vector<SystemStep> joint{step};
-    for (uint32_t i = 0; i < system.components.size(); ++i) {
-      bool moves = llvm::any_of(step.movers, [&](const auto &mover) { return mover.first == i; });
-      if (moves || !has(system.components[i].events, label))
-        continue;
-      std::vector<SystemStep> next;
-      for (const SystemStep &partial : joint)
-        for (const ProgramTransition &transition : system.components[i].from(place[i]))
-          if (transition.action.kind == ActionKind::Event && transition.action.label == label) {
-            next.push_back(partial);
-            move(next.back(), {i, &transition});
-          }
-      joint = std::move(next);
-    }
-    bool isPossible = false;
-    for (const SystemStep &complete : joint)
-      isPossible |= addWatched(label, complete);
-    for (const auto &[guard, component] : failures)
-      if (isPossible) // What is blocked does not fail.
-        addError(step, guard, component);
+  bool isWatched(LabelId label) const {
+    return system.monitor && !has(system.hidden, label) &&
+           (has(system.monitor->program.events, label) || has(system.monitor->program.channels, label));
   }
 
-  /// Adds the step once for each way in which the monitor can watch it. The answer: whether there is any.
-  bool addWatched(LabelId label, const SystemStep &step) {
-    const Monitor *monitor = system.monitor ? &*system.monitor : nullptr;
-    if (!monitor || label == LabelTable::Tau || has(system.hidden, label) ||
-        !(has(monitor->program.events, label) || has(monitor->program.channels, label))) {
-      add(step);
-      return true;
-    }
-    bool listed = false;
-    for (const ProgramTransition &transition : monitorTransitions()) {
-      if (transition.action.kind != ActionKind::Event || transition.action.label != label)
-        continue;
-      listed = true;
-      SystemStep watched = step;
-      move(watched, {monitorPosition(), &transition});
-      add(std::move(watched));
-    }
-    if (listed || monitor->partial)
-      return listed;
-    SystemStep failed = step;
-    failed.target.back() = ErrorLocation;
-    add(std::move(failed));
-    return true;
+  /// Adds the step once for each way in which the monitor can watch it.
+  void addWatched(LabelId label, SystemStep step) {
+    if (!isWatched(label))
+      return add(std::move(step));
+    for (const ProgramTransition &transition : monitorTransitions())
+      if (isEvent(transition, label)) {
+        SystemStep watched = step;
+        watched.guard = both(step.guard, joins(transition.action, step));
+        move(watched, {monitorPosition(), &transition});
+        add(std::move(watched));
+      }
+    if (system.monitor->partial)
+      return;
+    step.guard = both(step.guard, negated(anyJoins(monitorTransitions(), label, step)));
+    step.target.back() = ErrorLocation;
+    add(std::move(step));
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Conditions. Most are constants, for which the context need not be asked.
+  //===--------------------------------------------------------------------===//
+
+  Term orTrue(Term condition) const { return condition ? condition : truth; }
+  Term both(Term a, Term b) const {
+    return a == truth || b == never ? b : b == truth || a == never ? a : terms.andOf({a, b});
+  }
+  Term either(Term a, Term b) const {
+    return a == never || b == truth ? b : b == never || a == truth ? a : terms.orOf({a, b});
+  }
+  Term negated(Term a) const { return a == truth ? never : a == never ? truth : terms.notOf(a); }
+
+  /// When the action gets to its communication; and when it does so or fails on the way.
+  Term begins(const ProgramAction &action) const { return both(orTrue(action.defined), orTrue(action.guard)); }
+  Term isReady(const ProgramAction &action) const {
+    return either(negated(orTrue(action.defined)), orTrue(action.guard));
+  }
+
+  Term given(Term condition, llvm::ArrayRef<Term> inputs) const {
+    return condition ? simplifiedByRanges(withInputs(terms, condition, inputs), system.variables, terms) : truth;
+  }
+
+  static bool isEvent(const ProgramTransition &transition, LabelId label) {
+    return transition.action.kind == ActionKind::Event && transition.action.label == label;
+  }
+
+  /// When an event does not keep the step from happening.
+  Term joins(const ProgramAction &event, const SystemStep &step) const {
+    if (step.delivery != Delivery::Whole)
+      return event.takesUndefined ? isReady(event) : never;
+    return both(isReady(event), given(event.guardAfter, step.message));
+  }
+
+  Term anyJoins(llvm::ArrayRef<ProgramTransition> transitions, LabelId label, const SystemStep &step) const {
+    Term any = never;
+    for (const ProgramTransition &transition : transitions)
+      if (isEvent(transition, label))
+        any = either(any, joins(transition.action, step));
+    return any;
   }
 
   //===--------------------------------------------------------------------===//
@@ -186,8 +207,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   uint32_t positionOf(const Part &part) const {
-    const Program &program =
-        part.component == monitorPosition() ? system.monitor->program : system.components[part.component];
+    const Program &program = programAt(system, part.component);
     return static_cast<uint32_t>(part.transition - program.transitions.data());
   }
 
@@ -205,64 +225,62 @@ private:
   }
 
   void add(SystemStep step) {
-    if (step.guard != terms.boolean(false))
+    if (step.guard != never)
       steps.push_back(std::move(step));
   }
 
-  /// The step where `defined` and `guard` hold; where `defined` does not, the component is in ERROR and nothing else
-  /// happens.
-  void addCases(SystemStep step, Term defined, Term guard, uint32_t component) {
-    addError(step, terms.notOf(defined), component);
-    step.guard = terms.andOf({defined, guard});
-    add(std::move(step));
+  /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
+  /// happens then.
+  void mayFail(const SystemStep &step, Term condition, uint32_t component, Delivery delivery = Delivery::Whole) {
+    Term guard = both(step.guard, condition);
+    if (guard == never)
+      return;
+    SystemStep &failure = failures.emplace_back(step);
+    failure.guard = guard;
+    failure.delivery = delivery;
+    failure.updates.clear();
+    failure.target = place;
+    failure.target[component] = ErrorLocation;
   }
 
-  void addError(SystemStep step, Term guard, uint32_t component) {
-    step.guard = guard;
-    step.updates.clear();
-    step.target = place;
-    step.target[component] = ErrorLocation;
-    add(std::move(step));
+  /// Adds to the step what a part does with the values that it receives. `hasBegun`: it has sent its own already.
+  void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
+    const ProgramAction &action = part.transition->action;
+    Term defined = given(action.definedAfter, inputs);
+    for (const ProgramAction::Store &store : action.stores) {
+      const ProgramVariable &target = system.variables[store.variable];
+      Term value = withInputs(terms, store.value, inputs);
+      if (target.low && !action.isCompound && step.inputs.empty() && !isKnownWithin(target, value))
+        defined = both(defined, withinRange(terms, target, value, store.index != nullptr));
+      if (store.index)
+        value = terms.store(terms.variable(store.variable, target.sort), store.index, value);
+      step.updates.push_back({store.variable, value});
+    }
+    Term succeeds = both(defined, given(action.guardAfter, inputs));
+    if (!hasBegun) {
+      succeeds = both(begins(action), succeeds);
+      defined = both(orTrue(action.defined), defined == truth ? truth : either(negated(orTrue(action.guard)), defined));
+    }
+    bool owesResult = action.kind == ActionKind::Read && !action.sent.empty();
+    mayFail(step, negated(defined), part.component, owesResult ? Delivery::Failed : Delivery::Whole);
+    step.guard = both(step.guard, succeeds);
   }
 
   void addSteps(const Part &part) {
     const ProgramAction &action = part.transition->action;
     if (!leadsSteps(system, part.component, action))
       return;
-    switch (action.kind) {
-    case ActionKind::Assign: {
-      SystemStep step = stepOf(part);
-      Term defined = storeInto(step, action, action.value);
-      return addCases(step, defined, truth, part.component);
-    }
-    case ActionKind::Constraint:
-      return addCases(stepOf(part), definedness(action), action.value, part.component);
-    case ActionKind::Event:
-      return addEvent(part);
-    case ActionKind::Read:
-      return readFromEnvironment(part);
-    case ActionKind::Write:
+    if (action.kind == ActionKind::Read)
+      return communicate(nullptr, &part);
+    if (action.kind == ActionKind::Write)
       return write(part);
-    }
-  }
-
-  Term definedness(const ProgramAction &action) const { return action.defined ? action.defined : truth; }
-
-  /// Adds to the step that the target of a read or assignment gets a value. The answer: when that is well-defined.
-  Term storeInto(SystemStep &step, const ProgramAction &action, Term value) {
-    const ProgramVariable &target = system.variables[action.target];
-    bool isElement = action.index != nullptr;
-    Sort sort = isElement ? target.sort.elementSort() : target.sort;
-    if (sort.kind == SortKind::Real && value->sort().kind == SortKind::Int)
-      value = terms.make(TermOp::IntToReal, value, sort);
-    assert(value->sort() == sort);
-    Term within = isKnownWithin(target, value) ? truth : withinRange(terms, target, value, isElement);
-    Term stored = isElement ? terms.store(terms.variable(action.target, target.sort), action.index, value) : value;
-    SystemStep::Update update;
-    update.variable = action.target;
-    update.value = stored;
-    step.updates.push_back(update);
-    return terms.andOf({definedness(action), within});
+    SystemStep step = stepOf(part);
+    finish(step, part, {});
+    if (action.label != LabelTable::Tau)
+      return addJoint(action.label, step);
+    for (SystemStep &failure : std::exchange(failures, {}))
+      add(std::move(failure));
+    add(std::move(step));
   }
 
   bool isKnownWithin(const ProgramVariable &target, Term value) const {
@@ -274,62 +292,106 @@ private:
     return source.low && target.low && !(*source.low < *target.low) && !(*target.high < *source.high);
   }
 
-  void readFromEnvironment(const Part &part) {
-    const ProgramAction &action = part.transition->action;
-    SystemStep step = stepOf(part);
-    SystemStep::Update update;
-    update.variable = action.target;
-    update.index = action.index;
-    update.low = action.low;
-    update.high = action.high;
-    update.integral = action.integral;
-    step.updates.push_back(update);
-    communicate(action, step, part.component);
-  }
-
-  void write(const Part &part) {
-    const ProgramAction &action = part.transition->action;
-    bool shared = isSharedChannel(system, action.label);
-    for (uint32_t i = 0; shared && i < system.components.size(); ++i) {
-      if (i == part.component)
-        continue;
+  void write(const Part &writer) {
+    LabelId label = writer.transition->action.label;
+    if (!isSharedChannel(system, label))
+      return communicate(&writer, nullptr);
+    for (uint32_t i = 0; i < system.components.size(); ++i)
       for (const ProgramTransition &transition : system.components[i].from(place[i]))
-        if (transition.action.kind == ActionKind::Read && transition.action.label == action.label)
-          synchronize(part, {i, &transition});
+        if (Part reader{i, &transition};
+            i != writer.component && transition.action.kind == ActionKind::Read && transition.action.label == label)
+          communicate(&writer, &reader);
+  }
+
+  /// The environment stands in for the one that is null.
+  void communicate(const Part *writer, const Part *reader) {
+    const Part &first = writer ? *writer : *reader;
+    const ProgramAction &action = first.transition->action;
+    SystemStep step = stepOf(first);
+    if (writer && reader)
+      move(step, *reader);
+    if (writer) {
+      Term awaited = reader ? isReady(reader->transition->action) : truth;
+      mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
+      step.guard = begins(action);
+      llvm::append_range(step.message, action.sent);
     }
-    if (shared)
-      return;
-    communicate(action, stepOf(part), part.component);
+    if (!writer || !reader) {
+      step.inputs = action.inputs;
+      for (const StepInput &input : action.inputs)
+        step.message.push_back(input.name);
+    }
+    if (reader) {
+      finish(step, *reader, step.message);
+      for (Term result : reader->transition->action.sent)
+        step.message.push_back(withInputs(terms, result, step.message));
+    }
+    if (writer)
+      finish(step, *writer, llvm::ArrayRef(step.message).drop_front(action.sent.size()), /*hasBegun=*/true);
+    addJoint(action.label, step);
   }
 
-  /// Alone, with the environment.
-  void communicate(const ProgramAction &action, SystemStep step, uint32_t component) {
-    step.guard = definedness(action);
-    addJoint(action.label, step, {{terms.notOf(definedness(action)), component}});
+  bool follows(uint32_t component, LabelId label, const SystemStep &step) const {
+    return has(system.components[component].events, label) &&
+           !llvm::is_contained(llvm::make_first_range(step.movers), component);
   }
 
-  void synchronize(const Part &writer, const Part &reader) {
-    Term written = definedness(writer.transition->action);
-    SystemStep step = stepOf(writer);
-    move(step, reader);
-    Term read = storeInto(step, reader.transition->action, writer.transition->action.value);
-    step.guard = terms.andOf({written, read});
-    addJoint(writer.transition->action.label, step,
-             {{terms.notOf(written), writer.component}, {terms.andOf({written, terms.notOf(read)}), reader.component}});
+  /// Adds a step with this label, once for each way in which the components that have it among their events, and the
+  /// monitor, can take part; then its failures.
+  void addJoint(LabelId label, const SystemStep &step) {
+    std::vector<SystemStep> joint{step};
+    for (uint32_t i = 0; i < system.components.size() && !joint.empty(); ++i) {
+      if (!follows(i, label, step))
+        continue;
+      std::vector<SystemStep> next;
+      for (const SystemStep &partial : joint)
+        for (const ProgramTransition &transition : system.components[i].from(place[i])) {
+          if (!isEvent(transition, label))
+            continue;
+          const ProgramAction &event = transition.action;
+          if (event.defined && &partial == &joint.front()) {
+            SystemStep failing = step;
+            move(failing, {i, &transition});
+            mayFail(failing, negated(event.defined), i);
+          }
+          SystemStep &longer = next.emplace_back(partial);
+          move(longer, {i, &transition});
+          longer.guard = both(longer.guard, both(begins(event), given(event.guardAfter, step.message)));
+          for (const ProgramAction::Store &store : event.stores)
+            longer.updates.push_back({store.variable, store.value});
+          // Processes that name different values would multiply otherwise. One step stays for the failures of others.
+          if (event.guardAfter && next.size() > 1 && (longer.guard == never || isContradictory(longer.guard)))
+            next.pop_back();
+        }
+      joint = std::move(next);
+    }
+    for (SystemStep &complete : joint)
+      addWatched(label, std::move(complete));
+    for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
+      for (uint32_t i = 0; i < system.components.size(); ++i)
+        if (follows(i, label, failure))
+          failure.guard = both(failure.guard, anyJoins(system.components[i].from(place[i]), label, failure));
+      if (isWatched(label) && system.monitor->partial)
+        failure.guard = both(failure.guard, anyJoins(monitorTransitions(), label, failure));
+      add(std::move(failure));
+    }
   }
 
-  void addEvent(const Part &part) {
-    LabelId label = part.transition->action.label;
-    if (label == LabelTable::Tau)
-      return add(stepOf(part));
-    addJoint(label, stepOf(part));
+  /// Whether a conjunction equates one term with two constants.
+  static bool isContradictory(Term guard) {
+    llvm::SmallDenseSet<Term, 8> fixed;
+    return guard->op() == TermOp::And && llvm::any_of(guard->operands(), [&](Term part) {
+             return part->op() == TermOp::Equal && isConstant(part->operand(1)) &&
+                    !fixed.insert(part->operand(0)).second;
+           });
   }
 
   const ProgramSystem &system;
   const Place &place;
   TermContext &terms;
-  Term truth;
+  Term truth, never;
   std::vector<SystemStep> steps;
+  std::vector<SystemStep> failures; ///< Of the step that is being made.
 };
 
 } // namespace
@@ -362,4 +424,42 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
       name.consume_front(prefix);
     return name.str();
   });
+}
+
+/// Takes the single values of one of this type off the front of `rest`.
+static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
+  if (!type.isArray() && type.kind != DataType::Kind::Record)
+    return printValue(std::exchange(rest, rest.drop_front()).front(), type.named.get());
+  std::vector<std::string> parts;
+  for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
+    parts.push_back(takeValue(part, rest));
+  return "{" + llvm::join(parts, ", ") + "}";
+}
+
+std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep &step,
+                                   llvm::ArrayRef<DataValue> message) {
+  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  bool isCompound = false;
+  std::string remarks;
+  for (auto mover : step.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    isCompound |= transition.action.isCompound;
+    if (!transition.remark.empty())
+      remarks += " (" + transition.remark.str() + ")";
+  }
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
+    return {};
+  std::vector<std::string> values;
+  if (action.message)
+    for (const DataType &type : action.message->parameters)
+      values.push_back(takeValue(type, message));
+  else if (!message.empty())
+    values.push_back(printValue(message.front()));
+  std::string text = system.labels->text(action.label).split('#').first.str();
+  if (action.isOperation())
+    text += "(" + llvm::join(values, ", ") + ")" +
+            (message.empty() ? "" : " = " + takeValue(*action.message->result, message));
+  else if (!values.empty())
+    text += (action.kind == ActionKind::Read ? "?" : "!") + values.front();
+  return (has(system.hidden, action.label) ? "tau (" + text + ")" : text) + remarks;
 }

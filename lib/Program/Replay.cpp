@@ -77,10 +77,12 @@ private:
   }
   const ProgramAction &actionOf(const Mover &mover) const { return transitionOf(mover).action; }
 
-  DataValue valueOf(Term term) const {
-    return evaluate(term, [&](VariableId id) { return state.values[id]; });
+  DataValue valueOf(Term term, llvm::ArrayRef<DataValue> inputs = {}) const {
+    return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
   }
-  bool holds(Term condition) const { return !condition || valueOf(condition).scalar().numerator != 0; }
+  bool holds(Term condition, llvm::ArrayRef<DataValue> inputs = {}) const {
+    return !condition || valueOf(condition, inputs).scalar().numerator != 0;
+  }
 
   std::vector<uint32_t> usersOf(LabelId channel) const {
     std::vector<uint32_t> users;
@@ -90,12 +92,24 @@ private:
     return users;
   }
 
-  /// Whether the monitor's location has a transition of this kind, and with this label where one is given.
-  bool monitorHas(ActionKind kind, std::optional<LabelId> label = std::nullopt) const {
-    Location location = state.place[monitorNumber()];
-    return llvm::any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
-      return t.from == location && t.action.kind == kind && (!label || t.action.label == *label);
-    });
+  bool isReady(const ProgramAction &action) const { return !holds(action.defined) || holds(action.guard); }
+
+  /// Whether this is an event that goes with the label and the message of the move.
+  bool joins(const ProgramAction &action) const {
+    return action.kind == ActionKind::Event && action.label == label && isReady(action) &&
+           (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
+  }
+  bool canJoin(uint32_t number) const {
+    return llvm::any_of(programOf(number).transitions,
+                        [&](const ProgramTransition &t) { return t.from == state.place[number] && joins(t.action); });
+  }
+
+  bool isMonitorFirst() const {
+    return system.monitor && system.reading == ConstraintReading::Urgent &&
+           state.place.back() != system.monitor->program.initial &&
+           llvm::any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
+             return t.from == state.place.back() && t.action.kind == ActionKind::Constraint;
+           });
   }
 
   //===--------------------------------------------------------------------===//
@@ -116,224 +130,137 @@ private:
         return programOf(number).name + " moves twice";
     }
     llvm::ArrayRef<Mover> parts = move.movers;
-    if (parts.front().first == monitorNumber())
-      return parts.size() == 1 ? constrain(parts.front()) : "the monitor has to come last";
-    if (system.monitor && system.reading == ConstraintReading::Urgent && monitorHas(ActionKind::Constraint) &&
-        state.place[monitorNumber()] != system.monitor->program.initial)
+    const ProgramAction &first = actionOf(parts.front());
+    label = first.label;
+    if (parts.front().first == monitorNumber() && first.kind != ActionKind::Constraint)
+      return "the monitor has to come last";
+    if (parts.front().first != monitorNumber() && isMonitorFirst())
       return "a constraint of the property comes first";
-    std::optional<Mover> watcher;
-    if (parts.back().first == monitorNumber()) {
-      watcher = parts.back();
-      parts = parts.drop_back();
-    }
-    if (parts.empty())
-      return "the monitor does not move alone";
-    bool communicates = actionOf(parts[0]).kind == ActionKind::Read || actionOf(parts[0]).kind == ActionKind::Write;
-    size_t count = 0; // Of those that communicate; others may follow them.
-    while (count < parts.size() && (!communicates || actionOf(parts[count]).kind != ActionKind::Event))
-      ++count;
-    llvm::ArrayRef<Mover> followers = parts.drop_front(count);
-    Reason reason = moveComponents(parts.take_front(count), move.input);
-    if (reason.empty() && communicates && !failed)
-      reason = follow(actionOf(parts[0]).label, followers);
-    if (reason.empty() && failed && !followers.empty())
-      reason = "nobody else sees a step that fails";
-    if (!reason.empty())
+    bool isPair = first.communicates() && usersOf(label).size() > 1;
+    if (Reason reason = checkInputs(isPair ? llvm::ArrayRef<StepInput>() : llvm::ArrayRef(first.inputs), move.inputs);
+        !reason.empty())
       return reason;
-    if (failed)
-      return watcher        ? "the monitor does not see a step that fails"
-             : communicates ? whyBlocked(actionOf(parts[0]))
-                            : "";
-    return watch(actionOf(parts.front()), watcher);
+    if (label == LabelTable::Tau)
+      return parts.size() > 1 ? "this action is of one component alone" : perform(parts.front());
+    if (first.communicates() == usersOf(label).empty())
+      return first.communicates() ? "no channel" : "this happens with a communication only";
+    if (isPair && (parts.size() < 2 || first.kind != ActionKind::Write || actionOf(parts[1]).kind != ActionKind::Read ||
+                   actionOf(parts[1]).label != label))
+      return "one writes and one reads on this channel";
+    size_t count = isPair ? 2 : 1;
+    Reason reason = first.communicates() ? communicate(parts.take_front(count), move.inputs) : perform(parts.front());
+    return reason.empty() ? follow(parts, count) : reason;
   }
 
-  Reason moveComponents(llvm::ArrayRef<Mover> parts, const std::optional<DataValue> &input) {
-    const ProgramAction &action = actionOf(parts.front());
-    bool fromEnvironment = action.kind == ActionKind::Read;
-    if (fromEnvironment != input.has_value())
-      return fromEnvironment ? "the environment has to send a value" : "nothing is read from the environment";
-    if (action.kind == ActionKind::Event && action.label != LabelTable::Tau)
-      return synchronizeEvent(parts);
-    if (action.kind == ActionKind::Read || action.kind == ActionKind::Write)
-      return communicate(parts, input);
-    if (parts.size() > 1)
-      return "this action is of one component alone";
-    if (action.kind == ActionKind::Constraint)
-      return constrain(parts.front());
-    go(parts.front());
-    if (action.kind == ActionKind::Assign) {
-      if (!holds(action.defined))
-        fail(parts.front());
-      else
-        store(parts.front(), valueOf(action.value));
-    }
+  static Reason checkInputs(llvm::ArrayRef<StepInput> wanted, llvm::ArrayRef<DataValue> given) {
+    if (wanted.size() != given.size())
+      return wanted.empty() ? "nothing is read from the environment" : "the environment has to send a value";
+    for (auto [input, value] : llvm::zip(wanted, given))
+      if (!fits(input.type(), false, value))
+        return "the environment sends only values that the variable can have and the channel has";
     return {};
   }
 
-  void go(const Mover &mover) { next.place[mover.first] = transitionOf(mover).to; }
-
   /// The component goes to ERROR instead, and nothing else happens.
-  void fail(const Mover &mover) {
+  Reason fail(const Mover &mover) {
     failed = true;
     next = state;
     next.place[mover.first] = ErrorLocation;
+    return {};
   }
 
-  Reason constrain(const Mover &mover) {
+  /// All that one transition does, with the values that it receives.
+  Reason perform(const Mover &mover, llvm::ArrayRef<DataValue> inputs = {}) {
     const ProgramAction &action = actionOf(mover);
-    if (action.kind != ActionKind::Constraint)
-      return "no constraint";
-    go(mover);
-    if (!holds(action.defined))
-      fail(mover);
-    else if (!holds(action.value))
+    for (auto [defined, guard] :
+         {std::pair(action.defined, action.guard), std::pair(action.definedAfter, action.guardAfter)}) {
+      if (!holds(defined, inputs))
+        return fail(mover);
+      if (!holds(guard, inputs))
+        return "the constraint does not hold";
+    }
+    next.place[mover.first] = transitionOf(mover).to;
+    for (const ProgramAction::Store &store : action.stores) {
+      DataValue value = valueOf(store.value, inputs), &target = next.values[store.variable];
+      if (!fits(system.variables[store.variable], store.index != nullptr, value))
+        return fail(mover);
+      if (!store.index)
+        target = std::move(value);
+      else if (llvm::DynamicAPInt index = valueOf(store.index).scalar().numerator;
+               index >= 0 && index < static_cast<int64_t>(target.elements.size()))
+        target.elements[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
+    }
+    return {};
+  }
+
+  /// Definition 6, for a writer and a reader, or one of them and the environment.
+  Reason communicate(llvm::ArrayRef<Mover> parts, llvm::ArrayRef<DataValue> inputs) {
+    const ProgramAction &writer = actionOf(parts.front()), &reader = actionOf(parts.back());
+    if (!isReady(writer) || !isReady(reader))
       return "the constraint does not hold";
-    return {};
-  }
-
-  /// Gives a value to what the action reads into or assigns. The index is that before the step.
-  void store(const Mover &mover, DataValue value) {
-    const ProgramAction &action = actionOf(mover);
-    const ProgramVariable &target = system.variables[action.target];
-    Sort sort = action.index ? target.sort.elementSort() : target.sort;
-    if (sort.kind == SortKind::Real)
-      value.sort = sort;
-    if (!fits(target, action.index != nullptr, value))
-      return fail(mover);
-    if (!action.index) {
-      next.values[action.target] = std::move(value);
-      return;
+    if (writer.kind == ActionKind::Write) {
+      isWhole = holds(writer.defined);
+      if (!isWhole)
+        return fail(parts.front());
+      for (Term value : writer.sent)
+        message.push_back(valueOf(value));
     }
-    std::vector<Rational> &elements = next.values[action.target].elements;
-    Rational index = valueOf(action.index).scalar();
-    for (size_t i = 0; i < elements.size(); ++i)
-      if (index.numerator == static_cast<int64_t>(i))
-        elements[i] = value.scalar();
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Communication (Definition 6)
-  //===--------------------------------------------------------------------===//
-
-  Reason communicate(llvm::ArrayRef<Mover> parts, const std::optional<DataValue> &input) {
-    const ProgramAction &first = actionOf(parts[0]);
-    bool shared = usersOf(first.label).size() > 1;
-    if (!shared)
-      return parts.size() == 1 ? communicateOutside(parts[0], input) : "the channel belongs to the environment";
-    if (parts.size() != 2)
-      return "one writes and one reads on this channel";
-    const ProgramAction &second = actionOf(parts[1]);
-    if (first.kind != ActionKind::Write || second.kind != ActionKind::Read || first.label != second.label)
-      return "no writer and reader of one channel";
-    go(parts[0]);
-    go(parts[1]);
-    if (!holds(first.defined))
-      fail(parts[0]);
-    else if (!holds(second.defined))
-      fail(parts[1]);
-    else
-      store(parts[1], valueOf(first.value));
-    return {};
-  }
-
-  Reason communicateOutside(const Mover &mover, const std::optional<DataValue> &input) {
-    const ProgramAction &action = actionOf(mover);
-    go(mover);
-    if (!holds(action.defined)) {
-      fail(mover);
-      return {};
+    llvm::append_range(message, inputs);
+    if (reader.kind == ActionKind::Read) {
+      Reason reason = perform(parts.back(), message);
+      isWhole = !failed || reader.sent.empty();
+      if (failed || !reason.empty())
+        return reason;
+      for (Term value : reader.sent)
+        message.push_back(valueOf(value, message));
     }
-    if (action.kind == ActionKind::Write)
-      return {};
-    if (!fits(system.variables[action.target], action.index != nullptr, *input))
-      return "the environment sends only values that the variable can have";
-    for (const Rational &number : input->elements)
-      if (!isBetween(action.low, action.high, number) || (action.integral && number.denominator != 1))
-        return "the environment sends only values that the channel has";
-    store(mover, *input);
-    return {};
+    return writer.kind == ActionKind::Write
+               ? perform(parts.front(), llvm::ArrayRef(message).drop_front(writer.sent.size()))
+               : "";
   }
 
-  /// Events named like a channel.
-  Reason follow(LabelId channel, llvm::ArrayRef<Mover> followers) {
-    if (usersOf(channel).empty())
-      return "no channel";
-    for (uint32_t i = 0; i < system.components.size(); ++i) {
-      bool follows = llvm::any_of(followers, [&](const Mover &mover) { return mover.first == i; });
-      bool has = llvm::is_contained(system.components[i].events, channel);
-      if (follows != (has && !llvm::is_contained(usersOf(channel), i)))
-        return system.components[i].name + (follows ? " does not know this label" : " has to take part");
+  /// Those behind the first `count` parts have the label as an event; the monitor is one of them (Definition 9).
+  Reason follow(llvm::ArrayRef<Mover> parts, size_t count) {
+    for (const Mover &mover : parts.drop_front(count)) {
+      if (!hasEvent(mover.first))
+        return programOf(mover.first).name + " does not know this label";
+      if (!joins(actionOf(mover)))
+        return programOf(mover.first).name + " waits for something else";
+      bool hadFailed = failed;
+      if (!hadFailed)
+        perform(mover, message);
+      if (hadFailed || (failed && parts.size() > count + 1))
+        return "nobody else sees a step that fails";
     }
-    for (const Mover &mover : followers) {
-      if (actionOf(mover).label != channel)
-        return "different labels";
-      go(mover);
+    for (uint32_t number = 0; number < state.place.size(); ++number) {
+      if (!hasEvent(number) || llvm::is_contained(llvm::make_first_range(parts), number))
+        continue;
+      if (!canJoin(number) && (number != monitorNumber() || system.monitor->partial))
+        return programOf(number).name + " blocks this";
+      if (!failed && canJoin(number))
+        return programOf(number).name + " has to take part";
+      if (failed && number < parts.front().first && !actionOf(parts.front()).communicates())
+        return programOf(number).name + " comes first";
+      if (!failed)
+        next.place[number] = ErrorLocation; // A property that does not list it.
     }
     return {};
   }
 
-  Reason synchronizeEvent(llvm::ArrayRef<Mover> parts) {
-    LabelId label = actionOf(parts.front()).label;
-    if (!usersOf(label).empty())
-      return "this happens with a communication only";
-    for (uint32_t i = 0; i < system.components.size(); ++i) {
-      bool takesPart = llvm::any_of(parts, [&](const Mover &mover) { return mover.first == i; });
-      if (takesPart != llvm::is_contained(system.components[i].events, label))
-        return system.components[i].name + (takesPart ? " does not know this label" : " has to take part");
-    }
-    for (const Mover &mover : parts) {
-      if (actionOf(mover).kind != ActionKind::Event || actionOf(mover).label != label)
-        return "different labels";
-      go(mover);
-    }
-    return {};
-  }
-
-  //===--------------------------------------------------------------------===//
-  // The monitor (Definition 9)
-  //===--------------------------------------------------------------------===//
-
-  bool isWatched(const ProgramAction &action) const {
-    if (!system.monitor || action.kind == ActionKind::Assign || action.kind == ActionKind::Constraint ||
-        action.label == LabelTable::Tau || llvm::is_contained(system.hidden, action.label))
-      return false;
-    const Program &program = system.monitor->program;
-    return llvm::is_contained(program.events, action.label) || llvm::is_contained(program.channels, action.label);
-  }
-
-  /// Why a communication is not possible, whether it would fail or not.
-  Reason whyBlocked(const ProgramAction &action) const {
-    for (uint32_t i = 0; i < system.components.size(); ++i)
-      if (llvm::is_contained(system.components[i].events, action.label) &&
-          !llvm::is_contained(usersOf(action.label), i) &&
-          llvm::none_of(system.components[i].transitions, [&](const ProgramTransition &t) {
-            return t.from == state.place[i] && t.action.kind == ActionKind::Event && t.action.label == action.label;
-          }))
-        return system.components[i].name + " blocks this";
-    bool blocks = isWatched(action) && system.monitor->partial && !monitorHas(ActionKind::Event, action.label);
-    return blocks ? "the observer blocks this" : "";
-  }
-
-  Reason watch(const ProgramAction &action, const std::optional<Mover> &watcher) {
-    if (!isWatched(action))
-      return watcher ? "the monitor does not watch this" : "";
-    if (watcher) {
-      if (actionOf(*watcher).kind != ActionKind::Event || actionOf(*watcher).label != action.label)
-        return "the monitor waits for something else";
-      go(*watcher);
-      return {};
-    }
-    if (monitorHas(ActionKind::Event, action.label))
-      return "the monitor has to take part";
-    if (system.monitor->partial)
-      return "the observer blocks this";
-    next.place[monitorNumber()] = ErrorLocation;
-    return {};
+  bool hasEvent(uint32_t number) const {
+    const Program &program = programOf(number);
+    if (number != monitorNumber())
+      return llvm::is_contained(program.events, label);
+    return !llvm::is_contained(system.hidden, label) &&
+           (llvm::is_contained(program.events, label) || llvm::is_contained(program.channels, label));
   }
 
   const ProgramSystem &system;
   ConcreteState next;
   const ConcreteState &state;
+  LabelId label = LabelTable::Tau;
+  std::vector<DataValue> message;
+  bool isWhole = true; ///< All of the message could be computed.
   bool failed = false; ///< By leaving a range or being undefined, not by a transition into ERROR.
 };
 
@@ -419,7 +346,7 @@ std::vector<Mover> moversOf(const Program &program, uint32_t number, Location lo
 
 std::vector<ConcreteMove>
 tenon::possibleMoves(const ProgramSystem &system, const ConcreteState &state,
-                     llvm::function_ref<std::vector<DataValue>(const ProgramAction &action)> inputs) {
+                     llvm::function_ref<std::vector<DataValue>(const ProgramVariable &type)> valuesOf) {
   using Movers = llvm::SmallVector<Mover, 2>;
   uint32_t count = static_cast<uint32_t>(system.components.size());
   std::vector<std::vector<Mover>> moversOfComponent;
@@ -470,10 +397,15 @@ tenon::possibleMoves(const ProgramSystem &system, const ConcreteState &state,
       llvm::consumeError(after.takeError());
   };
   for (const Movers &movers : candidates) {
-    tryMove({movers, std::nullopt});
-    if (movers.front().first < count && actionOf(movers.front()).kind == ActionKind::Read)
-      for (const DataValue &value : inputs(actionOf(movers.front())))
-        tryMove({movers, value});
+    tryMove({movers, {}});
+    if (movers.front().first == count || actionOf(movers.front()).inputs.empty())
+      continue;
+    std::vector<ConcreteMove> partial{{movers, {}}};
+    for (const StepInput &input : actionOf(movers.front()).inputs)
+      for (const ConcreteMove &shorter : std::exchange(partial, {}))
+        for (const DataValue &value : valuesOf(input.type()))
+          partial.emplace_back(shorter).inputs.push_back(value);
+    llvm::for_each(partial, tryMove);
   }
   return moves;
 }

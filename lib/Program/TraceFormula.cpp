@@ -10,43 +10,6 @@ using namespace llvm;
 namespace tenon {
 
 //===----------------------------------------------------------------------===//
-// Arbitrary values
-//===----------------------------------------------------------------------===//
-
-ArbitraryValue::ArbitraryValue(const ProgramSystem &system, const SystemStep::Update &update)
-    : sort(system.variables[update.variable].sort), isElement(update.index != nullptr) {
-  if (isElement)
-    sort = sort.elementSort();
-  if (update.integral)
-    sort = Sort::integer();
-}
-
-/// The number itself, where a real is chosen as an integer.
-static Term asStored(TermContext &terms, const SystemStep::Update &update, Term chosen) {
-  return update.integral ? terms.make(TermOp::IntToReal, chosen, Sort::real()) : chosen;
-}
-
-Term ArbitraryValue::domain(const ProgramSystem &system, const SystemStep::Update &update, Term chosen) {
-  TermContext &terms = *system.terms;
-  ProgramVariable variable = system.variables[update.variable];
-  if (update.low) {
-    variable.low = variable.low ? std::max(*variable.low, *update.low) : update.low;
-    variable.high = variable.high ? std::min(*variable.high, *update.high) : update.high;
-    if (*variable.high < *variable.low)
-      return terms.boolean(false);
-  }
-  return withinRange(terms, variable, asStored(terms, update, chosen), update.index != nullptr);
-}
-
-Term ArbitraryValue::result(const ProgramSystem &system, const SystemStep::Update &update, Term chosen) {
-  TermContext &terms = *system.terms;
-  Term stored = asStored(terms, update, chosen);
-  if (!update.index)
-    return stored;
-  return terms.store(terms.variable(update.variable, system.variables[update.variable].sort), update.index, stored);
-}
-
-//===----------------------------------------------------------------------===//
 // The formula
 //===----------------------------------------------------------------------===//
 
@@ -95,24 +58,18 @@ void TraceFormula::assign(Frame &frame, VariableId variable, Term value) {
 
 void TraceFormula::push(const SystemStep &step) {
   std::vector<Term> before = current;
-  auto translate = [&](Term term) { return terms.substitute(term, [&](VariableId id) { return before[id]; }); };
   Frame &frame = frames.emplace_back();
-  std::vector<Term> conditions{translate(step.guard)};
-  std::vector<std::pair<VariableId, Term>> values;
-  for (const SystemStep::Update &update : step.updates) {
-    if (update.value) {
-      values.emplace_back(update.variable, translate(update.value));
-      continue;
-    }
-    Term name = choose(update.variable, ArbitraryValue(system, update).sort);
-    conditions.push_back(ArbitraryValue::domain(system, update, name));
-    Term result = ArbitraryValue::result(system, update, name);
-    values.emplace_back(update.variable, terms.substitute(result, [&](VariableId id) {
-      return id < before.size() ? before[id] : nullptr;
-    }));
+  std::vector<Term> names, conditions{nullptr};
+  for (const StepInput &input : step.inputs) {
+    names.push_back(choose(step.updates.empty() ? FirstInput : step.updates.front().variable, input.name->sort()));
+    conditions.push_back(input.admits(terms, names.back()));
   }
-  for (auto [variable, value] : values)
-    assign(frame, variable, value);
+  auto translate = [&](Term term) {
+    return terms.substitute(term, [&](VariableId id) { return id < FirstInput ? before[id] : names[id - FirstInput]; });
+  };
+  conditions.front() = translate(step.guard);
+  for (const SystemStep::Update &update : step.updates)
+    assign(frame, update.variable, translate(update.value));
   frame.condition = terms.andOf(conditions);
   frame.choiceCount = chosen.size();
   frame.definitionCount = defined.size();
@@ -153,36 +110,13 @@ Term TraceFormula::formula() const {
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// The number within the bounds that is nearest to zero.
-static Rational nearestToZero(const std::optional<Rational> &low, const std::optional<Rational> &high) {
-  if (low && Rational() < *low)
-    return *low;
-  return high && *high < Rational() ? *high : Rational();
-}
-
-DataValue leastInput(const ProgramSystem &system, const ProgramAction &action) {
-  const ProgramVariable &target = system.variables[action.target];
-  Sort sort = action.index ? target.sort.elementSort() : target.sort;
-  std::optional<Rational> low = target.low, high = target.high;
-  if (action.low) {
-    low = low ? std::max(*low, *action.low) : action.low;
-    high = high ? std::min(*high, *action.high) : action.high;
-  }
-  size_t count = sort.kind == SortKind::Array ? sort.length : 1;
-  return DataValue{sort, std::vector<Rational>(count, nearestToZero(low, high))};
-}
-
-/// What the environment sends, where the first mover reads from it. A read that fails whatever is sent, because of its
-/// index, makes no choice: any value will do.
-static std::optional<DataValue> inputOf(const ProgramSystem &system, const SystemStep &step, const DataValue *choice) {
-  auto [component, position] = step.movers.front();
-  if (component == system.components.size())
-    return std::nullopt;
-  const ProgramAction &action = system.components[component].transitions[position].action;
-  if (action.kind != ActionKind::Read)
-    return std::nullopt;
-  DataValue least = leastInput(system, action);
-  return choice ? DataValue{least.sort, choice->elements} : least;
+ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, ArrayRef<DataValue> inputs) {
+  ConcreteMove move{step.movers, inputs};
+  // A call that fails before the environment has answered makes no choice: any value will do.
+  if (step.delivery == Delivery::Undefined && step.movers.size() == 1)
+    for (const StepInput &input : transitionAt(system, step.movers.front()).action.inputs)
+      move.inputs.push_back(leastValue(input.type()));
+  return move;
 }
 
 ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const TraceFormula &formula,
@@ -206,12 +140,9 @@ ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const 
   size_t next = 0;
   while (next < values.size() && formula.choices()[next].step == 0)
     ++next;
-  for (auto [number, step] : enumerate(steps)) {
-    ConcreteMove move;
-    move.movers = step.movers;
-    bool isChosen = next < values.size() && formula.choices()[next].step == number + 1;
-    move.input = inputOf(system, step, isChosen ? &values[next++] : nullptr);
-    run.moves.push_back(std::move(move));
+  for (const SystemStep &step : steps) {
+    run.moves.push_back(moveOf(system, step, values.slice(next, step.inputs.size())));
+    next += step.inputs.size();
   }
   run.replay = replayRun(system, run.initialValues, run.moves);
   return run;

@@ -26,7 +26,7 @@ std::vector<Rational> sourceNumbers(const ProgramSystem &system) {
   std::vector<Rational> result;
   auto add = [&](const Program &program) {
     for (const ProgramTransition &transition : program.transitions)
-      for (Term term : {transition.action.index, transition.action.value, transition.action.defined})
+      for (Term term : transition.action.terms())
         if (term)
           for (const Rational &number : numbersIn(term))
             if (!is_contained(result, number))
@@ -131,16 +131,11 @@ void Abductor::prepare() {
   for (const TraceFormula::Definition &definition : formula.definitions())
     names.push_back(definition.name);
 
-  auto add = [&](Term term) {
-    if (term)
-      append_range(own, variablesOf(term));
-  };
   for (const ProgramTransition &transition : system.components[component].transitions) {
     const ProgramAction &action = transition.action;
-    if (action.kind == ActionKind::Read || action.kind == ActionKind::Assign)
-      own.push_back(action.target);
-    for (Term term : {action.index, action.value, action.defined})
-      add(term);
+    for (const ProgramAction::Store &store : action.stores)
+      own.push_back(store.variable);
+    append_range(own, action.variablesRead());
   }
   sort(own);
   own.erase(std::unique(own.begin(), own.end()), own.end());
@@ -388,7 +383,7 @@ std::optional<size_t> Abductor::otherWay(Term condition, size_t place) {
       if (&other == &program.transitions[*taken])
         continue;
       Term guard =
-          other.action.kind == ActionKind::Constraint ? formula.at(other.action.value, i) : terms.boolean(true);
+          other.action.kind == ActionKind::Constraint ? formula.at(other.action.guard, i) : terms.boolean(true);
       if (!implied(before, terms.notOf(guard)))
         return i;
     }

@@ -1,162 +1,123 @@
-//===- AssumptionCheck.cpp - Another component for an assumption ----------===//
+//===- AssumptionCheck.cpp - Whether a component keeps to an assumption ---===//
 
-#include "LostTraces.h"
+#include "AssumptionCheck.h"
 
-#include "RepairTarget.h"
-#include "tenon/Support/Problem.h"
+#include "tenon/Logic/Smt.h"
 
+#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
+
+#include <set>
 
 using namespace llvm;
 
 namespace tenon {
 
+std::optional<TransitionRow> findRowOutside(const Program &program, const Program &other,
+                                            function_ref<bool(const ProgramAction &, const ProgramAction *)> follows) {
+  using Position = std::pair<Location, std::set<Location>>;
+  auto accepts = [](const Program &one, Location at) { return at == ErrorLocation || one.locations[at].accepting; };
+  std::vector<std::pair<Position, TransitionRow>> pending{{{program.initial, {other.initial}}, {}}};
+  std::set<Position> seen{pending.front().first};
+  for (size_t i = 0; i < pending.size(); ++i) {
+    auto [position, row] = std::move(pending[i]);
+    Location at = position.first;
+    std::set<Location> &theirs = position.second;
+    std::erase_if(theirs, [&](Location their) { return (their == ErrorLocation) != (at == ErrorLocation); });
+    if (accepts(program, at) && none_of(theirs, [&](Location their) { return accepts(other, their); }))
+      return row;
+    for (const ProgramTransition &step : program.from(at)) {
+      Position next{step.to, follows(step.action, nullptr) ? theirs : std::set<Location>()};
+      for (Location their : theirs)
+        for (const ProgramTransition &answer : other.from(their))
+          if (follows(step.action, &answer.action))
+            next.second.insert(answer.to);
+      if (seen.insert(next).second)
+        pending.emplace_back(std::move(next), row).second.push_back(&step);
+    }
+  }
+  return std::nullopt;
+}
+
 namespace {
 
-class AssumptionCheck {
-public:
-  AssumptionCheck(LoadedModel &loadedModel, StringRef assumptionText, const RepairQuestion &asked,
-                  const RepairSettings &repairSettings, const Budget &limits)
-      : loaded(loadedModel), given(assumptionText), question(asked), settings(repairSettings), budget(limits) {}
+/// What a step does, however it was written.
+struct StepMeaning {
+  Term failsBefore, begins, failsAfter, succeeds;
+  std::vector<Term> values; ///< Of all variables after it.
 
-  Expected<CheckResult> run();
-
-private:
-  const ComponentModel *findAssumption() const;
-  Error place(size_t copy);
-  std::string ownName(const ProgramTransition &transition, ArrayRef<ProgramVariable> variables) const {
-    return describeAction(transition.action, {}, *target.system.labels,
-                          [&](VariableId id) { return variables[id].name; });
+  StepMeaning(const ProgramAction &action, ArrayRef<ProgramVariable> variables, TermContext &terms) {
+    auto holds = [&](Term condition) { return condition ? condition : terms.boolean(true); };
+    for (auto [id, variable] : enumerate(variables))
+      values.push_back(terms.variable(static_cast<VariableId>(id), variable.sort));
+    Term defined = holds(action.definedAfter);
+    for (auto [id, index, value] : action.stores) {
+      if (!action.isCompound)
+        defined = terms.andOf({defined, withinRange(terms, variables[id], value, index != nullptr)});
+      values[id] = index ? terms.store(values[id], index, value) : value;
+    }
+    failsBefore = terms.notOf(holds(action.defined));
+    begins = terms.andOf({holds(action.defined), holds(action.guard)});
+    failsAfter = terms.andOf({begins, terms.notOf(defined)});
+    succeeds = terms.andOf({begins, defined, holds(action.guardAfter)});
+    if (!action.communicates())
+      failsBefore = failsAfter = terms.orOf({failsBefore, failsAfter});
   }
-
-  LoadedModel &loaded;
-  StringRef given;
-  RepairQuestion question;
-  const RepairSettings &settings;
-  const Budget &budget;
-  RepairTarget target;
-  const ComponentModel *model = nullptr;
-  Program assumption; ///< By itself.
 };
 
 } // namespace
 
-/// The component that the assumption's text defines.
-const ComponentModel *AssumptionCheck::findAssumption() const {
-  for (const ComponentModel &component : loaded.theModel().components) {
-    const char *start = component.definitionRange.Start.getPointer();
-    const SourceMgr &sources = loaded.frontend().sourceManager();
-    unsigned buffer = sources.FindBufferContainingLoc(SMLoc::getFromPointer(start));
-    if (sources.getMemoryBuffer(buffer)->getBuffer() == given)
-      return &component;
-  }
-  return nullptr;
+/// Whether a partner of the action can fail as soon as the action is ready, even if it then refuses the message.
+static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &system) {
+  return action.communicates() && any_of(system.components, [&](const Program &program) {
+           return any_of(program.transitions, [&](const ProgramTransition &t) {
+             return t.action.communicates() && t.action.kind != action.kind &&
+                    (t.action.defined || action.kind == ActionKind::Write);
+           });
+         });
 }
 
-/// Puts the assumption where the copy is, with the labels and variables that it has there.
-Error AssumptionCheck::place(size_t copy) {
-  ProgramSystem &system = target.system;
-  uint32_t position = target.copies[copy];
-  const Program &lowered = system.components[position];
-  std::vector<ProgramVariable> names = withOwnNames(system, position);
-  std::vector<VariableId> idOf;
-  for (const ProgramVariable &variable : assumption.variables) {
-    auto same = find_if(names, [&](const ProgramVariable &other) {
-      return other.component == position && other.name == variable.name;
-    });
-    if (same == names.end() || same->sort != variable.sort)
-      return problem("the assumption is about a variable '" + variable.name + "', which '" + lowered.name +
-                     "' does not have with this type");
-    idOf.push_back(static_cast<VariableId>(same - names.begin()));
+/// What has to be valid for `wide` to do all that `narrow` does.
+static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide, ArrayRef<ProgramVariable> variables,
+                         const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  StepMeaning own(narrow, variables, terms), their(wide, variables, terms);
+  std::vector<Term> known,
+      claims{terms.implies(own.failsBefore, their.failsBefore), terms.implies(own.failsAfter, their.failsAfter),
+             terms.implies(own.succeeds, their.succeeds)};
+  if (mayPartnerFail(narrow, system))
+    claims.push_back(terms.implies(own.begins, their.begins));
+  for (auto [a, b] : zip(narrow.sent, wide.sent))
+    claims.push_back(terms.implies(narrow.kind == ActionKind::Write ? own.begins : own.succeeds, terms.equal(a, b)));
+  for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
+    claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
+    // Other inputs have the bounds of their variable, to which a writer need not keep.
+    if (narrow.isOperation() || (narrow.message && narrow.message->parameters.front().named))
+      known.push_back(a.admits(terms, a.name));
   }
-  auto labelOf = [&](LabelId label) {
-    StringRef text = system.labels->text(label);
-    for (ArrayRef<LabelId> alphabet : {ArrayRef(lowered.channels), ArrayRef(lowered.events)})
-      for (LabelId candidate : alphabet)
-        if (candidate == label || system.labels->text(candidate).ends_with(("." + text).str()))
-          return candidate;
-    return label;
-  };
-  Program placed = assumption;
-  placed.name = lowered.name;
-  placed.variables.clear();
-  placed.channels = lowered.channels;
-  placed.events = lowered.events;
-  auto rename = [&](Term &term) {
-    if (term)
-      term = system.terms->substitute(
-          term, [&](VariableId id) { return system.terms->variable(idOf[id], assumption.variables[id].sort); });
-  };
-  for (ProgramTransition &transition : placed.transitions) {
-    ProgramAction &action = transition.action;
-    action.label = labelOf(action.label);
-    if (action.kind == ActionKind::Read || action.kind == ActionKind::Assign)
-      action.target = idOf[action.target];
-    for (Term *term : {&action.index, &action.value, &action.defined})
-      rename(*term);
+  for (auto [id, variable] : enumerate(variables)) {
+    known.push_back(withinRange(terms, variable, terms.variable(static_cast<VariableId>(id), variable.sort)));
+    claims.push_back(terms.implies(own.succeeds, terms.equal(own.values[id], their.values[id])));
   }
-  system.components[position] = std::move(placed);
-  return Error::success();
+  return terms.implies(terms.andOf(known), terms.andOf(claims));
 }
 
-Expected<CheckResult> AssumptionCheck::run() {
-  model = findAssumption();
-  if (!model)
-    return problem("there is no component in the file of the assumption, which for a system with data is one");
-  if (question.component.empty()) {
-    StringRef name = model->declaredName;
-    name.consume_back("Assumption");
-    question.component = name.str();
-  }
-  Expected<RepairTarget> found = targetOf(loaded, question, settings);
-  if (!found)
-    return found.takeError();
-  target = std::move(*found);
-  assumption = lowerComponent(*model, loaded.theModel(), *target.system.terms);
-  CheckResult result;
-  result.kind = CheckKind::Safety;
-  result.system = question.system;
-  result.property = question.property;
-  result.method = "assumption";
-  // Premise 2, of the definition itself, which all copies share.
-  const Program &own = target.own.front();
-  std::optional<std::vector<std::string>> outside = findTraceOutside(
-      own, [&](const ProgramTransition &transition) { return ownName(transition, own.variables); }, assumption,
-      [&](const ProgramTransition &transition) { return ownName(transition, assumption.variables); });
-  for (size_t copy = 0; copy < target.copies.size(); ++copy)
-    if (Error error = place(copy))
-      return error;
-  ProgramCheckOptions options;
-  options.jobs = settings.engine.jobs;
-  ProgramAnswer premise1 = checkProgram(target.system, options, budget);
-  AssumptionReport report;
-  report.about = target.definition;
-  report.automaton.name = model->declaredName;
-  report.automaton.states = assumption.locations.size();
-  report.automaton.transitions = assumption.transitions.size();
-  report.automaton.source = given.str();
-  result.assumptions.push_back(std::move(report));
-  if (premise1.verdict == Verdict::Unknown) {
-    result.reason = premise1.reason;
-  } else if (premise1.verdict == Verdict::Violated) {
-    result.reason = "the assumption does not prove it: the rest of the system violates the property with it";
-  } else if (outside) {
-    result.reason = target.definition + " does not keep to the assumption: it does " +
-                    (outside->empty() ? std::string("nothing, and accepts that") : join(*outside, ", "));
-  } else {
-    result.verdict = Verdict::Holds;
-  }
-  return result;
-}
-
-Expected<CheckResult> checkAssumption(StringRef text, StringRef file, const RepairQuestion &question,
-                                      StringRef assumption, StringRef assumptionFile, const RepairSettings &settings,
-                                      const Budget &budget) {
-  LoadedModel loaded(text, file, settings, budget, assumption, assumptionFile);
-  if (!loaded.isGood())
-    return loaded.failure();
-  return AssumptionCheck(loaded, assumption, question, settings, budget).run();
+std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
+                                               const ProgramSystem &system, const Budget &budget) {
+  SmtContext context(*system.terms);
+  DenseMap<Term, bool> answers;
+  return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
+    if (!their)
+      return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
+    if (own == *their)
+      return true;
+    if (own.label != their->label || (own.label != LabelTable::Tau && own.kind != their->kind))
+      return false;
+    auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system));
+    if (isNew)
+      answer->second = isValid(context, answer->first, budget).value_or(false);
+    return answer->second;
+  });
 }
 
 } // namespace tenon

@@ -57,11 +57,8 @@ std::optional<SystemSample::Run> SystemSample::walk(const ProgramSystem &system,
   if (!isInitialValuation(system, run.initialValues) || isViolation(system, run.end.place))
     return std::nullopt;
   for (size_t i = 0; i < length; ++i) {
-    std::vector<ConcreteMove> moves = possibleMoves(system, run.end, [&](const ProgramAction &action) {
-      const ProgramVariable &target = system.variables[action.target];
-      Sort sort = action.index ? target.sort.elementSort() : target.sort;
-      return std::vector<DataValue>{draw(sort, &target)};
-    });
+    std::vector<ConcreteMove> moves = possibleMoves(
+        system, run.end, [&](const ProgramVariable &type) { return std::vector<DataValue>{draw(type.sort, &type)}; });
     if (moves.empty())
       break;
     const ConcreteMove &move = moves[random() % moves.size()];

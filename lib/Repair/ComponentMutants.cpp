@@ -22,14 +22,14 @@ const Mutant::Effect *Mutant::find(ActionPlace place) const {
 /// The terms of two systems are in contexts of their own: they are compared by what they print as.
 std::string ComponentMutants::signature(const ProgramSystem &system, const ProgramTransition &transition,
                                         bool withTerms) const {
-  auto name = [&](VariableId id) { return system.variables[id].name; };
+  auto name = [&](VariableId id) { return id < FirstInput ? system.variables[id].name : "?"; };
   const ProgramAction &action = transition.action;
   std::string result = std::to_string(transition.from) + ">" + std::to_string(transition.to) + ":" +
                        std::to_string(static_cast<int>(action.kind)) + system.labels->text(action.label).str();
   if (action.kind == ActionKind::Read || action.kind == ActionKind::Assign)
-    result += "=" + name(action.target);
+    result += "=" + name(action.stores.front().variable);
   if (withTerms)
-    for (Term term : {action.index, action.value, action.defined})
+    for (Term term : action.terms())
       result += "|" + (term ? printTerm(term, name) : "");
   return result;
 }
@@ -196,10 +196,11 @@ RunSlice::RunSlice(const ProgramSystem &system, const ProgramRun &run) : initial
       const Program &program = isMonitor ? system.monitor->program : system.components[component];
       const ProgramAction &action = program.transitions[position].action;
       bool stores = action.kind == ActionKind::Read || action.kind == ActionKind::Assign;
-      bool isStored = stores && (relevant.count(action.target) || isFailure);
+      bool isStored = stores && (relevant.count(action.stores.front().variable) || isFailure);
       isValueUsed |= isStored;
-      if (isStored && !action.index && system.variables[action.target].sort.kind != SortKind::Array)
-        relevant.erase(action.target);
+      if (isStored && !action.stores.front().index &&
+          system.variables[action.stores.front().variable].sort.kind != SortKind::Array)
+        relevant.erase(action.stores.front().variable);
     }
     for (auto [component, position] : run.moves[i].movers) {
       bool isMonitor = component == system.components.size();
@@ -210,9 +211,9 @@ RunSlice::RunSlice(const ProgramSystem &system, const ProgramRun &run) : initial
                      (isValueUsed && action.kind != ActionKind::Event);
       if (!matters)
         continue;
-      addVariables(relevant, action.index);
-      addVariables(relevant, action.value);
-      addVariables(relevant, action.defined);
+      for (Term term : action.terms())
+        if (!mentionsInputs(term))
+          addVariables(relevant, term);
       if (!isMonitor)
         sliced.push_back({{component, position}, &transition, isFailure && transition.to != ErrorLocation});
     }
@@ -229,17 +230,21 @@ bool RunSlice::isSame(const Item &item, const ProgramAction &action) const {
     return false;
   auto valueOf = [&](VariableId id) { return item.before->values[id]; };
   auto isKnown = [&](Term term) {
-    return !term || all_of(variablesOf(term), [&](VariableId id) { return binary_search(item.known, id); });
+    return !term ||
+           all_of(variablesOf(term), [&](VariableId id) { return id >= FirstInput || binary_search(item.known, id); });
   };
-  if (!isKnown(action.index) || !isKnown(action.value) || !isKnown(action.defined))
+  if (!all_of(action.terms(), isKnown))
     return false;
   auto isTrue = [&](Term term) { return evaluate(term, valueOf).scalar().numerator != 0; };
   if (action.defined && !isTrue(action.defined))
     return false;
   if (action.kind == ActionKind::Constraint)
-    return isTrue(action.value);
+    return isTrue(action.guard);
   auto isEqual = [&](Term a, Term b) { return (!a && !b) || (a && b && evaluate(a, valueOf) == evaluate(b, valueOf)); };
-  return isEqual(action.index, item.action->index) && isEqual(action.value, item.action->value);
+  if (action.stores.empty())
+    return action.sent.empty() || isEqual(action.sent.front(), item.action->sent.front());
+  const ProgramAction::Store &now = action.stores.front(), &then = item.action->stores.front();
+  return isEqual(now.index, then.index) && (action.kind == ActionKind::Read || isEqual(now.value, then.value));
 }
 
 bool RunSlice::mayChange(ActionPlace place, const ProgramAction &action) const {

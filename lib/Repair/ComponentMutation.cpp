@@ -311,7 +311,7 @@ static std::vector<int64_t> constantsOf(const ProgramSystem &system) {
     programs.push_back(&system.monitor->program);
   for (const Program *program : programs)
     for (const ProgramTransition &transition : program->transitions)
-      for (Term term : {transition.action.index, transition.action.value, transition.action.defined})
+      for (Term term : transition.action.terms())
         addConstants(constants, term);
   std::set<int64_t> all = constants;
   for (int64_t constant : constants)

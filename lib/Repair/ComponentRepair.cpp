@@ -57,7 +57,7 @@ void ComponentRepair::trim() {
 
 bool ComponentRepair::isInserted(const ProgramTransition &transition) const {
   return transition.action.kind == ActionKind::Constraint && !transition.range.isValid() &&
-         is_contained(inserted, transition.action.value);
+         is_contained(inserted, transition.action.guard);
 }
 
 std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
@@ -67,7 +67,7 @@ std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
       Location location = transition.from;
       bool isAtEnd = originalAccepting[origin[location]] && !current.locations[location].accepting;
       bool isBranch = current.from(location).size() > 1;
-      result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.value, isAtEnd,
+      result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.guard, isAtEnd,
                         location == current.initial, isBranch,
                         std::vector<ProgramTransition>(current.from(transition.to))});
     }
@@ -75,7 +75,7 @@ std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
 }
 
 void ComponentRepair::replaceCondition(size_t gate, Term other) {
-  current.transitions[gates()[gate].transition].action.value = other;
+  current.transitions[gates()[gate].transition].action.guard = other;
   inserted.push_back(other);
 }
 
@@ -135,10 +135,10 @@ std::vector<ProgramTransition> ComponentRepair::actionsAt(uint32_t transition) c
 void ComponentRepair::strengthen(ArrayRef<ProgramTransition *> constraints, Term condition, SmtContext &context,
                                  const Budget &budget) {
   for (ProgramTransition *transition : constraints) {
-    Term both = context.terms().andOf({transition->action.value, condition});
+    Term both = context.terms().andOf({transition->action.guard, condition});
     std::vector<Rational> familiar = numbersIn(both);
-    transition->action.value = readable(context, both, familiar, budget);
-    inserted.push_back(transition->action.value);
+    transition->action.guard = readable(context, both, familiar, budget);
+    inserted.push_back(transition->action.guard);
     last.emplace_back(transition->from, transition->to);
   }
 }
@@ -169,7 +169,7 @@ void ComponentRepair::addGate(Location location, Location behind, Term condition
   ProgramTransition &gate = current.transitions.emplace_back();
   gate.from = location;
   gate.action.kind = ActionKind::Constraint;
-  gate.action.value = condition;
+  gate.action.guard = condition;
   gate.to = behind;
   inserted.push_back(condition);
   last.emplace_back(location, behind);

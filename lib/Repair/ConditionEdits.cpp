@@ -34,9 +34,9 @@ public:
   /// That it holds, or what is wanted does not.
   StatementEdit either(const Test &test, Term wanted);
   /// Whether there are two ways still where both, or either, is the condition.
-  bool decidesBoth(const Test &test, Term more) { return isOpen(terms.andOf({test.then->action.value, more})); }
+  bool decidesBoth(const Test &test, Term more) { return isOpen(terms.andOf({test.then->action.guard, more})); }
   bool decidesEither(const Test &test, Term wanted) {
-    return isOpen(terms.orOf({test.then->action.value, terms.notOf(wanted)}));
+    return isOpen(terms.orOf({test.then->action.guard, terms.notOf(wanted)}));
   }
 
 private:
@@ -114,7 +114,7 @@ std::string ConditionWriter::textOf(Term condition) const {
 }
 
 StatementEdit ConditionWriter::both(const Test &test, Term more) {
-  Term old = test.then->action.value;
+  Term old = test.then->action.guard;
   if (std::optional<ComparisonSign> sign = onlyComparison(inner(test)))
     if (std::optional<StringRef> other = otherComparison(old, sign->sign, terms.andOf({old, more}), context, budget))
       return edited(test, {test.open + 1 + sign->offset, sign->sign.size(), other->str()});
@@ -131,7 +131,7 @@ StatementEdit ConditionWriter::both(const Test &test, Term more) {
 }
 
 StatementEdit ConditionWriter::either(const Test &test, Term wanted) {
-  Term old = test.then->action.value, wrong = terms.notOf(wanted);
+  Term old = test.then->action.guard, wrong = terms.notOf(wanted);
   if (std::optional<ComparisonSign> sign = onlyComparison(inner(test)))
     if (std::optional<StringRef> other = otherComparison(old, sign->sign, terms.orOf({old, wrong}), context, budget))
       return edited(test, {test.open + 1 + sign->offset, sign->sign.size(), other->str()});
@@ -157,7 +157,7 @@ static bool hasElse(const Statement &statement, SMLoc position) {
 
 /// Whether the test can say that, too, and still mean what it means.
 static bool isAbout(const Test &test, Term condition, const Statement &body) {
-  std::vector<VariableId> tested = variablesOf(test.then->action.value);
+  std::vector<VariableId> tested = variablesOf(test.then->action.guard);
   return !hasElse(body, test.then->range.Start) ||
          any_of(variablesOf(condition), [&](VariableId id) { return is_contained(tested, id); });
 }

@@ -45,7 +45,7 @@ bool ConstraintCleanup::proves(const ComponentRepair &candidate) {
 bool ConstraintCleanup::comesTo(const Gate &gate, Term states) {
   Program program = repair.program();
   ProgramTransition alarm = program.transitions[gate.transition];
-  alarm.action.value = states;
+  alarm.action.guard = states;
   alarm.to = ErrorLocation;
   program.transitions.insert(program.transitions.begin() + gate.transition, alarm);
   if (checksLeft == 0)
@@ -112,9 +112,9 @@ bool ConstraintCleanup::moveForward() {
     if (!key || arriving.size() != repair.actionsAt(arriving.front()).size())
       continue;
     const ProgramTransition arrival = program.transitions[arriving.front()];
-    bool isIdle =
-        arrival.action.kind == ActionKind::Event || arrival.action.kind == ActionKind::Write ||
-        (arrival.action.kind == ActionKind::Read && !is_contained(variablesOf(gate.condition), arrival.action.target));
+    bool isIdle = arrival.action.kind == ActionKind::Event || arrival.action.kind == ActionKind::Write ||
+                  (arrival.action.kind == ActionKind::Read &&
+                   !is_contained(variablesOf(gate.condition), arrival.action.stores.front().variable));
     if (!isIdle || !all_of(arriving, [&](uint32_t other) {
           return program.transitions[other].range.Start == arrival.range.Start;
         }))

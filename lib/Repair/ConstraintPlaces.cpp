@@ -131,7 +131,8 @@ ConstraintPlace ConstraintPlaces::placeOf(ArrayRef<SystemStep> run, const Abduce
           constraint.step == 0 || !place.isOnlyWay ? std::nullopt : transitionIn(run[constraint.step - 1], component)) {
     const ProgramAction &action = repair.program().transitions[*last].action;
     place.isLate = action.kind == ActionKind::Event || action.kind == ActionKind::Write ||
-                   (action.kind == ActionKind::Read && !is_contained(variablesOf(constraint.condition), action.target));
+                   (action.kind == ActionKind::Read &&
+                    !is_contained(variablesOf(constraint.condition), action.stores.front().variable));
   }
   place.isDouble = next.size() == 1 && next.front().action.kind == ActionKind::Constraint;
   return place;

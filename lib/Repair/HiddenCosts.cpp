@@ -58,12 +58,13 @@ static bool staysFalse(const ProgramSystem &system, const Program &program, Term
   return all_of(program.transitions, [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     bool isWritten = action.kind == ActionKind::Read || action.kind == ActionKind::Assign;
-    if (!isWritten || !is_contained(used, action.target))
+    if (!isWritten || !is_contained(used, action.stores.front().variable))
       return true;
-    if (action.kind == ActionKind::Read || action.index)
+    if (action.kind == ActionKind::Read || action.stores.front().index)
       return false;
-    Term after = terms.substitute(
-        condition, [&](VariableId id) { return id == action.target ? action.value : static_cast<Term>(nullptr); });
+    Term after = terms.substitute(condition, [&](VariableId id) {
+      return id == action.stores.front().variable ? action.stores.front().value : static_cast<Term>(nullptr);
+    });
     return isValid(context, terms.implies(after, condition), budget) == true;
   });
 }

@@ -41,11 +41,9 @@ static std::vector<VariableId> variablesIn(const Program &program) {
   std::vector<VariableId> variables;
   for (const ProgramTransition &transition : program.transitions) {
     const ProgramAction &action = transition.action;
-    if (action.kind == ActionKind::Read || action.kind == ActionKind::Assign)
-      variables.push_back(action.target);
-    for (Term term : {action.index, action.value, action.defined})
-      if (term)
-        append_range(variables, variablesOf(term));
+    for (const ProgramAction::Store &store : action.stores)
+      variables.push_back(store.variable);
+    append_range(variables, action.variablesRead());
   }
   sort(variables);
   variables.erase(std::unique(variables.begin(), variables.end()), variables.end());

@@ -39,9 +39,12 @@ Expected<RepairScope> scopeOf(LoadedModel &loaded, const RepairQuestion &questio
     return is_contained(*known, component) && !loaded.definitionOf(component);
   });
   if (scope.components.empty())
-    return createStringError(std::make_error_code(std::errc::invalid_argument),
-                             "'" + (scope.isNamed ? question.component : join(*known, "', '")) +
-                                 "' is not defined in this file, which is the one that is repaired");
+    return createStringError(
+        std::make_error_code(std::errc::invalid_argument),
+        "'" + (scope.isNamed ? question.component : join(*known, "', '")) +
+            (loaded.theModel().given.contains(scope.isNamed || known->empty() ? question.component : known->front())
+                 ? "' is `given`, so repairs leave it alone"
+                 : "' is not defined in this file, which is the one that is repaired"));
   RepairQuestion first = question;
   first.component = scope.components.front();
   Expected<RepairTarget> target = targetOf(loaded, first, settings);

@@ -22,9 +22,8 @@ namespace tenon {
 // Texts
 //===----------------------------------------------------------------------===//
 
-LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget,
-                         StringRef addition, StringRef additionFile) {
-  if (front.parseText(text, file) && (addition.empty() || front.parseText(addition, additionFile)))
+LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget) {
+  if (front.parseText(text, file))
     model = front.analyze(settings.sema);
   if (model)
     lowerer = std::make_unique<Lowering>(*model, front.diagnosticEngine(), budget, settings.sema.language);
@@ -45,7 +44,8 @@ std::vector<const ast::Definition *> LoadedModel::definitions() const {
 const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
   for (const ast::SourceFile &file : front.files())
     for (const ast::Definition *definition : file.definitions)
-      if (file.bufferId == front.sourceManager().getMainFileID() && definition->name.name == name &&
+      if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
+          definition->name.name == name &&
           (isa<ast::ProcessDefinition>(definition) || isa<ast::ComponentDefinition>(definition) ||
            isa<ast::CompositeDefinition>(definition)))
         return definition;
@@ -186,6 +186,14 @@ Error TargetFinder::lower() {
   const SystemModel *system = model.findSystem(question.system);
   if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
     return missing("system", question.system);
+  for (const SystemLeaf &leaf : system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>())
+    if (leaf.component && leaf.component->extended.isValid()) {
+      loaded.lowering().theDiagnostics().error(leaf.component->extended,
+                                               "'" + question.system +
+                                                   "' cannot be repaired: repairs do not know this construct of '" +
+                                                   leaf.definition + "'");
+      return loaded.failure();
+    }
   if (!isAboutSafety(question, model)) {
     std::string obstacle = obstacleTo(question, model);
     return obstacle.empty() ? addNetwork() : problem(obstacle);
@@ -210,6 +218,8 @@ Expected<RepairTarget> TargetFinder::run() {
     return error;
   target.system.reading = settings.reading;
   target.question = question;
+  if (model.given.contains(target.definition))
+    return problem("'" + target.definition + "' is `given`, so repairs leave it alone");
   if (!target.copies.empty())
     return std::move(target);
   if (question.component.empty())

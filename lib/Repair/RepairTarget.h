@@ -12,9 +12,8 @@ namespace tenon {
 /// A model that was read from a text in memory, and what it takes to lower it.
 class LoadedModel {
 public:
-  /// `file`: its name, for includes. `addition`: a text that is read with it.
-  LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget,
-              llvm::StringRef addition = {}, llvm::StringRef additionFile = {});
+  /// `file`: its name, for includes.
+  LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget);
 
   bool isGood() const { return model != nullptr; }
   const Model &theModel() const { return *model; }
@@ -24,8 +23,8 @@ public:
   llvm::StringRef text() const;
   /// All, of included files, too.
   std::vector<const ast::Definition *> definitions() const;
-  /// The definition of a process, component or composite in this text; null if it is in an included file, or there is
-  /// none.
+  /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
+  /// there is none.
   const ast::Definition *definitionOf(llvm::StringRef name) const;
   /// What the diagnostics say, or which limit was reached.
   llvm::Error failure() const;

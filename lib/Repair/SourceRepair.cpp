@@ -221,7 +221,7 @@ std::optional<StatementEdit> ComponentText::strengthen(const ProgramTransition &
                                                        StringRef text, SmtContext &context,
                                                        const Budget &budget) const {
   TermContext &terms = context.terms();
-  Term old = constraint.action.value, both = terms.andOf({old, condition});
+  Term old = constraint.action.guard, both = terms.andOf({old, condition});
   size_t begin = offsetOf(constraint.range.Start), end = offsetOf(constraint.range.End);
   size_t open = buffer.find_first_of("([", begin), close = buffer.slice(0, end).find_last_of(")]");
   if (open >= end || close == StringRef::npos || close < open || constraint.action.defined)

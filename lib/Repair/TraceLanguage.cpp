@@ -16,9 +16,8 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 static size_t hashOf(const ProgramAction &action) {
-  auto id = [](Term term) { return term ? term->id() + 1 : 0; };
-  return hash_combine(static_cast<unsigned>(action.kind), action.label, action.target, id(action.index),
-                      id(action.value)) >>
+  auto ids = to_vector(map_range(action.terms(), [](Term term) { return term->id(); }));
+  return hash_combine(static_cast<unsigned>(action.kind), action.label, hash_combine_range(ids.begin(), ids.end())) >>
          1; // DenseMap has a use of its own for the greatest numbers.
 }
 

@@ -47,7 +47,7 @@ public:
   static std::string suggestion(llvm::StringRef name, llvm::ArrayRef<llvm::StringRef> candidates);
 
 private:
-  /// A constant, range or set. It is visible to definitions of a higher order only.
+  /// A constant, range, set or record. It is visible to definitions of a higher order only.
   struct Entry {
     llvm::SMRange range;
     size_t order = 0;
@@ -55,6 +55,7 @@ private:
     Value constant;
     int32_t low = 0, high = 0;
     llvm::ArrayRef<LabelId> labels;
+    mutable std::shared_ptr<const NamedType> type; ///< Of a record, or of a set once it is used as a type.
   };
   using Table = llvm::StringMap<Entry>;
 
@@ -122,6 +123,17 @@ private:
   // ResolveComponents.cpp
   void elaborateData(llvm::ArrayRef<const ast::Definition *> definitions);
   void defineChannel(const ast::ChannelDefinition &definition);
+  void addChannel(LabelId label, const DataType &type, llvm::SMRange range);
+  void defineRecord(const ast::StructDefinition &definition);
+  void declareOperation(const ast::FunctionStatement &operation);
+  /// False, with an error, if the label is what a channel or operation does with one of its values.
+  bool checkNoValue(LabelId label, llvm::SMRange range);
+  void withConstants(llvm::function_ref<void(DataTyper &)> use);
+  std::optional<DataType> arrayOf(std::optional<DataType> element, llvm::ArrayRef<const ast::Expr *> sizes,
+                                  DataTyper &typer);
+  /// As DataNames::member(), for constants, parameters and index variables.
+  std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
+  bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
   void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
   const ComponentModel *componentInstance(const Name &name, llvm::ArrayRef<Value> arguments);
@@ -134,7 +146,7 @@ private:
   std::optional<DataType> resolveRange(const ast::TypeName &type, DataTyper &typer);
   std::optional<DataType> resolveNamedType(const ast::TypeName &type);
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
-  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
+  /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);
   static bool isObserver(const ast::ProcessDefinition &definition) {
     return definition.modifiers.observer || (definition.modifiers.property && hasData(definition));
@@ -146,14 +158,22 @@ private:
   bool checkSystemName(const ast::Identifier &name);
   bool checkPropertyName(const ast::Identifier &name);
   bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);
-  bool checkObserverLabels(const BoundObserver &observer, const SystemModel &system, llvm::SMRange goal);
+  void checkObserverLabels(const BoundObserver &observer, const SystemModel &system, llvm::SMRange goal);
 
   const SemaOptions &options;
   DiagnosticEngine &diagnostics;
   std::unique_ptr<Model> model;
   Evaluator evaluator;
 
-  Table constants, ranges, sets;
+  Table constants, ranges, sets, records;
+  llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
+  struct Signature {
+    llvm::SMRange range;
+    std::shared_ptr<const MessageType> message; ///< Null after an error.
+  };
+  llvm::StringMap<Signature> operations;
+  llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Into Model::channels.
+  std::vector<unsigned> libraryBuffers;
   llvm::StringMap<llvm::SMRange> progressNames, menuNames;
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;

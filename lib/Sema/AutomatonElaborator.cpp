@@ -2,6 +2,7 @@
 
 #include "AutomatonElaborator.h"
 
+#include "DataTyper.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -118,6 +119,8 @@ void AutomatonElaborator::findAliases() {
                          (current->mark == ast::LocalProcess::Mark::None && !onlyMarkedAccept);
         instances[i].state = addState(instances[i].name, current->name.range, accepting);
         states[instances[i].state].isEnd = isStop && reference->target.name == "END";
+        states[instances[i].state].isIdle = current->idle;
+        analyzer.model->hasIdle |= current->idle;
       }
     });
   }
@@ -125,7 +128,8 @@ void AutomatonElaborator::findAliases() {
     if (!instance.alias)
       continue;
     StringRef target = instance.alias->target.name;
-    if (instance.local->mark != ast::LocalProcess::Mark::None && target != "STOP" && target != "END")
+    if ((instance.local->mark != ast::LocalProcess::Mark::None || instance.local->idle) && target != "STOP" &&
+        target != "END")
       analyzer.diagnostics
           .error(instance.local->name.range, "'" + instance.local->name.name + "' is another name of '" + target +
                                                  "' and cannot be marked by itself")
@@ -337,10 +341,13 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
     if (tooLarge)
       return;
     Scope::Region region(analyzer.scope);
-    if (alternative->guard) {
+    std::optional<size_t> dataGuard;
+    if (alternative->guard && anyPart(*alternative->guard, [&](const ast::Expr &part) { return isData(part); })) {
+      if (!isa<ast::ParenExpr>(alternative->guard))
+        analyzer.diagnostics.error(alternative->guard->range, "a guard over data needs parentheses: `when (…)`");
+      dataGuard = constraint(*alternative->guard);
+    } else if (alternative->guard) {
       unsigned errors = analyzer.diagnostics.errorCount();
-      if (refuseData(*alternative->guard, "'when'", "write a constraint: `[x > 0] -> …`"))
-        continue;
       const Expression *guard = analyzer.resolve(*alternative->guard);
       if (analyzer.diagnostics.errorCount() != errors)
         continue;
@@ -348,24 +355,39 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
       if (!value || !*value)
         continue;
     }
+    size_t first = states[state].transitions.size();
     expandChain(state, *alternative, 0);
+    for (Transition &transition : drop_begin(states[state].transitions, first)) {
+      transition.guard = dataGuard;
+      transition.start = alternative->range.Start;
+    }
   }
-  addElse(state, 0);
+  checkElse(state);
 }
 
-/// `[else]` learns what it is the opposite of.
-void AutomatonElaborator::addElse(uint32_t state, size_t firstTransition) {
-  std::vector<size_t> siblings;
-  for (const Transition &transition : states[state].transitions)
-    if (transition.isConstraint && !transition.action.isElse)
-      siblings.push_back(transition.number);
+DataExprRef conditionOf(const RawTransition &transition, const RawState &state, ArrayRef<DataExprRef> constraints) {
+  auto join = [](DataOp op, const DataExprRef &a, const DataExprRef &b) {
+    return a && b ? DataTyper::test(op, a, b) : a ? a : b;
+  };
+  DataExprRef own;
+  if (transition.action.isElse) {
+    for (const RawTransition &other : state.transitions)
+      if (!other.action.isElse)
+        own = join(DataOp::Or, own, conditionOf(other, state, constraints));
+    own = own ? DataTyper::negation(own) : nullptr;
+  } else if (transition.isConstraint) {
+    own = constraints[transition.number];
+  }
+  return join(DataOp::And, transition.guard ? constraints[*transition.guard] : nullptr, own);
+}
+
+void AutomatonElaborator::checkElse(uint32_t state) {
   const Transition *earlier = nullptr;
-  for (size_t i = firstTransition; i < states[state].transitions.size(); ++i) {
-    Transition &transition = states[state].transitions[i];
+  for (const Transition &transition : states[state].transitions) {
     if (!transition.action.isElse)
       continue;
-    transition.siblings = siblings;
-    if (siblings.empty())
+    if (none_of(states[state].transitions,
+                [](const Transition &t) { return (t.isConstraint || t.guard) && !t.action.isElse; }))
       analyzer.diagnostics.error(transition.action.range, "there is no constraint beside this `[else]`")
           .note("`[else]` holds where the constraints of the other alternatives do not");
     if (earlier)
@@ -419,14 +441,14 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
     }
     uint32_t next = addTransition(state, alternative, position, std::move(transition));
     if (position != 0)
-      addElse(state, 0);
+      checkElse(state);
     if (position + 1 == alternative.actions.size())
       return;
     state = next;
   }
 }
 
-/// What a constraint or an assignment does; false for other actions.
+/// What a constraint, an assignment or a compound action does; false for other actions.
 bool AutomatonElaborator::describe(const ast::Action &action, Transition &transition) {
   const ast::Expr *index = action.kind == ast::Action::Kind::Label ? soleIndex(*action.label) : nullptr;
   bool isElse = action.kind == ast::Action::Kind::Else;
@@ -438,6 +460,8 @@ bool AutomatonElaborator::describe(const ast::Action &action, Transition &transi
       transition.number = constraint(*index);
     return true;
   }
+  if (compound(action, transition.action))
+    return true;
   if (action.kind != ast::Action::Kind::Assign)
     return false;
   assign(action, transition.action);

@@ -14,19 +14,25 @@ namespace tenon {
 
 /// A transition of a component or observer whose constraints are known by number only.
 struct RawTransition {
-  DataAction action;            ///< What the form makes of the action; for constraints of observers, the place only.
-  bool isConstraint = false;    ///< `[e]`; `action.isElse`: `[else]`.
-  std::vector<size_t> siblings; ///< `[else]`: the constraints of the same state.
-  size_t number = 0;            ///< `[e]`
+  DataAction action;           ///< What the form makes of the action; for constraints of observers, the place only.
+  bool isConstraint = false;   ///< `[e]`; `action.isElse`: `[else]`.
+  size_t number = 0;           ///< `[e]`
+  std::optional<size_t> guard; ///< `when (e)` over data
+  llvm::SMLoc start;           ///< Of the `when`.
   uint32_t target = 0;
 };
 struct RawState {
   std::string name;
   llvm::SMRange range;
   bool accepting = true;
-  bool isEnd = false;
+  bool isEnd = false, isIdle = false;
   std::vector<RawTransition> transitions;
 };
+
+/// What the constraint and the guard of a transition require, by the meanings of their numbers; null if it has
+/// neither. `[else]` holds where no other transition of the state that has one of them does.
+DataExprRef conditionOf(const RawTransition &transition, const RawState &state,
+                        llvm::ArrayRef<DataExprRef> constraints);
 
 class AutomatonElaborator {
 public:
@@ -50,6 +56,8 @@ protected:
   /// `label?place`, `label!value`; false after an error.
   virtual bool communicate(LabelId label, const ast::Action &action, DataAction &result) = 0;
   virtual bool assign(const ast::Action &action, DataAction &result) = 0;
+  /// An action that takes statements to say; false for the others.
+  virtual bool compound(const ast::Action &, DataAction &) { return false; }
   /// Whether the outermost part of an expression is data: a variable, or what only data has.
   virtual bool isData(const ast::Expr &e) = 0;
 
@@ -89,7 +97,7 @@ private:
   bool describeLabel(LabelId label, const ast::Action &action, Transition &transition);
   void expandCases(uint32_t state, const ast::Alternative &alternative, size_t position, const LabelPattern &pattern);
   uint32_t addTransition(uint32_t state, const ast::Alternative &alternative, size_t position, Transition transition);
-  void addElse(uint32_t state, size_t firstTransition);
+  void checkElse(uint32_t state);
   void startFirst();
   void warnUnreachable(llvm::ArrayRef<ast::LocalProcess> locals);
   bool refuseData(llvm::ArrayRef<ast::IndexSpec> indices);

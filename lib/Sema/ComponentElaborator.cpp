@@ -30,7 +30,15 @@ void ComponentElaborator::run() {
   outermostSymbols = symbols.size();
   for (const ast::Statement *item : definition.items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
-      checkFunction(*function);
+      function->isOperation ? offer(*function) : checkFunction(*function);
+  for (const ast::FunctionStatement *function : borrowed.takeVector())
+    checkFunction(*function);
+  if (definition.crash.isValid()) {
+    extend(definition.crash);
+    component.crash.emplace().range = definition.crash;
+    component.crash->labels = {analyzer.model->labels->intern("crash")};
+    checkLabel(component.crash->labels.front(), {definition.crash, {}});
+  }
   finishAlphabet();
 }
 
@@ -48,7 +56,9 @@ const ComponentElaborator::Symbol *ComponentElaborator::findSymbol(StringRef nam
 bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
   Slot slot;
   bool good = true;
-  if (const Symbol *earlier = findSymbol(symbol.name)) {
+  if (analyzer.isInLibrary(symbol.range)) {
+    // The library cannot know which names the user's file has.
+  } else if (const Symbol *earlier = findSymbol(symbol.name)) {
     diagnostics.error(symbol.range, "'" + symbol.name + "' is declared already; choose another name")
         .note(earlier->range, "the earlier declaration, still in scope");
     good = false;
@@ -77,7 +87,8 @@ bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
 
 std::string ComponentElaborator::freshName(StringRef name) const {
   auto isTaken = [&](StringRef candidate) {
-    return any_of(component.variables, [&](const VariableModel &v) { return v.name == candidate; });
+    return any_of(component.variables,
+                  [&](const VariableModel &v) { return StringRef(v.name).split('.').first == candidate; });
   };
   std::string base = active.empty() ? name.str() : (active.back()->name.name + "_" + name).str();
   std::string candidate = base;
@@ -87,91 +98,85 @@ std::string ComponentElaborator::freshName(StringRef name) const {
 }
 
 /// A declaration in a function is read for each call, and means one variable.
-uint32_t ComponentElaborator::addVariable(const void *declaration, const ast::Identifier &name,
-                                          const std::optional<DataType> &type, bool isLocal) {
-  auto [entry, isNew] = variableOf.try_emplace(declaration, static_cast<uint32_t>(component.variables.size()));
-  if (isNew) {
-    VariableModel variable;
-    variable.name = freshName(name.name);
-    variable.type = type.value_or(DataType());
-    variable.range = name.range;
-    variable.isLocal = isLocal;
-    component.variables.push_back(std::move(variable));
-  }
-  declareSymbol({name.name, name.range, entry->second, nullptr, DataType(), false, !type});
-  return entry->second;
+DataTarget ComponentElaborator::addVariable(const void *declaration, const ast::Identifier &name,
+                                            const std::optional<DataType> &declared, bool isLocal) {
+  DataType type = declared.value_or(DataType());
+  if (type.named || type.isCompound())
+    extend(name.range);
+  DataTarget place =
+      isAtomic
+          ? addTemporary(name.name.str(), type, name.range)
+          : wholeOf(
+                variableOf.try_emplace(declaration, static_cast<uint32_t>(component.variables.size())).first->second,
+                type, name.range);
+  if (place.variable == component.variables.size())
+    for (VariableModel &variable : variablesFor(freshName(name.name), type, name.range))
+      component.variables.emplace_back(std::move(variable)).isLocal = isLocal;
+  declareSymbol({name.name, name.range, place.variable, nullptr, type, false, !declared});
+  return place;
+}
+
+DataTarget ComponentElaborator::addTemporary(const std::string &name, const DataType &type, SMRange range) {
+  DataTarget place = wholeOf(FirstTemporary + static_cast<uint32_t>(component.temporaries.size()), type, range);
+  append_range(component.temporaries, variablesFor(name, type, range));
+  return place;
 }
 
 std::optional<DataType> ComponentElaborator::declaredType(const ast::Declaration &declaration,
                                                           const ast::Declarator &item) {
-  std::optional<DataType> type = analyzer.resolveType(declaration.type, typer);
-  if (!type || !item.size)
-    return type;
-  if (type->isArray()) {
-    diagnostics.error(item.size->range, "arrays of arrays are not supported");
-    return std::nullopt;
-  }
-  std::optional<uint32_t> size = analyzer.arraySize(*item.size, typer);
-  if (!size)
-    return std::nullopt;
-  type->size = *size;
-  return type;
+  return analyzer.arrayOf(analyzer.resolveType(declaration.type, typer), item.sizes, typer);
 }
 
-std::optional<ScalarValue> ComponentElaborator::initialValue(const ast::Expr &e, const DataType &type, StringRef name) {
-  DataExprRef value = typer.typeAs(e, type.element(), "variable '" + name + "'");
-  if (!value)
-    return std::nullopt;
-  if (!value->isConstant()) {
-    diagnostics.error(e.range, "the initial value of '" + name + "' has to be a constant")
-        .note(definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
-                                     : "assign it in a statement: `" + name + " = …;`");
-    return std::nullopt;
-  }
-  const DynamicAPInt &number = value->constant.numerator;
-  if (type.kind == DataType::Kind::Range && (number < type.low || number > type.high)) {
-    diagnostics.error(e.range,
-                      "the initial value of '" + name + "' is outside of its range " + toString(type.element()));
-    return std::nullopt;
-  }
-  return value->constant;
+/// How many braces are open at the first value.
+static size_t depthOf(const DataType &type) {
+  return type.isArray() ? 1 + depthOf(type.element()) : type.isCompound() ? 1 + depthOf(type.named->types.front()) : 0;
 }
 
-std::optional<std::vector<ScalarValue>> ComponentElaborator::initialValues(const ast::Declarator &item,
-                                                                           const DataType &type) {
-  std::vector<ScalarValue> values;
-  if (item.initial) {
-    std::optional<ScalarValue> value = initialValue(*item.initial, type, item.name.name);
+/// One value can stand for all elements of an array.
+DataExprRef ComponentElaborator::initializer(const ast::Expr &e, const DataType &type, StringRef name) {
+  size_t depth = 0;
+  const ast::Expr *first = &e;
+  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
+    first = cast<ast::ListExpr>(first)->items.front();
+  if (type.isArray() && isData(*first) && isa<ast::NameExpr, ast::PathExpr>(first)) {
+    DataExprRef value = typer.type(*first);
     if (!value)
-      return std::nullopt;
-    values.assign(type.isArray() ? type.size : 1, *value);
-    return values;
+      return nullptr;
+    depth += depthOf(value->type);
   }
-  if (item.cells.empty())
-    return std::nullopt;
-  if (!type.isArray()) {
-    diagnostics.error(item.name.range, "'" + item.name.name + "' is no array, and has several initial values");
-    return std::nullopt;
-  }
-  if (item.cells.size() != type.size) {
-    diagnostics.error(item.cells.back()->range, "'" + item.name.name + "' has " + Twine(type.size) + " elements and " +
-                                                    Twine(item.cells.size()) + " initial values");
-    return std::nullopt;
-  }
-  for (const ast::Expr *cell : item.cells) {
-    std::optional<ScalarValue> value = initialValue(*cell, type, item.name.name);
-    if (value)
-      values.push_back(std::move(*value));
-  }
-  return values.size() == type.size ? std::optional(std::move(values)) : std::nullopt;
+  if (!type.isArray() || depth >= depthOf(type))
+    return typer.typeAs(e, type, "variable '" + name + "'");
+  DataExprRef element = initializer(e, type.element(), name);
+  if (!element)
+    return nullptr;
+  std::vector<DataExprRef> scalars;
+  for (uint32_t i = 0; i < type.size; ++i)
+    append_range(scalars, scalarsOf(element));
+  return DataTyper::make(DataOp::Aggregate, type.valueType(), e.range, std::move(scalars));
 }
 
 void ComponentElaborator::declareGlobal(const ast::Declaration &declaration) {
   for (const ast::Declarator &item : declaration.items) {
+    StringRef name = item.name.name;
     std::optional<DataType> type = declaredType(declaration, item);
-    uint32_t number = addVariable(&item, item.name, type, false);
-    if (type)
-      component.variables[number].initial = initialValues(item, *type);
+    DataTarget place = addVariable(&item, item.name, type, false);
+    DataExprRef value = type && item.initial ? initializer(*item.initial, *type, name) : nullptr;
+    if (!value)
+      continue;
+    for (auto [scalar, wanted] : zip(scalarsOf(value), type->scalars())) {
+      const DynamicAPInt &number = scalar->constant.numerator;
+      if (!scalar->isConstant())
+        diagnostics.error(item.initial->range, "the initial value of '" + name + "' has to be a constant")
+            .note(definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
+                                         : "assign it in a statement: `" + name + " = …;`");
+      else if (wanted.hasBounds() && (number < wanted.low || number > wanted.high))
+        diagnostics.error(scalar->range,
+                          "the initial value of '" + name + "' is outside of its range " + toString(wanted));
+      else
+        continue;
+      break;
+    }
+    initialize(component.variables, place, value);
   }
 }
 
@@ -222,6 +227,15 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
     diagnostics.error(range, "'" + name + "' is a function: its arguments are missing");
     return;
   }
+  for (const auto &set : analyzer.sets)
+    if (set.second.type && set.second.type->find(name)) {
+      Diagnostic &error =
+          diagnostics.error(range, "'" + name + "' is a member of '" + set.getKey() + "', and " +
+                                       (type ? "a variable is needed here" : "no value of that type is expected here"));
+      if (type)
+        error.note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
+      return;
+    }
   SmallVector<StringRef, 16> candidates;
   for (const Symbol &symbol : symbols)
     candidates.push_back(symbol.name);
@@ -255,7 +269,7 @@ DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
     if (symbol->isBroken)
       return nullptr;
     if (!symbol->isValue)
-      return DataTyper::variable({0, symbol->variable}, component.variables[symbol->variable].type, name.range);
+      return valueAt(wholeOf(symbol->variable, symbol->type, name.range));
     return symbol->value;
   }
   bool found = false;
@@ -271,27 +285,27 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
   if (!symbol) {
     if (first.index) {
       reportUnknownName(path.root.name, path.root.range, "array");
+    } else if (LabelId label;
+               analyzer.model->labels->lookup(path.root.name, label) && analyzer.channelNumbers.contains(label)) {
+      diagnostics
+          .error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
+          .note("a queue that tells its length is a component with operations");
     } else if (path.root.name == definition.name.name) {
       diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
     } else {
       diagnostics
           .error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component")
-          .note("components share no variables: send the value over a channel");
+          .note("components share no variables: send the value over a channel, or call an operation");
     }
     return nullptr;
   }
   if (symbol->isBroken)
     return nullptr;
-  const DataType type = symbol->isValue ? symbol->type : component.variables[symbol->variable].type;
-  if (!first.index || path.steps.size() > 1 || !type.isArray()) {
-    if (first.index && !type.isArray())
-      diagnostics.error(first.range, "'" + path.root.name + "' is of type " + toString(type) + ", no array");
-    else
-      diagnostics.error((first.index ? path.steps[1] : first).range, "a value has no parts with names or more indices");
-    return nullptr;
-  }
-  DataExprRef index = typer.index(*first.index, type, path.root.name);
-  return index ? DataTyper::element({0, symbol->variable}, type, index, path.range) : nullptr;
+  DataTarget place = wholeOf(symbol->variable, symbol->type, path.range);
+  for (const ast::PathStep &step : path.steps)
+    if (!typer.descend(place, step, path.root.name))
+      return nullptr;
+  return valueAt(place);
 }
 
 //===----------------------------------------------------------------------===//
@@ -301,7 +315,7 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
 void ComponentElaborator::refuseOthers(const ast::LabelElement &label) {
   diagnostics
       .error(label.range, "component '" + definition.name.name + "' cannot change a variable of another component")
-      .note("components share no variables: send the value over a channel");
+      .note("components share no variables: send the value over a channel, or call an operation");
 }
 
 std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &label, const DataType *wanted) {
@@ -323,7 +337,7 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
     if (isOthers)
       diagnostics
           .error(label.range, "component '" + definition.name.name + "' cannot change a variable of another component")
-          .note("components share no variables: send the value over a channel");
+          .note("components share no variables: send the value over a channel, or call an operation");
     else if (const Scope::Variable *index = analyzer.scope.find(first.name, slot))
       diagnostics.error(first.range, "'" + first.name + "' is an index, which cannot be changed")
           .note(index->range, "it is declared here");
@@ -333,39 +347,28 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
   }
   if (symbol->isBroken)
     return std::nullopt;
-  DataTarget target;
-  target.variable = symbol->variable;
-  target.range = label.range;
-  const DataType &type = component.variables[symbol->variable].type;
-  if (label.parts.size() == 1)
-    return target;
-  const ast::LabelPart &second = label.parts[1];
-  bool isElement = label.parts.size() == 2 && second.kind == ast::LabelPart::Kind::Index && !second.dotBefore &&
-                   second.index.kind == ast::IndexSpec::Kind::Expression && !second.index.variable;
-  if (!isElement || !type.isArray()) {
-    diagnostics.error(second.range, "'" + first.name + "' is of type " + toString(type) +
-                                        (type.isArray() ? ": an element is written `" + first.name + "[i]`"
-                                                        : ", and has no elements"));
-    return std::nullopt;
+  DataTarget target = wholeOf(symbol->variable, symbol->type, label.range);
+  for (const ast::LabelPart &part : label.parts.drop_front()) {
+    bool isElement = part.kind == ast::LabelPart::Kind::Index && !part.dotBefore &&
+                     part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable;
+    if (!typer.descend(target, {part.range, {part.name, part.range}, isElement ? part.index.low : nullptr}, first.name))
+      return std::nullopt;
   }
-  target.index = typer.index(*second.index.low, type, first.name);
-  return target.index ? std::optional(target) : std::nullopt;
-}
-
-DataType ComponentElaborator::typeOfPlace(const DataTarget &target) const {
-  const DataType &type = component.variables[target.variable].type;
-  return target.index ? type.element() : type;
+  return withParts(target);
 }
 
 std::string ComponentElaborator::nameOfPlace(const DataTarget &target) const {
-  const VariableModel &variable = component.variables[target.variable];
-  const char *start = target.range.Start.getPointer();
-  std::string text(start, target.range.End.getPointer());
-  return (target.index ? "'" : "variable '") + (target.index ? text : variable.name) + "'";
+  if (!target.range.isValid())
+    return "a condition";
+  return (target.index ? "'" : "variable '") +
+         std::string(target.range.Start.getPointer(), target.range.End.getPointer()) + "'";
 }
 
 /// A constant that a range does not have: legal, and hardly meant.
 void ComponentElaborator::warnOutside(const DataExprRef &value, const DataType &type) {
+  if (value && value->op == DataOp::Aggregate)
+    for (auto [scalar, wanted] : zip(value->operands, type.scalars()))
+      warnOutside(scalar, wanted);
   if (!value || !value->isConstant() || type.kind != DataType::Kind::Range)
     return;
   const DynamicAPInt &number = value->constant.numerator;
@@ -400,20 +403,22 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
 
 bool ComponentElaborator::read(uint32_t number, const ast::LabelElement &where, DataAction &action) {
   action.kind = DataAction::Kind::Read;
+  if (const auto &buffer = analyzer.model->channels[number].buffer)
+    number = buffer->writes.front();
   action.channel = number;
   component.reads.push_back(number);
   const ChannelModel &source = analyzer.model->channels[number];
   std::optional<DataTarget> target = place(where, &source.type);
   if (!target)
     return false;
-  action.target = *target;
-  DataType from = source.type.valueType(), to = typeOfPlace(*target).valueType();
+  receive(action.target = *target);
+  DataType from = source.type.valueType(), to = target->type.valueType();
   bool widens = from.kind == DataType::Kind::Int && to.kind == DataType::Kind::Real && !from.isArray() && !to.isArray();
   if (from == to || widens)
     return true;
   diagnostics
       .error(where.range, "channel '" + source.name + "' carries values of type " + toString(source.type) + ", and " +
-                              nameOfPlace(*target) + " is of type " + toString(typeOfPlace(*target)))
+                              nameOfPlace(*target) + " is of type " + toString(target->type))
       .note(source.range, "the channel is declared here");
   return false;
 }
@@ -423,6 +428,11 @@ bool ComponentElaborator::write(uint32_t number, const ast::Expr &value, DataAct
   action.channel = number;
   component.writes.push_back(number);
   const ChannelModel &channel = analyzer.model->channels[number];
+  if (channel.buffer && channel.buffer->writes.front() == number)
+    diagnostics.error(action.range, "only the buffer writes to '" + channel.name + "'; write to '" +
+                                        channel.buffer->declaredName + "'");
+  if (channel.message || channel.buffer || isa<ast::ListExpr>(value))
+    extend(action.range);
   action.value = typer.typeAs(value, channel.type, "channel '" + channel.name + "'");
   warnOutside(action.value, channel.type);
   return action.value != nullptr;
@@ -451,8 +461,20 @@ size_t ComponentElaborator::constraint(const ast::Expr &e) {
 bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &element) {
   auto channel = analyzer.channelNumbers.find(label);
   if (channel == analyzer.channelNumbers.end()) {
+    StringRef text = analyzer.model->labels->text(label);
+    if (analyzer.operations.contains(text) || analyzer.functions.contains(text)) {
+      diagnostics.error(element.range, "'" + text + "' is " +
+                                           (analyzer.operations.contains(text) ? "an operation" : "a function") +
+                                           ": call it with parentheses, `" + text + "(…)`");
+      return false;
+    }
+    if (LabelId name; text.consume_back(".clear") && analyzer.model->labels->lookup(text, name) &&
+                      analyzer.channelNumbers.contains(name) &&
+                      !analyzer.model->channels[analyzer.channelNumbers[name]].buffer)
+      diagnostics.warning(element.range, "channel '" + sourceName(text) +
+                                             "' has no buffer, so this is a plain action that clears nothing");
     labels.push_back(label);
-    return true;
+    return analyzer.checkNoValue(label, element.range);
   }
   const ChannelModel &found = analyzer.model->channels[channel->second];
   diagnostics.error(element.range, "'" + found.name + "' is a channel: read from it or write to it")
@@ -477,8 +499,8 @@ bool ComponentElaborator::assign(const ast::Action &action, DataAction &result) 
     return false;
   }
   result.target = *target;
-  result.value = typer.typeAs(*action.value, typeOfPlace(*target), nameOfPlace(*target));
-  warnOutside(result.value, typeOfPlace(*target));
+  result.value = typer.typeAs(*action.value, target->type, nameOfPlace(*target));
+  warnOutside(result.value, target->type);
   return result.value != nullptr;
 }
 
@@ -494,17 +516,19 @@ void ComponentElaborator::takeStates() {
     result.range = state.range;
     result.accepting = state.accepting;
     result.isEnd = state.isEnd;
-    for (Transition &transition : state.transitions) {
-      if (transition.action.isElse) {
-        DataExprRef other;
-        for (size_t number : transition.siblings)
-          if (DataExprRef sibling = constraints[number])
-            other = other ? typer.binary(ast::BinaryOperator::Or, sibling->range, other, sibling) : sibling;
-        transition.action.value = other ? DataTyper::negation(other) : nullptr;
-      } else if (transition.isConstraint) {
-        transition.action.value = constraints[transition.number];
-      }
-      result.transitions.push_back({std::move(transition.action), transition.target});
+    result.isIdle = state.isIdle;
+    if (state.isIdle)
+      extend(state.range);
+    for (const Transition &transition : state.transitions) {
+      DataAction action = transition.action;
+      if (transition.guard)
+        extend(action.range);
+      if (transition.isConstraint)
+        action.value = conditionOf(transition, state, constraints);
+      else if (transition.guard)
+        action = makeAtomic({transition.start, action.range.End},
+                            {makeAssume(constraints[*transition.guard]), makeAction(action)});
+      result.transitions.push_back({std::move(action), transition.target});
     }
   }
 }

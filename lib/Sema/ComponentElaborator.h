@@ -6,7 +6,9 @@
 #include "AutomatonElaborator.h"
 #include "DataTyper.h"
 
+#include "DataPlaces.h"
 #include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/SetVector.h"
 
 namespace tenon {
 
@@ -26,7 +28,10 @@ public:
   DataExprRef path(const ast::PathExpr &path, DataTyper &typer) override;
   DataExprRef call(const ast::CallExpr &call, DataTyper &typer) override;
   const DataType &declaredType(const VariableRef &variable) const override {
-    return component.variables[variable.variable].type;
+    return component.variable(variable.variable).type;
+  }
+  std::optional<llvm::StringRef> member(llvm::StringRef name) override {
+    return findSymbol(name) ? std::nullopt : analyzer.memberNamed(name);
   }
 
 private:
@@ -36,7 +41,7 @@ private:
     llvm::SMRange range;
     uint32_t variable = 0;
     DataExprRef value; ///< Null for a variable.
-    DataType type;     ///< Of a value.
+    DataType type;     ///< As declared.
     bool isValue = false;
     bool isBroken = false; ///< Its declaration has an error; what is said of it is not.
   };
@@ -71,12 +76,16 @@ private:
   const Symbol *findSymbol(llvm::StringRef name) const;
   bool declareSymbol(const Symbol &symbol);
   /// No type: the declaration has an error.
-  uint32_t addVariable(const void *declaration, const ast::Identifier &name, const std::optional<DataType> &type,
-                       bool isLocal);
+  DataTarget addVariable(const void *declaration, const ast::Identifier &name, const std::optional<DataType> &type,
+                         bool isLocal);
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
   void declareGlobal(const ast::Declaration &declaration);
-  std::optional<std::vector<ScalarValue>> initialValues(const ast::Declarator &item, const DataType &type);
-  std::optional<ScalarValue> initialValue(const ast::Expr &e, const DataType &type, llvm::StringRef name);
+  DataTarget addTemporary(const std::string &name, const DataType &type, llvm::SMRange range);
+  DataExprRef initializer(const ast::Expr &e, const DataType &type, llvm::StringRef name);
+  void extend(llvm::SMRange where) {
+    if (!component.extended.isValid())
+      component.extended = where;
+  }
   std::string freshName(llvm::StringRef name) const;
   void declareFunctions();
   void finishAlphabet();
@@ -86,7 +95,7 @@ private:
   void refuseOthers(const ast::LabelElement &label);
   /// What is changed; `wanted`: of what type it has to be, if that is known before.
   std::optional<DataTarget> place(const ast::LabelElement &label, const DataType *wanted = nullptr);
-  DataType typeOfPlace(const DataTarget &target) const;
+
   std::string nameOfPlace(const DataTarget &target) const;
   std::optional<uint32_t> channel(LabelId label, llvm::SMRange range);
   bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action);
@@ -99,6 +108,7 @@ private:
   bool checkLabel(LabelId label, const ast::LabelElement &element) override;
   bool communicate(LabelId label, const ast::Action &action, DataAction &result) override;
   bool assign(const ast::Action &action, DataAction &result) override;
+  bool compound(const ast::Action &action, DataAction &result) override;
   bool isData(const ast::Expr &e) override;
   void takeStates();
 
@@ -116,17 +126,50 @@ private:
   Flow plainLabel(const ast::SimpleStatement &step);
   Flow communication(const ast::SimpleStatement &step);
   Flow assignment(const ast::SimpleStatement &step);
-  std::optional<std::vector<LabelId>> labelsOf(const ast::LabelElement &label);
-  DataExprRef valueOf(const DataTarget &target) const;
+
+  // ComponentSteps.cpp: what is one step although it does several things.
+  /// The labels that a statement names where the condition holds; null is always.
+  struct LabelCase {
+    std::vector<LabelId> labels;
+    DataExprRef condition;
+  };
+  bool isDataIndex(const ast::LabelPart &part);
+  std::vector<LabelCase> casesOf(const ast::LabelElement &label);
+  Flow oneOf(llvm::ArrayRef<LabelCase> cases, llvm::SMRange range,
+             llvm::function_ref<bool(llvm::ArrayRef<LabelId>, DataAction &)> describe);
+  Flow atomically(llvm::SMRange range, const DataExprRef &guard, llvm::function_ref<Flow()> body);
+  Flow guarded(const ast::WhenStatement &statement);
+  Flow mark(Statement::Kind kind, llvm::SMRange range);
+  void offer(const ast::FunctionStatement &operation);
+  std::optional<uint32_t> operationChannel(LabelId label, llvm::StringRef name, llvm::SMRange range);
+  bool isOperation(const ast::LabelElement &callee) const;
+  Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
+                     const DataTarget *result);
+  const ast::CallExpr *testedCall(const ast::Expr &e, bool &isNegated) const;
+  /// The condition of `if` or a loop. If it tests the result of an operation, `call` becomes that call.
+  DataExprRef test(const ast::Expr &e, const llvm::Twine &what, DataAction &call);
+  void receive(const DataTarget &target);
 
   // ComponentFunctions.cpp
-  const ast::FunctionStatement *findFunction(const ast::Identifier &name);
-  bool checkArguments(const ast::FunctionStatement &function, llvm::SMRange where, size_t count);
-  bool checkResult(const ast::FunctionStatement &function, llvm::SMRange where, const DataTarget &target);
+  const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
+  const ast::FunctionStatement *findFunction(const ast::LabelElement &callee);
+  /// How many of the symbols its body sees.
+  size_t visibleIn(const ast::FunctionStatement &function) const {
+    return functions.lookup(function.name.name) == &function ? outermostSymbols : 0;
+  }
+  bool checkArguments(const ast::Identifier &callee, size_t wanted, llvm::SMRange where, size_t count);
+  bool checkResult(const ast::Identifier &callee, const std::optional<DataType> &type, llvm::SMRange where,
+                   const DataTarget &target);
+  /// Of a function or an operation.
+  Flow invoke(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
+              const DataTarget *result);
+  /// The statements of a function whose parameters are in scope.
+  Flow bodyOf(const ast::FunctionStatement &function, const DataTarget *result, bool mustReturn);
+  bool isSingleNumber(const ast::TypeName &type) const;
   /// A call that is a statement of its own, or the whole value of an assignment.
   Flow callStatement(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments,
                      llvm::SMRange range, const DataTarget *result);
-  const ast::FunctionStatement *statementCall(const ast::Expr &e) const;
+  const ast::CallExpr *statementCall(const ast::Expr &e);
   bool isExpression(const ast::FunctionStatement &function);
   bool isExpression(llvm::ArrayRef<const ast::Statement *> items, llvm::StringSet<> &own);
   DataExprRef evaluate(llvm::ArrayRef<const ast::Statement *> items, const ast::FunctionStatement &function,
@@ -150,7 +193,10 @@ private:
   size_t outermostSymbols = 0;          ///< Those that functions see too.
   std::vector<DataExprRef> constraints; ///< Of the automaton, by number.
   std::vector<LabelId> labels;
-  size_t inlined = 0; ///< Statements of functions so far.
+  bool isAtomic = false, isOffering = false;                ///< Within one step; within an operation.
+  std::vector<LabelCase> prefixes;                          ///< Within `m.f()`: of all actions of the function.
+  llvm::SetVector<const ast::FunctionStatement *> borrowed; ///< The functions of the file that it calls.
+  size_t inlined = 0;                                       ///< Statements of functions so far.
 };
 
 } // namespace tenon

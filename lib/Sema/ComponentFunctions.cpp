@@ -8,6 +8,7 @@
 #include "ComponentElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -19,36 +20,56 @@ static constexpr size_t MaxInlined = 20000;
 void ComponentElaborator::declareFunctions() {
   for (const ast::Statement *item : definition.items) {
     const auto *function = dyn_cast<ast::FunctionStatement>(item);
-    if (!function)
+    if (!function || function->isOperation)
       continue;
     auto [entry, isNew] = functions.try_emplace(function->name.name, function);
     if (!isNew)
       diagnostics.error(function->name.range, "duplicate function '" + function->name.name + "'")
           .note(entry->second->name.range, "it is defined here already");
-    if (function->result.size)
+    if (!function->result.sizes.empty())
       diagnostics.error(function->result.range, "a function cannot return an array");
   }
 }
 
-const ast::FunctionStatement *ComponentElaborator::findFunction(const ast::Identifier &name) {
-  if (auto function = functions.find(name.name); function != functions.end())
-    return function->second;
-  SmallVector<StringRef, 8> candidates;
-  for (const auto &function : functions)
-    candidates.push_back(function.getKey());
-  diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name + "'" +
-                                    Analyzer::suggestion(name.name, candidates));
+/// The component's own functions come before those of the file. Within a function, its name means the operation of that
+/// name, if there is one.
+const ast::FunctionStatement *ComponentElaborator::functionOf(const ast::LabelElement &callee) const {
+  StringRef name = callee.parts.back().name;
+  bool isInside = active.empty() || analyzer.functions.lookup(active.back()->name.name) != active.back();
+  const ast::FunctionStatement *function = callee.parts.size() == 1 && isInside ? functions.lookup(name) : nullptr;
+  if (!function)
+    function = analyzer.functions.lookup(name);
+  return is_contained(active, function) && analyzer.operations.contains(name) ? nullptr : function;
+}
+
+const ast::FunctionStatement *ComponentElaborator::findFunction(const ast::LabelElement &callee) {
+  const ast::LabelPart &name = callee.parts.back();
+  if (const ast::FunctionStatement *function = functionOf(callee)) {
+    if (analyzer.functions.lookup(name.name) == function) {
+      borrowed.insert(function);
+      extend(callee.range);
+    }
+    return function;
+  }
+  SmallVector<StringRef, 8> candidates(functions.keys());
+  append_range(candidates, analyzer.functions.keys());
+  append_range(candidates, analyzer.operations.keys());
+  if (name.kind != ast::LabelPart::Kind::Name)
+    diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
+  else
+    diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name +
+                                      "', and nobody offers such an operation" +
+                                      Analyzer::suggestion(name.name, candidates));
   return nullptr;
 }
 
-bool ComponentElaborator::checkArguments(const ast::FunctionStatement &function, SMRange where, size_t count) {
-  if (count == function.formals.size())
-    return true;
-  diagnostics
-      .error(where, "'" + function.name.name + "' takes " + Twine(function.formals.size()) +
-                        (function.formals.size() == 1 ? " argument" : " arguments") + " and is given " + Twine(count))
-      .note(function.name.range, "'" + function.name.name + "' is defined here");
-  return false;
+bool ComponentElaborator::checkArguments(const ast::Identifier &callee, size_t wanted, SMRange where, size_t count) {
+  if (count != wanted)
+    diagnostics
+        .error(where, "'" + callee.name + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") +
+                          " and is given " + Twine(count))
+        .note(callee.range, "'" + callee.name + "' is defined here");
+  return count == wanted;
 }
 
 /// False, with an error, if the function is being inlined already.
@@ -67,15 +88,13 @@ bool ComponentElaborator::enter(const ast::FunctionStatement &function, const as
   return true;
 }
 
-/// The function of a call that is no expression; null if it is one, or nothing of the kind.
-const ast::FunctionStatement *ComponentElaborator::statementCall(const ast::Expr &e) const {
+/// The expression, if it is a call that takes steps; otherwise null.
+const ast::CallExpr *ComponentElaborator::statementCall(const ast::Expr &e) {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
-  if (!call || call->width)
+  if (!call || !call->label)
     return nullptr;
-  auto function = functions.find(call->callee.name);
-  if (function == functions.end())
-    return nullptr;
-  return const_cast<ComponentElaborator *>(this)->isExpression(*function->second) ? nullptr : function->second;
+  const ast::FunctionStatement *function = functionOf(*call->label);
+  return (function ? !isExpression(*function) : isOperation(*call->label)) ? call : nullptr;
 }
 
 //===----------------------------------------------------------------------===//
@@ -83,35 +102,63 @@ const ast::FunctionStatement *ComponentElaborator::statementCall(const ast::Expr
 //===----------------------------------------------------------------------===//
 
 /// Whether what a function returns fits what takes it.
-bool ComponentElaborator::checkResult(const ast::FunctionStatement &function, SMRange where, const DataTarget &target) {
-  std::optional<DataType> type = analyzer.resolveType(function.result, typer);
-  if (!type)
+bool ComponentElaborator::checkResult(const ast::Identifier &callee, const std::optional<DataType> &type, SMRange where,
+                                      const DataTarget &target) {
+  if (!type) {
+    diagnostics.error(where, "'" + callee.name + "' returns no value")
+        .note(callee.range, "it is defined here as `void`");
     return false;
-  DataType from = type->valueType(), to = typeOfPlace(target).valueType();
-  if (from == to || (from.kind == DataType::Kind::Int && to.kind == DataType::Kind::Real && !to.isArray()))
+  }
+  DataType from = type->valueType(), to = target.type.valueType();
+  if (from == to || (from == DataType() && to.kind == DataType::Kind::Real && !to.isArray()))
     return true;
   diagnostics
-      .error(where, nameOfPlace(target) + " is of type " + toString(typeOfPlace(target)) + ", and '" +
-                        function.name.name + "' returns a value of type " + toString(*type))
-      .note(function.name.range, "'" + function.name.name + "' is defined here");
+      .error(where, nameOfPlace(target) + " is of type " + toString(target.type) + ", and '" + callee.name +
+                        "' returns a value of type " + toString(*type))
+      .note(callee.range, "'" + callee.name + "' is defined here");
   return false;
+}
+
+ComponentElaborator::Flow ComponentElaborator::invoke(const ast::LabelElement &callee,
+                                                      ArrayRef<const ast::Expr *> arguments, SMRange range,
+                                                      const DataTarget *result) {
+  if (isOperation(callee))
+    return callOperation(callee, arguments, range, result);
+  const ast::FunctionStatement *function = findFunction(callee);
+  if (!function)
+    return {};
+  SaveAndRestore within(prefixes,
+                        callee.parts.size() > 1 ? casesOf({callee.range, callee.parts.drop_back()}) : prefixes);
+  return callStatement(*function, arguments, range, result);
+}
+
+ComponentElaborator::Flow ComponentElaborator::bodyOf(const ast::FunctionStatement &function, const DataTarget *result,
+                                                      bool mustReturn) {
+  Call context{&function, result, false};
+  calls.push_back(&context);
+  unsigned errors = diagnostics.errorCount();
+  Flow body = block(function.body->items, function.body->range);
+  calls.pop_back();
+  if (mustReturn && function.result.kind != ast::TypeName::Kind::Void && body.completes &&
+      diagnostics.errorCount() == errors)
+    diagnostics.error(function.name.range, "'" + function.name.name + "' can reach its end without a `return`");
+  std::shared_ptr<Statement> call = makeStatement(Statement::Kind::Call, function.range, {body.statement});
+  call->callee = function.name.name.str();
+  return {call, body.completes || context.returned};
 }
 
 ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::FunctionStatement &function,
                                                              ArrayRef<const ast::Expr *> arguments, SMRange range,
                                                              const DataTarget *result) {
   ast::Identifier where{function.name.name, range};
-  if (!checkArguments(function, range, arguments.size()))
+  if (!checkArguments(function.name, function.formals.size(), range, arguments.size()))
     return {};
-  if (result && function.result.kind == ast::TypeName::Kind::Void) {
-    diagnostics.error(range, "'" + function.name.name + "' returns no value")
-        .note(function.name.range, "it is defined here as `void`");
-    return {};
+  bool isVoid = function.result.kind == ast::TypeName::Kind::Void;
+  if (result) {
+    std::optional<DataType> type = isVoid ? std::nullopt : analyzer.resolveType(function.result, typer);
+    if ((!type && !isVoid) || !checkResult(function.name, type, range, *result))
+      return {};
   }
-  if (result && !checkResult(function, range, *result))
-    return {};
-  auto whole = std::make_shared<Statement>();
-  whole->range = range;
   // Arguments are evaluated where the call stands.
   std::vector<DataExprRef> values;
   for (const auto &[argument, formal] : zip(arguments, function.formals)) {
@@ -120,40 +167,18 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
   }
   if (!enter(function, where))
     return {};
-  std::vector<Symbol> outer(symbols.begin() + static_cast<ptrdiff_t>(outermostSymbols), symbols.end());
-  symbols.resize(outermostSymbols);
-  auto outerLoops = std::exchange(loops, {});
+  SaveAndRestore outerSymbols(symbols);
+  SaveAndRestore outerLoops(loops, {});
+  symbols.resize(visibleIn(function));
+  std::vector<StatementRef> statements;
   for (const auto &[value, formal] : zip(values, function.formals)) {
-    std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
-    DataAction action;
-    action.kind = DataAction::Kind::Assign;
-    action.target.variable = addVariable(&formal, formal.name, type, true);
-    action.target.range = formal.name.range;
-    if (!value || !type)
-      continue;
-    action.range = value->range;
-    action.value = value;
-    auto pass = std::make_shared<Statement>();
-    pass->kind = Statement::Kind::Action;
-    pass->range = value->range;
-    pass->action = std::move(action);
-    whole->children.push_back(std::move(pass));
+    DataTarget parameter = addVariable(&formal, formal.name, analyzer.resolveType(formal.type, typer), true);
+    statements.push_back(makeAssign(parameter, value, value ? value->range : range));
   }
-  Call context{&function, result, false};
-  calls.push_back(&context);
-  Flow body = block(function.body->items, function.body->range);
-  calls.pop_back();
-  loops = std::move(outerLoops);
-  symbols.resize(outermostSymbols);
-  symbols.insert(symbols.end(), outer.begin(), outer.end());
+  Flow body = bodyOf(function, result, /*mustReturn=*/false);
   active.pop_back();
-  auto call = std::make_shared<Statement>();
-  call->kind = Statement::Kind::Call;
-  call->range = range;
-  call->callee = function.name.name.str();
-  call->children.push_back(body.statement);
-  whole->children.push_back(std::move(call));
-  return {whole, body.completes || context.returned};
+  statements.push_back(body.statement);
+  return {makeStatement(Statement::Kind::Block, range, std::move(statements)), body.completes};
 }
 
 ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatement &statement) {
@@ -162,7 +187,10 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
   jump->kind = Statement::Kind::Return;
   jump->range = statement.range;
   if (calls.empty()) {
-    if (statement.value)
+    if (definition.isAutomaton)
+      diagnostics.error(statement.range,
+                        "'return' stands outside of any function; the automaton form ends by `-> END`");
+    else if (statement.value)
       diagnostics.error(statement.value->range, "a component returns no value");
     return {jump, false};
   }
@@ -184,19 +212,10 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
   DataExprRef value = type ? typer.typeAs(*statement.value, *type, "the result of '" + name + "'") : nullptr;
   if (!value || !call.result)
     return {jump, false};
-  auto store = std::make_shared<Statement>();
-  store->kind = Statement::Kind::Action;
-  store->range = statement.range;
-  store->action.kind = DataAction::Kind::Assign;
-  store->action.range = statement.range;
-  store->action.target = *call.result;
-  store->action.value = typer.convert(value, typeOfPlace(*call.result), nameOfPlace(*call.result));
-  if (!store->action.value)
-    return {jump, false};
-  auto both = std::make_shared<Statement>();
-  both->range = statement.range;
-  both->children = {store, jump};
-  return {both, false};
+  value = typer.convert(value, call.result->type, nameOfPlace(*call.result));
+  return {
+      makeStatement(Statement::Kind::Block, statement.range, {makeAssign(*call.result, value, statement.range), jump}),
+      false};
 }
 
 /// Every function is read once by itself, so that those nobody calls are checked too.
@@ -204,23 +223,12 @@ void ComponentElaborator::checkFunction(const ast::FunctionStatement &function) 
   ComponentModel before = component;
   auto variablesBefore = variableOf;
   std::vector<LabelId> labelsBefore = labels;
-  symbols.resize(outermostSymbols);
+  SaveAndRestore outerSymbols(symbols);
+  symbols.resize(visibleIn(function));
   active.push_back(&function);
-  {
-    Block region(*this);
-    for (const ast::Formal &formal : function.formals) {
-      std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
-      addVariable(&formal, formal.name, type, true);
-    }
-    Call context{&function, nullptr, false};
-    calls.push_back(&context);
-    unsigned errors = diagnostics.errorCount();
-    Flow body = block(function.body->items, function.body->range);
-    calls.pop_back();
-    bool isVoid = function.result.kind == ast::TypeName::Kind::Void;
-    if (!isVoid && body.completes && diagnostics.errorCount() == errors)
-      diagnostics.error(function.name.range, "'" + function.name.name + "' can reach its end without a `return`");
-  }
+  for (const ast::Formal &formal : function.formals)
+    addVariable(&formal, formal.name, analyzer.resolveType(formal.type, typer), true);
+  bodyOf(function, nullptr, /*mustReturn=*/true);
   active.pop_back();
   component = std::move(before);
   variableOf = std::move(variablesBefore);
@@ -231,9 +239,11 @@ void ComponentElaborator::checkFunction(const ast::FunctionStatement &function) 
 // As expressions
 //===----------------------------------------------------------------------===//
 
-static bool isSingleNumber(const ast::TypeName &type) {
+bool ComponentElaborator::isSingleNumber(const ast::TypeName &type) const {
   return type.kind != ast::TypeName::Kind::Void && type.kind != ast::TypeName::Kind::Range &&
-         type.kind != ast::TypeName::Kind::Named && !type.size;
+         (type.kind != ast::TypeName::Kind::Named ||
+          (analyzer.sets.contains(type.name.name) && !analyzer.ranges.contains(type.name.name))) &&
+         type.sizes.empty();
 }
 
 /// Whether a function computes a value from its parameters and the component's variables, and does nothing else. Ranges
@@ -261,13 +271,16 @@ bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items, S
       return isExpression(block->items, own);
     if (const auto *conditional = dyn_cast<ast::IfStatement>(item))
       return all_of(conditional->branches,
-                    [&](const ast::IfStatement::Branch &branch) { return isExpression(branch.body, own); }) &&
+                    [&](const ast::IfStatement::Branch &branch) {
+                      bool isNegated = false;
+                      return !testedCall(*branch.condition, isNegated) && isExpression(branch.body, own);
+                    }) &&
              (!conditional->otherwise || isExpression(conditional->otherwise, own));
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
       return isSingleNumber(declare->declaration.type) &&
              all_of(declare->declaration.items, [&](const ast::Declarator &declarator) {
                own.insert(declarator.name.name);
-               return declarator.initial && !declarator.size && !statementCall(*declarator.initial);
+               return declarator.initial && declarator.sizes.empty() && !statementCall(*declarator.initial);
              });
     const auto *step = dyn_cast<ast::StepStatement>(item);
     if (!step || !is_contained({ast::SimpleStatement::Kind::Assign, ast::SimpleStatement::Kind::Step}, step->step.kind))
@@ -279,15 +292,24 @@ bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items, S
 }
 
 DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
-  const ast::FunctionStatement *function = findFunction(call.callee);
-  if (!function || !checkArguments(*function, call.callee.range, call.arguments.size()))
+  if (isOperation(*call.label)) {
+    std::string written = call.callee.name.str() + "(…)";
+    diagnostics
+        .error(call.range,
+               "a call of the operation '" + call.callee.name + "' is a step, and cannot stand within an expression")
+        .note("write `x = " + written + ";` first; `if (" + written + ")` and `while (!" + written +
+              ")` can test a result directly");
+    return nullptr;
+  }
+  const ast::FunctionStatement *function = findFunction(*call.label);
+  if (!function || !checkArguments(function->name, function->formals.size(), call.callee.range, call.arguments.size()))
     return nullptr;
   if (!isExpression(*function)) {
     diagnostics
         .error(call.callee.range, "'" + call.callee.name +
                                       "' does more than compute a value, and cannot be called "
                                       "within an expression")
-        .note(definition.isAutomaton ? "in the automaton form, functions compute values only"
+        .note(definition.isAutomaton ? "call it in an action of its own, or within `atomic { … }`"
                                      : "call it in a statement of its own: `" + call.callee.name +
                                            "(…);` or `x = " + call.callee.name + "(…);`");
     return nullptr;
@@ -304,7 +326,7 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
   if (!good || !result || !enter(*function, call.callee))
     return nullptr;
   std::vector<Symbol> outer = symbols;
-  symbols.resize(std::min(symbols.size(), outermostSymbols));
+  symbols.resize(std::min(symbols.size(), visibleIn(*function)));
   symbols.insert(symbols.end(), formals.begin(), formals.end());
   DataExprRef value = evaluate(function->body->items, *function, *result);
   symbols = std::move(outer);
@@ -368,7 +390,9 @@ DataExprRef ComponentElaborator::evaluate(ArrayRef<const ast::Statement *> items
     auto symbol = find_if(reverse(symbols), [&](const Symbol &s) { return s.name == name; });
     if (symbol == symbols.rend() || !symbol->isValue)
       return nullptr;
-    DataExprRef value = step.value ? typer.type(*step.value) : DataTyper::constantInt(DynamicAPInt(1), step.opRange);
+    DataType type = symbol->type;
+    DataExprRef value =
+        step.value ? typer.type(*step.value, &type) : DataTyper::constantInt(DynamicAPInt(1), step.opRange);
     if (value && step.op)
       value = typer.binary(*step.op, step.opRange, symbol->value, value);
     value = typer.convert(value, symbol->type, "variable '" + name + "'");

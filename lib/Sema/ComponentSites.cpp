@@ -123,8 +123,10 @@ StmtId SiteBuilder::block(ArrayRef<const ast::Statement *> items, SMRange range)
 StmtId SiteBuilder::declaration(const ast::Declaration &declaration) {
   std::vector<StmtId> items;
   for (const ast::Declarator &item : declaration.items) {
-    SmallVector<const ast::Expr *, 4> values(item.cells.begin(), item.cells.end());
-    if (item.initial)
+    SmallVector<const ast::Expr *, 4> values;
+    if (const auto *list = dyn_cast_or_null<ast::ListExpr>(item.initial))
+      append_range(values, list->items);
+    else if (item.initial)
       values.push_back(item.initial);
     struct Value {
       UnitId unit;
@@ -135,7 +137,7 @@ StmtId SiteBuilder::declaration(const ast::Declaration &declaration) {
       startUnit(UnitKind::Assignment, {item.name.range.Start, value->range.End});
       initial.push_back({unit, expression(*value)});
     }
-    bool isArray = item.size || declaration.type.size;
+    bool isArray = !item.sizes.empty() || !declaration.type.sizes.empty();
     VarId variable = declare(item.name, declaration.type, isArray);
     for (auto [value, each] : zip(values, initial)) {
       unit = each.unit;
@@ -299,6 +301,14 @@ StmtId SiteBuilder::statement(const ast::Statement &s) {
   }
   case Kind::Step:
     return step(cast<ast::StepStatement>(s).step);
+  case Kind::Atomic:
+    return statement(*cast<ast::AtomicStatement>(s).body);
+  case Kind::Idle:
+    return statement(*cast<ast::IdleStatement>(s).marked);
+  case Kind::When: {
+    const auto &guarded = cast<ast::WhenStatement>(s);
+    return blockOf({}, {evaluate(UnitKind::Condition, *guarded.condition), statement(*guarded.step)});
+  }
   case Kind::Function:
   case Kind::Empty:
     return blockOf({}, {});
@@ -318,6 +328,8 @@ void SiteBuilder::action(const ast::Action &action, std::vector<StmtId> &items) 
   same.place = action.place;
   same.value = action.value;
   switch (action.kind) {
+  case Kind::Statement:
+    return items.push_back(statement(*action.statement));
   case Kind::Else:
     return;
   case Kind::Label: {
@@ -367,7 +379,7 @@ void SiteBuilder::function(const ast::FunctionStatement &f, seq::FunctionId id) 
   size_t mark = symbols.size();
   std::vector<VarId> parameters;
   for (const ast::Formal &formal : f.formals)
-    parameters.push_back(declare(formal.name, formal.type, formal.type.size != nullptr));
+    parameters.push_back(declare(formal.name, formal.type, !formal.type.sizes.empty()));
   StmtId all = block(f.body->items, f.body->range);
   program.functions[id].parameters = std::move(parameters);
   program.functions[id].body = all;
@@ -450,6 +462,8 @@ ScalarType SiteBuilder::typeOf(const DataType &type) {
     return RealType;
   case DataType::Kind::Int:
   case DataType::Kind::Range:
+  case DataType::Kind::Enum:
+  case DataType::Kind::Record:
     return IntType;
   }
   llvm_unreachable("all kinds are covered");
@@ -666,6 +680,7 @@ ExprId SiteBuilder::expression(const ast::Expr &e) {
     unify(whenTrue, whenFalse);
     return add(Op::Conditional, program.exprs[whenTrue].type, e.range, e.range, {condition, whenTrue, whenFalse});
   }
+  case Kind::List:
   case Kind::Decimal:
   case Kind::LabelConstant:
   case Kind::SetSize:

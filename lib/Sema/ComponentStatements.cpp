@@ -8,19 +8,6 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::shared_ptr<Statement> makeStatement(Statement::Kind kind, SMRange range) {
-  auto statement = std::make_shared<Statement>();
-  statement->kind = kind;
-  statement->range = range;
-  return statement;
-}
-
-static StatementRef makeAction(DataAction action) {
-  std::shared_ptr<Statement> statement = makeStatement(Statement::Kind::Action, action.range);
-  statement->action = std::move(action);
-  return statement;
-}
-
 //===----------------------------------------------------------------------===//
 // Blocks
 //===----------------------------------------------------------------------===//
@@ -41,7 +28,10 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
       continue;
     }
     const auto *declares = dyn_cast<ast::DeclareStatement>(item);
-    if (declaring && declares) {
+    // Declarations end with the first one that takes a step.
+    if (declaring && declares && none_of(declares->declaration.items, [&](const ast::Declarator &declarator) {
+          return declarator.initial && statementCall(*declarator.initial);
+        })) {
       declareGlobal(declares->declaration);
       outermostSymbols = symbols.size();
       continue;
@@ -52,8 +42,8 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
       warned = true;
     }
     Flow flow = statement(*item);
-    if (isOutermost)
-      outermostSymbols = symbols.size();
+    for (; isOutermost && outermostSymbols < symbols.size(); ++outermostSymbols)
+      component.variables[symbols[outermostSymbols].variable].isLocal &= !component.extended.isValid();
     completes &= flow.completes;
     if (flow.statement)
       result->children.push_back(std::move(flow.statement));
@@ -86,6 +76,19 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
     return claim(cast<ast::ClaimStatement>(statement));
   case Kind::Step:
     return simple(cast<ast::StepStatement>(statement).step, statement.range);
+  case Kind::Atomic:
+    return atomically(statement.range, nullptr,
+                      [&] { return this->statement(*cast<ast::AtomicStatement>(statement).body); });
+  case Kind::When:
+    return guarded(cast<ast::WhenStatement>(statement));
+  case Kind::Idle: {
+    extend(statement.range);
+    analyzer.model->hasIdle = true;
+    Flow idle = mark(Statement::Kind::Idle, statement.range),
+         marked = this->statement(*cast<ast::IdleStatement>(statement).marked);
+    return {makeStatement(Statement::Kind::Block, statement.range, {idle.statement, marked.statement}),
+            marked.completes};
+  }
   case Kind::Empty:
     return {makeStatement(Statement::Kind::Block, statement.range), true};
   }
@@ -97,45 +100,23 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
   std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Block, declaration.range);
   for (const ast::Declarator &item : declaration.items) {
     std::optional<DataType> type = declaredType(declaration, item);
-    // The initializer does not see the variable.
-    DataTarget target;
-    target.range = item.name.range;
-    auto assign = [&](const ast::Expr &value, DataExprRef index) {
-      if (!type)
-        return;
-      DataAction action;
-      action.kind = DataAction::Kind::Assign;
-      action.range = {item.name.range.Start, value.range.End};
-      action.target = target;
-      action.target.index = std::move(index);
-      action.value = typer.typeAs(value, type->element(), "variable '" + item.name.name + "'");
-      warnOutside(action.value, *type);
-      if (action.value)
-        result->children.push_back(makeAction(std::move(action)));
-    };
-    const ast::FunctionStatement *function = item.initial ? statementCall(*item.initial) : nullptr;
-    target.variable = addVariable(&item, item.name, type, true);
+    DataTarget target = addVariable(&item, item.name, type, true);
+    if (!type || !item.initial)
+      continue;
     // Its own initializer must not mention it: take it out of scope meanwhile.
     Symbol own = symbols.back();
     symbols.pop_back();
-    if (function && type) {
-      const auto *call = cast<ast::CallExpr>(item.initial);
-      Flow flow = callStatement(*function, call->arguments, call->range, &target);
-      if (flow.statement)
-        result->children.push_back(std::move(flow.statement));
-    } else if (item.initial && type && type->isArray()) {
-      for (uint32_t i = 0; i < type->size; ++i)
-        assign(*item.initial, DataTyper::constantInt(DynamicAPInt(i), item.initial->range));
-    } else if (item.initial) {
-      assign(*item.initial, nullptr);
-    } else if (!item.cells.empty() && type) {
-      if (item.cells.size() != type->size)
-        diagnostics.error(item.cells.back()->range, "'" + item.name.name + "' has " +
-                                                        Twine(type->isArray() ? type->size : 1) + " elements and " +
-                                                        Twine(item.cells.size()) + " initial values");
+    SMRange range(item.name.range.Start, item.initial->range.End);
+    if (const ast::CallExpr *call = statementCall(*item.initial)) {
+      if (Flow flow = invoke(*call->label, call->arguments, call->range, &target); flow.statement)
+        result->children.push_back(flow.statement);
+    } else if (DataExprRef value = initializer(*item.initial, *type, item.name.name)) {
+      warnOutside(value, *type);
+      if (type->isArray() && !type->isCompound()) // It takes a step for each element.
+        for (auto [element, scalar] : zip(scalarsOf(target), scalarsOf(value)))
+          result->children.push_back(makeAssign(element, scalar, range));
       else
-        for (uint32_t i = 0; i < type->size; ++i)
-          assign(*item.cells[i], DataTyper::constantInt(DynamicAPInt(i), item.cells[i]->range));
+        result->children.push_back(makeAssign(target, value, range));
     }
     symbols.push_back(own);
   }
@@ -151,12 +132,14 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
   struct Branch {
     DataExprRef condition;
     Flow body;
+    DataAction call;
   };
   std::vector<Branch> branches;
   for (const ast::IfStatement::Branch &branch : statement.branches) {
-    DataExprRef condition = typer.condition(*branch.condition, "the condition of 'if'");
+    DataAction call;
+    DataExprRef condition = test(*branch.condition, "the condition of 'if'", call);
     Block region(*this);
-    branches.push_back({condition, this->statement(*branch.body)});
+    branches.push_back({condition, this->statement(*branch.body), call});
   }
   Flow rest;
   bool hasRest = statement.otherwise != nullptr;
@@ -177,6 +160,7 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
     }
     std::shared_ptr<Statement> result = makeStatement(Statement::Kind::If, statement.branches[i].head);
     result->condition = branch.condition;
+    result->action = branch.call;
     result->children.push_back(branch.body.statement ? branch.body.statement
                                                      : makeStatement(Statement::Kind::Block, statement.range));
     if (hasRest && rest.statement)
@@ -202,6 +186,7 @@ static bool mayBeIdle(const Statement &statement) {
     return true;
   }
   case Statement::Kind::Accept:
+  case Statement::Kind::Idle:
   case Statement::Kind::Continue:
     return true;
   case Statement::Kind::Select:
@@ -228,7 +213,7 @@ ComponentElaborator::Flow ComponentElaborator::loop(const ast::LoopStatement &st
   result->testFirst = statement.form != ast::LoopStatement::Form::DoWhile;
   StringRef word = statement.form == ast::LoopStatement::Form::For ? "for" : "while";
   if (statement.condition)
-    result->condition = typer.condition(*statement.condition, "the condition of '" + word + "'");
+    result->condition = test(*statement.condition, "the condition of '" + word + "'", result->action);
   bool failed = statement.condition && !result->condition;
   bool never = result->condition && result->condition->isConstant() && result->condition->constant.numerator == 0;
   if (result->condition && result->condition->isConstant() && !never)
@@ -279,7 +264,7 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
   if (statement.word == Word::Accept) {
     if (!component.isAutomaton)
       component.hasAccept = true;
-    return {makeStatement(Statement::Kind::Accept, statement.range), true};
+    return mark(Statement::Kind::Accept, statement.range);
   }
   bool isBreak = statement.word == Word::Break;
   if (loops.empty()) {
@@ -323,44 +308,10 @@ ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement
   case Kind::Assign:
   case Kind::Step:
     return assignment(step);
-  case Kind::Call: {
-    const ast::LabelPart &part = step.target->parts.front();
-    if (step.target->parts.size() != 1 || part.kind != ast::LabelPart::Kind::Name) {
-      diagnostics.error(step.target->range, "only a function can be called, by its name");
-      return {};
-    }
-    const ast::FunctionStatement *function = findFunction({part.name, part.range});
-    return function ? callStatement(*function, step.arguments, range, nullptr) : Flow();
-  }
+  case Kind::Call:
+    return invoke(*step.target, step.arguments, range, nullptr);
   }
   llvm_unreachable("all kinds of step are covered");
-}
-
-/// The labels that a statement names; a data variable cannot be an index.
-std::optional<std::vector<LabelId>> ComponentElaborator::labelsOf(const ast::LabelElement &label) {
-  for (const ast::LabelPart &part : label.parts) {
-    if (part.kind != ast::LabelPart::Kind::Index)
-      continue;
-    if (part.index.variable) {
-      diagnostics.error(part.index.variable->range, "a statement cannot declare an index variable")
-          .note("write the index, or a range without a variable");
-      return std::nullopt;
-    }
-    for (const ast::Expr *e : {part.index.low, part.index.high})
-      if (e &&
-          refuseData(*e, "the index of a channel or action", "choose between the cases: `if (i == 0) c[0]!x; else …`"))
-        return std::nullopt;
-  }
-  unsigned errors = diagnostics.errorCount();
-  Scope::Region region(analyzer.scope);
-  const LabelPattern *pattern = analyzer.resolve(label);
-  std::vector<LabelId> result;
-  if (diagnostics.errorCount() != errors)
-    return std::nullopt;
-  analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
-  if (!analyzer.evaluator.expandAll(*pattern, analyzer.environment, result))
-    return std::nullopt;
-  return result;
 }
 
 ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleStatement &step) {
@@ -377,80 +328,63 @@ ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleState
       return {};
     }
   }
-  std::optional<std::vector<LabelId>> found = labelsOf(*step.target);
-  if (!found)
-    return {};
-  DataAction action;
-  action.range = step.range;
-  for (LabelId label : *found) {
-    if (!checkLabel(label, *step.target))
-      return {};
-    action.labels.push_back(label);
-  }
-  return {makeAction(std::move(action)), true};
+  return oneOf(casesOf(*step.target), step.range, [&](ArrayRef<LabelId> found, DataAction &action) {
+    action.labels = found;
+    return all_of(found, [&](LabelId label) { return checkLabel(label, *step.target); });
+  });
 }
 
 ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleStatement &step) {
-  std::optional<std::vector<LabelId>> found = labelsOf(*step.target);
   bool reads = step.kind == ast::SimpleStatement::Kind::Read;
-  if (!found)
-    return {};
-  if (found->size() != 1) {
-    diagnostics.error(step.target->range, "a statement communicates on one channel")
-        .note("`select { … or … }` chooses between several");
-    return {};
-  }
-  std::optional<uint32_t> number = channel(found->front(), step.target->range);
-  if (!number) {
+  std::vector<LabelCase> cases = casesOf(*step.target);
+  // An index may have values for which there is no channel, as it may for an array.
+  auto isDeclared = [&](const LabelCase &one) {
+    return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
+  };
+  if (any_of(cases, isDeclared))
+    for (LabelCase &one : cases)
+      if (!isDeclared(one))
+        one.labels.clear();
+  return oneOf(cases, step.range, [&](ArrayRef<LabelId> found, DataAction &action) {
+    if (found.size() != 1) {
+      diagnostics.error(step.target->range, "a statement communicates on one channel")
+          .note("`select { … or … }` chooses between several");
+      return false;
+    }
+    if (std::optional<uint32_t> number = channel(found.front(), step.target->range))
+      return reads ? read(*number, *step.place, action) : write(*number, *step.value, action);
     if (reads)
       place(*step.place);
-    else
+    else if (!isa<ast::ListExpr>(step.value))
       typer.type(*step.value);
-    return {};
-  }
-  DataAction action;
-  action.range = step.range;
-  bool good = reads ? read(*number, *step.place, action) : write(*number, *step.value, action);
-  return good ? Flow{makeAction(std::move(action)), true} : Flow();
-}
-
-DataExprRef ComponentElaborator::valueOf(const DataTarget &target) const {
-  const DataType &type = component.variables[target.variable].type;
-  VariableRef variable{0, target.variable};
-  return target.index ? DataTyper::element(variable, type, target.index, target.range)
-                      : DataTyper::variable(variable, type, target.range);
+    return false;
+  });
 }
 
 ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleStatement &step) {
   std::optional<DataTarget> target = place(*step.target);
   if (!target) {
-    if (step.value)
+    if (step.value && !isa<ast::ListExpr>(step.value) && !statementCall(*step.value))
       typer.type(*step.value);
     return {};
   }
-  DataType type = typeOfPlace(*target);
+  DataType type = target->type;
   if (step.value && !step.op)
-    if (const ast::FunctionStatement *function = statementCall(*step.value)) {
-      const auto *call = cast<ast::CallExpr>(step.value);
-      return callStatement(*function, call->arguments, step.range, &*target);
-    }
+    if (const ast::CallExpr *call = statementCall(*step.value))
+      return invoke(*call->label, call->arguments, step.range, &*target);
   DataExprRef value;
   if (step.kind == ast::SimpleStatement::Kind::Step) {
     value =
-        typer.binary(*step.op, step.opRange, valueOf(*target), DataTyper::constantInt(DynamicAPInt(1), step.opRange));
+        typer.binary(*step.op, step.opRange, valueAt(*target), DataTyper::constantInt(DynamicAPInt(1), step.opRange));
   } else if (step.op) {
     DataExprRef operand = typer.type(*step.value);
-    value = operand ? typer.binary(*step.op, step.opRange, valueOf(*target), operand) : nullptr;
+    value = operand ? typer.binary(*step.op, step.opRange, valueAt(*target), operand) : nullptr;
   } else {
-    value = typer.type(*step.value);
+    value = typer.type(*step.value, &type);
   }
-  DataAction action;
-  action.kind = DataAction::Kind::Assign;
-  action.range = step.range;
-  action.target = *target;
-  action.value = typer.convert(value, type, nameOfPlace(*target));
-  warnOutside(action.value, type);
-  return action.value ? Flow{makeAction(std::move(action)), true} : Flow();
+  value = typer.convert(value, type, nameOfPlace(*target));
+  warnOutside(value, type);
+  return {makeAssign(*target, value, step.range), true};
 }
 
 } // namespace tenon

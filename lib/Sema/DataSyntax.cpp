@@ -26,6 +26,8 @@ bool anyPart(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isSought)
   case ast::Expr::Kind::Call:
     return any_of(cast<ast::CallExpr>(e).arguments,
                   [&](const ast::Expr *argument) { return anyPart(*argument, isSought); });
+  case ast::Expr::Kind::List:
+    return any_of(cast<ast::ListExpr>(e).items, [&](const ast::Expr *item) { return anyPart(*item, isSought); });
   case ast::Expr::Kind::Conditional: {
     const auto &conditional = cast<ast::ConditionalExpr>(e);
     return anyPart(*conditional.condition, isSought) || anyPart(*conditional.whenTrue, isSought) ||
@@ -48,7 +50,7 @@ bool isDataOnly(const ast::Expr &e) {
     return unary->op == ast::UnaryOperator::Complement;
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
     return binary->op == ast::BinaryOperator::Power;
-  return isa<ast::PathExpr, ast::CallExpr, ast::DecimalExpr, ast::ConditionalExpr>(e);
+  return isa<ast::PathExpr, ast::CallExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr>(e);
 }
 
 static bool isConstraint(const ast::Action &action) {
@@ -70,7 +72,7 @@ static bool hasConstraints(const ast::ProcessBody *body) {
   const auto *choice = dyn_cast<ast::ChoiceBody>(body);
   return choice && any_of(choice->alternatives, [](const ast::Alternative *alternative) {
            return any_of(alternative->actions, [](const ast::Action *action) { return isConstraint(*action); }) ||
-                  hasConstraints(alternative->body);
+                  (alternative->guard && anyPart(*alternative->guard, isDataOnly)) || hasConstraints(alternative->body);
          });
 }
 

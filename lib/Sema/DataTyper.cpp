@@ -2,6 +2,8 @@
 
 #include "DataTyper.h"
 
+#include "DataPlaces.h"
+#include "tenon/Support/NameSuggestion.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -68,6 +70,16 @@ DataExprRef DataTyper::make(DataOp op, const DataType &type, SMRange range, std:
   return e;
 }
 
+DataExprRef DataTyper::test(DataOp op, DataExprRef lhs, DataExprRef rhs) {
+  return make(op, typeOf(Kind::Bool), {}, {std::move(lhs), std::move(rhs)});
+}
+
+DataExprRef DataTyper::retyped(const DataExprRef &e, const DataType &type) {
+  auto copy = std::make_shared<DataExpr>(*e);
+  copy->type = type.valueType();
+  return copy;
+}
+
 static std::optional<DataOp> oppositeOf(DataOp op) {
   switch (op) {
   case DataOp::Equal:
@@ -104,7 +116,9 @@ DataExprRef DataTyper::conditional(DataExprRef condition, DataExprRef whenTrue, 
   if (condition->isConstant())
     return condition->constant.numerator != 0 ? whenTrue : whenFalse;
   DataType type = whenTrue->type;
-  return make(DataOp::Conditional, type, range, {std::move(condition), std::move(whenTrue), std::move(whenFalse)});
+  DataExprRef result =
+      make(DataOp::Conditional, type, range, {std::move(condition), std::move(whenTrue), std::move(whenFalse)});
+  return type.isCompound() ? make(DataOp::Aggregate, type, range, scalarsOf(result)) : result;
 }
 
 //===----------------------------------------------------------------------===//
@@ -219,15 +233,15 @@ DataExprRef DataTyper::convert(DataExprRef e, const DataType &wantedType, const 
                                       ", and this is of type " + toString(e->type));
   if (sameShape && wanted.kind == Kind::Bits && (e->type.kind == Kind::Int || e->type.kind == Kind::Bits))
     error.note("`" + toString(wanted) + "(…)` converts it, modulo 2**" + Twine(wanted.width));
-  else if (sameShape && wanted.kind == Kind::Int && e->type.kind == Kind::Bits)
+  else if (sameShape && wanted.kind == Kind::Int && (e->type.kind == Kind::Bits || e->type.kind == Kind::Enum))
     error.note("`int(…)` converts it");
-  else if (wanted.kind == Kind::Bool && e->type.kind != Kind::Bool && !e->type.isArray())
+  else if (wanted.kind == Kind::Bool && e->type.kind != Kind::Bool && !e->type.isArray() && !e->type.named)
     error.note("a condition is a comparison or a bool: write `… != 0`");
   return nullptr;
 }
 
 DataExprRef DataTyper::typeAs(const ast::Expr &e, const DataType &wanted, const Twine &what) {
-  return convert(type(e), wanted, what);
+  return convert(type(e, &wanted), wanted, what);
 }
 
 DataExprRef DataTyper::condition(const ast::Expr &e, const Twine &what) {
@@ -240,6 +254,8 @@ DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRe
     return nullptr;
   if (!index->type.isArray() && index->type.kind == Kind::Bits)
     index = fold(make(DataOp::BitsToInt, IntType, index->range, {index}), index->range);
+  if (!index->type.isArray() && index->type.kind == Kind::Enum)
+    index = retyped(index, IntType);
   index = convert(index, IntType, "the index of an array", /*isNeeded=*/true);
   if (!index || !index->isConstant())
     return index;
@@ -248,6 +264,48 @@ DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRe
     return reject(index->range, "there is no element " + toString(index->constant, IntType) + " in '" + arrayName +
                                     "', which has the elements 0 to " + Twine(array.size - 1));
   return index;
+}
+
+bool DataTyper::descend(DataTarget &place, const ast::PathStep &step, StringRef name) {
+  const DataType &type = place.type;
+  if (step.index && type.isArray()) {
+    DataExprRef position = index(*step.index, type, name);
+    if (position)
+      place = elementOf(place, position);
+    return position != nullptr;
+  }
+  if (step.index || type.isArray() || type.kind != Kind::Record) {
+    const char *start = place.range.Start.getPointer();
+    StringRef written = StringRef(start, step.range.Start.getPointer() - start).rtrim(". ");
+    diagnostics.error(step.range, "'" + written + "' is of type " + toString(type) +
+                                      (type.isArray() ? ": an element is written `" + written.str() + "[i]`"
+                                       : step.index   ? ", and has no elements"
+                                                      : ", and has no members"));
+    return false;
+  }
+  std::optional<uint32_t> member = type.named->find(step.name.name);
+  if (member)
+    place = memberOf(place, *member);
+  else
+    diagnostics.error(step.range, "'" + type.named->name + "' has no member '" + step.name.name + "'")
+        .note("its members are " + join(type.named->members, ", "));
+  return member.has_value();
+}
+
+std::optional<std::vector<DataExprRef>> DataTyper::valuesOf(const DataExpr &e, int64_t most) const {
+  std::optional<Interval> all = bounds(e);
+  if (e.isConstant() && e.type.kind != Kind::Real)
+    all = {e.constant.numerator, e.constant.numerator};
+  else if (e.type.kind == Kind::Enum)
+    all = {e.type.low, e.type.high};
+  else if (e.type.kind == Kind::Bool || (e.type.kind == Kind::Bits && e.type.width < 32))
+    all = {DynamicAPInt(0), DynamicAPInt((int64_t(1) << std::max(e.type.width, 1U)) - 1)};
+  if (!all || e.type.isArray() || all->high - all->low >= most)
+    return std::nullopt;
+  std::vector<DataExprRef> values;
+  for (DynamicAPInt value = all->low; value <= all->high; ++value)
+    values.push_back(retyped(constantInt(value, e.range), e.type));
+  return values;
 }
 
 std::optional<DynamicAPInt> DataTyper::constant(const ast::Expr &e, const Twine &what) {
@@ -282,6 +340,8 @@ DataExprRef DataTyper::conversion(const ast::CallExpr &e) {
   if (operand->type == wanted)
     return operand;
   bool isScalar = !operand->type.isArray();
+  if (isScalar && operand->type.kind == Kind::Enum)
+    operand = retyped(operand, IntType);
   Kind from = operand->type.kind;
   if (isScalar && from == Kind::Bits && wanted.kind != Kind::Bool) {
     operand = fold(make(DataOp::BitsToInt, IntType, e.range, {operand}), e.range);
@@ -299,23 +359,82 @@ DataExprRef DataTyper::conversion(const ast::CallExpr &e) {
 // Operands
 //===----------------------------------------------------------------------===//
 
-DataExprRef DataTyper::type(const ast::Expr &e) {
-  DataExprRef result = typed(e);
+DataExprRef DataTyper::member(StringRef name, SMRange range, const DataType *expected) {
+  if (!expected || expected->kind != Kind::Enum || expected->isArray())
+    return reject(range, "a label is data only where a member of a set is expected");
+  const NamedType &set = *expected->named;
+  if (std::optional<uint32_t> number = set.find(name))
+    return retyped(constantInt(DynamicAPInt(*number), range), *expected);
+  diagnostics
+      .error(range, "'" + name + "' is no member of '" + set.name + "'" +
+                        suggestion(name, to_vector_of<StringRef>(set.members)))
+      .note("its members are " + join(set.members, ", "));
+  return nullptr;
+}
+
+DataExprRef DataTyper::list(const ast::ListExpr &e, const DataType *expected) {
+  if (!expected || (!expected->isArray() && !expected->isCompound()))
+    return reject(e.range, "values in braces are a record or an array, and " +
+                               (expected ? "a value of type " + toString(*expected) : "none") + " is expected here");
+  bool isArray = expected->isArray();
+  size_t count = isArray ? expected->size : expected->named->members.size();
+  if (!isArray && e.items.size() < count)
+    return reject(e.range, "the member '" + expected->named->members[e.items.size()] + "' of '" + toString(*expected) +
+                               "' is missing");
+  if (e.items.size() != count)
+    return reject(e.range, "'" + toString(*expected) + "' has " + Twine(count) + (isArray ? " elements" : " members") +
+                               ", and this has " + Twine(e.items.size()));
+  std::vector<DataExprRef> scalars;
+  for (auto [i, item] : enumerate(e.items)) {
+    DataExprRef value = isArray
+                            ? typeAs(*item, expected->element(), "an element")
+                            : typeAs(*item, expected->named->types[i], "member '" + expected->named->members[i] + "'");
+    if (!value)
+      return nullptr;
+    append_range(scalars, scalarsOf(value));
+  }
+  return make(DataOp::Aggregate, expected->valueType(), e.range, std::move(scalars));
+}
+
+bool DataTyper::lacksType(const ast::Expr &e) {
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
+    return lacksType(*paren->inner);
+  if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
+    return lacksType(*choice->whenTrue) && lacksType(*choice->whenFalse);
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
+    return name->name != "true" && name->name != "false" && names.member(name->name);
+  return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
+}
+
+/// Each of two that belong together is expected to have the type of the other.
+std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, const ast::Expr &second,
+                                                        const DataType *expected) {
+  bool isReversed = !expected && lacksType(first) && !lacksType(second);
+  const ast::Expr &later = isReversed ? first : second;
+  DataExprRef one = type(isReversed ? second : first, expected);
+  DataExprRef other = one ? type(later, &one->type) : lacksType(later) ? nullptr : type(later);
+  return isReversed ? std::pair(other, one) : std::pair(one, other);
+}
+
+DataExprRef DataTyper::type(const ast::Expr &e, const DataType *expected) {
+  DataExprRef result = typed(e, expected);
   if (meanings && result)
     (*meanings)[&e] = result;
   return result;
 }
 
-DataExprRef DataTyper::typed(const ast::Expr &expr) {
+DataExprRef DataTyper::typed(const ast::Expr &expr, const DataType *expected) {
   switch (expr.kind()) {
   case ast::Expr::Kind::Integer:
     return integer(cast<ast::IntegerExpr>(expr));
   case ast::Expr::Kind::Decimal:
     return decimal(cast<ast::DecimalExpr>(expr));
   case ast::Expr::Kind::Paren:
-    return type(*cast<ast::ParenExpr>(expr).inner);
+    return type(*cast<ast::ParenExpr>(expr).inner, expected);
   case ast::Expr::Kind::Name: {
     StringRef name = cast<ast::NameExpr>(expr).name;
+    if (std::optional<StringRef> label = expected && expected->kind == Kind::Enum ? names.member(name) : std::nullopt)
+      return member(*label, expr.range, expected);
     if (name == "true" || name == "false")
       return constantBool(name == "true", expr.range);
     return names.name({name, expr.range});
@@ -332,17 +451,25 @@ DataExprRef DataTyper::typed(const ast::Expr &expr) {
     return unary(cast<ast::UnaryExpr>(expr));
   case ast::Expr::Kind::Binary: {
     const auto &e = cast<ast::BinaryExpr>(expr);
-    DataExprRef lhs = type(*e.lhs), rhs = type(*e.rhs);
+    auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, nullptr);
     return lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
   }
   case ast::Expr::Kind::Conditional: {
     const auto &e = cast<ast::ConditionalExpr>(expr);
     DataExprRef condition = this->condition(*e.condition, "what stands before '?'");
-    DataExprRef whenTrue = type(*e.whenTrue), whenFalse = type(*e.whenFalse);
+    auto [whenTrue, whenFalse] = typeBoth(*e.whenTrue, *e.whenFalse, expected);
     return conditional(condition, whenTrue, whenFalse, expr.range);
   }
-  case ast::Expr::Kind::LabelConstant:
+  case ast::Expr::Kind::List:
+    return list(cast<ast::ListExpr>(expr), expected);
+  case ast::Expr::Kind::LabelConstant: {
+    ArrayRef<ast::LabelPart> parts = cast<ast::LabelConstantExpr>(expr).label->parts;
+    return member(parts.front().name, expr.range, parts.size() == 1 ? expected : nullptr);
+  }
   case ast::Expr::Kind::SetSize:
+    if (const ast::LabelSet &set = *cast<ast::SetSizeExpr>(expr).set; set.kind == ast::LabelSet::Kind::Named)
+      return names.name({"#" + set.name.name.str(), expr.range});
+    [[fallthrough]];
   case ast::Expr::Kind::SetElement:
     return reject(expr.range, "labels and sets are not data: they can stand in indices and guards only");
   }
@@ -359,7 +486,7 @@ DataExprRef DataTyper::unary(const ast::UnaryExpr &e) {
   switch (e.op) {
   case ast::UnaryOperator::Plus:
   case ast::UnaryOperator::Minus:
-    if (isArray || kind == Kind::Bool)
+    if (isArray || kind == Kind::Bool || operand->type.named)
       return reject(sign, Twine("'") + (e.op == ast::UnaryOperator::Plus ? "+" : "-") +
                               "' needs a number, and this is of type " + toString(operand->type));
     if (e.op == ast::UnaryOperator::Plus)
@@ -447,6 +574,9 @@ static SMRange spanOf(const DataExpr &lhs, const DataExpr &rhs) {
 
 DataExprRef DataTyper::binary(ast::BinaryOperator op, SMRange opRange, DataExprRef lhs, DataExprRef rhs) {
   using Ast = ast::BinaryOperator;
+  if (const DataType &type = lhs->type.named ? lhs->type : rhs->type;
+      type.named && op != Ast::Equal && op != Ast::NotEqual)
+    return reject(opRange, "values of type " + toString(type) + " can only be compared, with `==` and `!=`");
   switch (op) {
   case Ast::Or:
     return logical(DataOp::Or, opRange, lhs, rhs);
@@ -538,6 +668,14 @@ DataExprRef DataTyper::comparison(DataOp op, SMRange opRange, DataExprRef lhs, D
   bool isOrder = op != DataOp::Equal && op != DataOp::NotEqual;
   if (isOrder && (lhs->type.isArray() || lhs->type.kind == Kind::Bool))
     return reject(opRange, "'" + spellingOf(op) + "' compares numbers, and these are of type " + toString(lhs->type));
+  if (lhs->op == DataOp::Aggregate || rhs->op == DataOp::Aggregate) {
+    std::vector<DataExprRef> parts;
+    for (auto [left, right] : zip(scalarsOf(lhs), scalarsOf(rhs)))
+      parts.push_back(test(op, left, right));
+    for (size_t i = 0; i + 1 < parts.size(); i += 2) // The tree is balanced.
+      parts.push_back(test(op == DataOp::Equal ? DataOp::BitAnd : DataOp::BitOr, parts[i], parts[i + 1]));
+    return make(parts.back()->op, boolType(), spanOf(*lhs, *rhs), parts.back()->operands);
+  }
   return fold(make(op, boolType(), spanOf(*lhs, *rhs), {lhs, rhs}), opRange);
 }
 
@@ -677,7 +815,7 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
   case DataOp::Variable:
   case DataOp::Element: {
     const DataType &type = names.declaredType(e.variable);
-    if (type.kind != Kind::Range)
+    if (!type.hasBounds())
       return std::nullopt;
     return Interval{type.low, type.high};
   }
@@ -697,19 +835,22 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
     return both([](const Interval &a, const Interval &b) { return Interval{a.low - b.high, a.high - b.low}; });
   case DataOp::Multiply:
     return both([&](const Interval &a, const Interval &b) {
-      DynamicAPInt most = largest(a) * largest(b);
-      return Interval{-most, most};
+      auto [least, most] = std::minmax({a.low * b.low, a.low * b.high, a.high * b.low, a.high * b.high});
+      return Interval{least, most};
     });
   case DataOp::Divide: {
     std::optional<Interval> a = bounds(e.operand(0));
+    if (const DynamicAPInt &by = e.operand(1).constant.numerator; a && e.operand(1).isConstant() && by > 0)
+      return Interval{a->low / by, a->high / by};
     return a ? std::optional<Interval>(Interval{-largest(*a), largest(*a)}) : std::nullopt;
   }
   case DataOp::Remainder: {
     // Bounded by the divisor as well as by the dividend.
-    std::optional<Interval> a = bounds(e.operand(1));
-    if (!a)
-      a = bounds(e.operand(0));
-    return a ? std::optional<Interval>(Interval{-largest(*a), largest(*a)}) : std::nullopt;
+    std::optional<Interval> a = bounds(e.operand(0)), b = bounds(e.operand(1));
+    if (!a && !b)
+      return std::nullopt;
+    DynamicAPInt most = b ? largest(*b) - 1 : largest(*a);
+    return Interval{a && a->low >= 0 ? DynamicAPInt(0) : -most, a ? std::min(most, largest(*a)) : most};
   }
   case DataOp::Conditional: {
     std::optional<Interval> a = bounds(e.operand(1)), b = bounds(e.operand(2));

@@ -7,6 +7,7 @@
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Syntax/AstExpr.h"
 
+#include "tenon/Sema/ComponentModel.h"
 #include <optional>
 
 namespace tenon {
@@ -18,6 +19,8 @@ class DataNames {
 public:
   virtual ~DataNames() = default;
   virtual DataExprRef name(const ast::Identifier &name) = 0;
+  /// The member of a set that a name would mean: the label that is its value, or itself if it names nothing.
+  virtual std::optional<llvm::StringRef> member(llvm::StringRef) { return std::nullopt; }
   /// A name with steps behind it.
   virtual DataExprRef path(const ast::PathExpr &path, DataTyper &typer) = 0;
   virtual DataExprRef call(const ast::CallExpr &call, DataTyper &typer) = 0;
@@ -33,8 +36,9 @@ public:
   DataTyper(DataNames &names, DiagnosticEngine &diagnostics, ExpressionMeanings *meanings = nullptr)
       : names(names), diagnostics(diagnostics), meanings(meanings) {}
 
-  /// With the type that it has by itself; a number without a point is an int.
-  DataExprRef type(const ast::Expr &e);
+  /// With the type that it has by itself; a number without a point is an int. Members of sets and lists in
+  /// braces have none by themselves, and take the one that is `expected`.
+  DataExprRef type(const ast::Expr &e, const DataType *expected = nullptr);
   /// Of type bool; `what` names the place in a message: "the condition of 'while'".
   DataExprRef condition(const ast::Expr &e, const llvm::Twine &what);
   /// Of the value type of `wanted`; `what` names what it becomes in a message: "variable 'x'".
@@ -43,6 +47,10 @@ public:
   DataExprRef convert(DataExprRef e, const DataType &wanted, const llvm::Twine &what, bool isNeeded = false);
   /// An index of an array; one that is constant and outside is an error.
   DataExprRef index(const ast::Expr &e, const DataType &array, llvm::StringRef arrayName);
+  /// Goes from a place to its member or element. `name` is that of the variable. False after an error.
+  bool descend(DataTarget &place, const ast::PathStep &step, llvm::StringRef name);
+  /// Constants for all values that an expression may have, if there are at most so many.
+  std::optional<std::vector<DataExprRef>> valuesOf(const DataExpr &e, int64_t most) const;
   /// The value of an int that has to be known during compilation.
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
   /// `lhs op rhs` of typed operands, as an operator of the source at `opRange`.
@@ -55,11 +63,18 @@ public:
   static DataExprRef element(const VariableRef &variable, const DataType &declared, DataExprRef index,
                              llvm::SMRange range);
   static DataExprRef make(DataOp op, const DataType &type, llvm::SMRange range, std::vector<DataExprRef> operands);
+  static DataExprRef test(DataOp op, DataExprRef lhs, DataExprRef rhs);
+  static DataExprRef retyped(const DataExprRef &e, const DataType &type);
   static DataExprRef negation(const DataExprRef &e);
   DataExprRef conditional(DataExprRef condition, DataExprRef whenTrue, DataExprRef whenFalse, llvm::SMRange range);
 
 private:
-  DataExprRef typed(const ast::Expr &e);
+  DataExprRef typed(const ast::Expr &e, const DataType *expected);
+  bool lacksType(const ast::Expr &e);
+  std::pair<DataExprRef, DataExprRef> typeBoth(const ast::Expr &first, const ast::Expr &second,
+                                               const DataType *expected);
+  DataExprRef member(llvm::StringRef name, llvm::SMRange range, const DataType *expected);
+  DataExprRef list(const ast::ListExpr &e, const DataType *expected);
   static bool isNumber(const DataExpr &e);
   struct Interval {
     llvm::DynamicAPInt low, high;

@@ -7,6 +7,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -134,7 +135,29 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> Frontend::read(StringRef path) const {
   return MemoryBuffer::getFile(path, /*IsText=*/false);
 }
 
+/// A file of the library as a buffer called `<name>`; null, with an error, if there is none of this name.
+static std::unique_ptr<MemoryBuffer> libraryFile(const ast::Identifier &file, DiagnosticEngine &diagnostics) {
+  static const std::map<StringRef, StringRef> Library = {
+#include "tenon/Sema/Library.inc"
+  };
+  if (auto found = Library.find(file.name); found != Library.end())
+    return MemoryBuffer::getMemBufferCopy(found->second, "<" + file.name + ">");
+  diagnostics.error(file.range, "the library has no <" + file.name + ">")
+      .note("it has <" + join(make_first_range(Library), ">, <") +
+            ">; the name of a file of your own stands in quotes");
+  return nullptr;
+}
+
 void Frontend::include(const ast::IncludeDefinition &definition, unsigned includerId) {
+  if (definition.isLibrary) {
+    std::unique_ptr<MemoryBuffer> buffer = libraryFile(definition.file, diagnostics);
+    if (!buffer || is_contained(visited, buffer->getBufferIdentifier()))
+      return;
+    visited.push_back(buffer->getBufferIdentifier().str());
+    parseSourceBuffer(std::move(buffer));
+    parsed.back().isLibrary = true;
+    return;
+  }
   SmallString<128> path = sys::path::parent_path(sources.getMemoryBuffer(includerId)->getBufferIdentifier());
   if (sys::path::is_absolute(definition.file.name))
     path = definition.file.name;

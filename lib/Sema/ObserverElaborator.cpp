@@ -5,6 +5,7 @@
 #include "DataSyntax.h"
 #include "DataTyper.h"
 
+#include "DataPlaces.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 
@@ -29,6 +30,14 @@ std::shared_ptr<const UnboundObserver> ObserverElaborator::run() {
   if (definition.hiding)
     refuse(definition.hiding->range, "hidden in part");
   result->states = build(definition.locals);
+  for (const RawState &state : result->states)
+    for (const RawTransition &transition : state.transitions)
+      if (transition.action.isElse &&
+          any_of(state.transitions, [](const RawTransition &t) { return t.guard && !t.isConstraint; }))
+        analyzer.diagnostics
+            .error(transition.action.range, "in a property or observer, `[else]` cannot stand beside a guarded action")
+            .note("a constraint is taken at once, so the action would never be seen; write the action again with the "
+                  "opposite guard");
   if (definition.extension) {
     unsigned errors = analyzer.diagnostics.errorCount();
     const SetPattern *set = analyzer.resolve(*definition.extension);
@@ -55,12 +64,22 @@ size_t ObserverElaborator::constraint(const ast::Expr &e) {
   constraint.expression = &e;
   anyPart(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
-    if (!name || isDataOnly(part))
+    const auto *size = dyn_cast<ast::SetSizeExpr>(&part);
+    if ((!name && !size) || isDataOnly(part))
       return false;
+    LabelId label = LabelTable::Tau;
+    if (std::optional<StringRef> member = name ? analyzer.memberNamed(name->name) : std::nullopt;
+        member && analyzer.model->labels->lookup(*member, label) && any_of(analyzer.sets, [&](const auto &set) {
+          return set.second.type && is_contained(set.second.labels, label);
+        })) {
+      constraint.members[name->name] = *member;
+      return false;
+    }
     bool found = false;
-    DataExprRef value = analyzer.constantNamed({name->name, name->range}, found);
+    std::string text = name ? name->name.str() : "#" + size->set->name.name.str();
+    DataExprRef value = analyzer.constantNamed({text, part.range}, found);
     if (value)
-      constraint.values.push_back({name->name, int32_t(int64fromDynamicAPInt(value->constant.numerator))});
+      constraint.values.push_back({text, int32_t(int64fromDynamicAPInt(value->constant.numerator))});
     else if (!found)
       analyzer.diagnostics.error(name->range, "variable '" + name->name + "' is not defined here")
           .note("a variable of a component is written with the component's name: `Client." + name->name + "`");
@@ -87,7 +106,11 @@ public:
     for (const auto &[known, value] : constraint->values)
       if (known == name.name)
         return DataTyper::constantInt(DynamicAPInt(value), name.range);
-    return nullptr; // Reported when the observer was elaborated.
+    diagnostics.error(name.range, "'" + name.name + "' is a member of a set, and none is expected here");
+    return nullptr;
+  }
+  std::optional<StringRef> member(StringRef name) override {
+    return constraint->members.contains(name) ? std::optional(constraint->members.lookup(name)) : std::nullopt;
   }
   DataExprRef path(const ast::PathExpr &path, DataTyper &typer) override;
   DataExprRef call(const ast::CallExpr &call, DataTyper &) override {
@@ -133,7 +156,8 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         keyFound = true;
         lastKey = key.str().str();
         for (uint32_t v = 0; v < leaf.component->variables.size(); ++v)
-          if (!leaf.component->variables[v].isLocal && leaf.component->variables[v].name == step.name.name)
+          if (const VariableModel &variable = leaf.component->variables[v];
+              !variable.isLocal && variable.declared && StringRef(variable.name).split('.').first == step.name.name)
             found.push_back({l, v});
       }
       if (found.size() > 1) {
@@ -146,17 +170,13 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         return nullptr;
       }
       if (found.size() == 1) {
-        const DataType &type = declaredType(found.front());
-        if (i + 1 == path.steps.size())
-          return DataTyper::variable(found.front(), type, path.range);
-        const ast::PathStep &next = path.steps[i + 1];
-        if (!next.index || i + 2 != path.steps.size() || !type.isArray()) {
-          diagnostics.error(next.range, "'" + step.name.name + "' is of type " + toString(type) +
-                                            (type.isArray() ? "" : ", and has no elements"));
-          return nullptr;
-        }
-        DataExprRef index = typer.index(*next.index, type, step.name.name);
-        return index ? DataTyper::element(found.front(), type, index, path.range) : nullptr;
+        auto [component, variable] = found.front();
+        DataTarget place =
+            wholeOf(variable, *system.leaves[component].component->variables[variable].declared, path.range);
+        for (const ast::PathStep &next : path.steps.drop_front(i + 1))
+          if (!typer.descend(place, next, step.name.name))
+            return nullptr;
+        return valueAt(place, component);
       }
       key += ".";
       key += step.name.name;
@@ -236,14 +256,7 @@ std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer,
       step.labels = transition.action.labels;
       step.isElse = transition.action.isElse;
       step.target = transition.target;
-      if (transition.isConstraint && !step.isElse)
-        step.constraint = constraints[transition.number];
-      DataExprRef other;
-      for (size_t number : transition.siblings)
-        other = other ? typer.binary(ast::BinaryOperator::Or, constraints[number]->range, other, constraints[number])
-                      : constraints[number];
-      if (other)
-        step.constraint = DataTyper::negation(other);
+      (transition.isConstraint ? step.constraint : step.guard) = conditionOf(transition, state, constraints);
     }
   }
   return diagnostics.errorCount() == errors ? bound : nullptr;

@@ -10,7 +10,8 @@ namespace tenon {
 /// A constraint before its qualified names are bound to a system, and what its other names stand for.
 struct UnboundConstraint {
   const ast::Expr *expression = nullptr;
-  std::vector<std::pair<llvm::StringRef, int32_t>> values; ///< Of constants, parameters and index variables.
+  std::vector<std::pair<std::string, int32_t>> values; ///< Of constants, parameters and index variables.
+  llvm::StringMap<llvm::StringRef> members;            ///< As DataNames::member() has them.
 };
 
 struct UnboundObserver {

@@ -5,6 +5,7 @@
 #include "ObserverElaborator.h"
 #include "SystemFlattener.h"
 
+#include "Buffers.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 
@@ -14,6 +15,8 @@ namespace tenon {
 
 /// An array may have this many elements.
 static constexpr unsigned MaxArraySize = 1 << 16;
+/// Records, arrays of arrays and buffers may have this many single values, since they are taken apart into these.
+static constexpr size_t MaxScalars = 4096;
 
 bool Analyzer::isDefinedProcess(StringRef name, SMRange &where) const {
   auto find = [&](const auto &table) {
@@ -39,7 +42,15 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   each([&](const ast::Definition *definition) {
     if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition))
       defineChannel(*channel);
+    if (const auto *declared = dyn_cast<ast::FunctionDefinition>(definition))
+      declareOperation(*declared->function);
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      for (const ast::Statement *item : component->items)
+        if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
+          declareOperation(*function);
   });
+  for (const ChannelModel &channel : model->channels)
+    checkNoValue(channel.label, channel.range);
   size_t next = 0;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
@@ -63,7 +74,25 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
 // Types
 //===----------------------------------------------------------------------===//
 
+std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
+  Value value;
+  if (Slot slot; scope.find(name, slot))
+    value = slot < environment.size() ? environment[slot] : value;
+  else if (const Entry *entry = lookup(constants, name))
+    value = entry->constant;
+  else if (!llvm::isUpper(name.front()))
+    return name;
+  return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
+}
+
 DataExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
+  if (name.name.starts_with("#")) {
+    found = true;
+    if (const Entry *set = lookup(sets, name.name.drop_front()))
+      return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), name.range);
+    diagnostics.error(name.range, "no set named '" + name.name.drop_front() + "' is defined before this");
+    return nullptr;
+  }
   std::optional<Value> value;
   Slot slot;
   if (scope.find(name.name, slot))
@@ -84,7 +113,7 @@ DataExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
     return nullptr;
   if (value->isLabel()) {
     diagnostics.error(name.range, "'" + name.name + "' is the label '" + model->labels->text(value->label()) +
-                                      "', and data has no labels");
+                                      "', and no member of a set is expected here");
     return nullptr;
   }
   return DataTyper::constantInt(DynamicAPInt(value->number()), name.range);
@@ -113,9 +142,36 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
     diagnostics.error(type.range, "the range '" + name + "' is empty").note(range->range, "it is defined here");
     return std::nullopt;
   }
-  if (lookup(sets, name) || lookup(constants, name))
-    diagnostics.error(type.range, "'" + name + "' is a " + (lookup(sets, name) ? "set" : "constant") + ", not a type")
-        .note("the types are `int`, `real`, `bool`, `bits[N]` and ranges such as `0..3`");
+  if (const Entry *record = lookup(records, name)) {
+    result.kind = DataType::Kind::Record;
+    result.named = record->type;
+    return result;
+  }
+  if (const Entry *set = lookup(sets, name)) {
+    NamedType enumeration{name.str(), {}, {}};
+    for (LabelId label : set->labels)
+      enumeration.members.push_back(model->labels->text(label).str());
+    if (set->labels.empty() || any_of(enumeration.members, [](StringRef m) {
+          return m.contains('.') || m == "undefined" || !(isLower(m[0]) || m[0] == '_');
+        })) {
+      diagnostics
+          .error(
+              type.range,
+              "the set '" + name +
+                  "' is no type: its members have to be plain names, without dots and indices, other than `undefined`")
+          .note(set->range, "it is defined here");
+      return std::nullopt;
+    }
+    if (!set->type)
+      set->type = std::make_shared<const NamedType>(std::move(enumeration));
+    result.kind = DataType::Kind::Enum;
+    result.high = DynamicAPInt(static_cast<int64_t>(set->labels.size()) - 1);
+    result.named = set->type;
+    return result;
+  }
+  if (lookup(constants, name))
+    diagnostics.error(type.range, "'" + name + "' is a constant, not a type")
+        .note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
   else
     reportUndefinedUpper(name, type.range, UpperUse::Values);
   return std::nullopt;
@@ -168,13 +224,27 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, DataTyp
     result = resolveRange(type, typer);
     break;
   }
-  if (!result || !type.size)
-    return result;
-  std::optional<uint32_t> size = arraySize(*type.size, typer);
-  if (!size)
-    return std::nullopt;
-  result->size = *size;
-  return result;
+  return arrayOf(result, type.sizes, typer);
+}
+
+static bool checkScalars(size_t count, SMRange where, DiagnosticEngine &diagnostics) {
+  if (count > MaxScalars)
+    diagnostics.error(where, "this makes " + Twine(count) +
+                                 " single values; a record, an array of records or arrays, or a buffer can have " +
+                                 Twine(MaxScalars));
+  return count <= MaxScalars;
+}
+
+std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, ArrayRef<const ast::Expr *> sizes,
+                                          DataTyper &typer) {
+  for (const ast::Expr *written : reverse(sizes)) {
+    std::optional<uint32_t> size = element ? arraySize(*written, typer) : std::nullopt;
+    if (!size || (element->arrayOf(*size).isCompound() &&
+                  !checkScalars(element->scalars().size() * *size, written->range, diagnostics)))
+      return std::nullopt;
+    element = element->arrayOf(*size);
+  }
+  return element;
 }
 
 namespace {
@@ -199,7 +269,7 @@ private:
 };
 } // namespace
 
-void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
+void Analyzer::withConstants(function_ref<void(DataTyper &)> use) {
   ConstantNames names(
       [&](const ast::Identifier &name) {
         bool found = false;
@@ -210,20 +280,128 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
       },
       diagnostics);
   DataTyper typer(names, diagnostics);
-  std::optional<DataType> type = resolveType(definition.type, typer);
+  use(typer);
+}
+
+void Analyzer::defineRecord(const ast::StructDefinition &definition) {
+  Entry &entry = records[definition.name.name];
+  if (entry.order != order)
+    return;
+  unsigned errors = diagnostics.errorCount();
+  NamedType record{definition.name.name.str(), {}, {}};
+  if (ranges.contains(record.name) || sets.contains(record.name))
+    diagnostics.error(definition.name.range,
+                      "'" + record.name + "' is the name of a range or set, too; choose another name");
+  if (definition.members.empty())
+    diagnostics.error(definition.name.range, "a record needs a member");
+  size_t count = 0;
+  withConstants([&](DataTyper &typer) {
+    for (const ast::Declaration &declaration : definition.members)
+      for (const ast::Declarator &item : declaration.items) {
+        if (declaration.type.name.name == record.name)
+          diagnostics.error(declaration.type.range, "a record cannot contain itself");
+        if (record.find(item.name.name))
+          diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
+        if (item.initial)
+          diagnostics.error(item.initial->range, "a member has no initial value")
+              .note("a variable can have one: `" + record.name + " v = {…};`");
+        record.members.push_back(item.name.name.str());
+        record.types.push_back(arrayOf(resolveType(declaration.type, typer), item.sizes, typer).value_or(DataType()));
+        count += record.types.back().scalars().size();
+      }
+  });
+  entry.valid = checkScalars(count, definition.name.range, diagnostics) && diagnostics.errorCount() == errors;
+  entry.type = std::make_shared<const NamedType>(std::move(record));
+}
+
+void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
+  if (!operation.isOperation)
+    return;
+  size_t mark = diagnostics.all().size();
+  std::vector<DataType> parameters;
+  std::optional<DataType> result;
+  bool isGood = true;
+  withConstants([&](DataTyper &typer) {
+    auto resolved = [&](const ast::TypeName &name) {
+      std::optional<DataType> type = resolveType(name, typer);
+      isGood &= type && checkScalars(type->scalars().size(), name.range, diagnostics);
+      return type.value_or(DataType());
+    };
+    for (const ast::Formal &formal : operation.formals)
+      parameters.push_back(resolved(formal.type));
+    if (operation.result.kind != ast::TypeName::Kind::Void)
+      result = resolved(operation.result);
+  });
+  for (Diagnostic &problem : diagnostics.takeSince(mark))
+    diagnostics.add(
+        problem.note("the signature of an operation belongs to the file, and cannot use parameters of a component"));
+  auto message = isGood ? std::make_shared<const MessageType>(true, parameters, result) : nullptr;
+  const Signature &first =
+      operations.try_emplace(operation.name.name, Signature{operation.name.range, message}).first->second;
+  if (message && first.message && *message != *first.message) {
+    diagnostics.error(operation.name.range, "operation '" + operation.name.name + "' has another signature here")
+        .note(first.range, "all operations of one name take and return the same types");
+    operations[operation.name.name].message = nullptr;
+  }
+}
+
+bool Analyzer::checkNoValue(LabelId label, SMRange range) {
+  StringRef text = model->labels->text(label);
+  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
+    ChannelModel channel;
+    channel.message = operations.lookup(text.take_front(dot)).message;
+    if (LabelId name; model->labels->lookup(text.take_front(dot), name) && channelNumbers.contains(name))
+      channel = model->channels[channelNumbers[name]];
+    if ((channel.message || channel.buffer) && channel.valuesNamed(text.substr(dot + 1))) {
+      diagnostics.error(
+          range, "'" + sourceName(text) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
+                     sourceName(text.take_front(dot)) + "' does with one of its values; choose another name");
+      return false;
+    }
+  }
+  return true;
+}
+
+void Analyzer::addChannel(LabelId label, const DataType &type, SMRange range) {
+  auto [entry, isNew] = channelNumbers.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
+  std::string text = sourceName(model->labels->text(label));
+  if (!isNew)
+    diagnostics.error(range, "duplicate channel '" + text + "'")
+        .note(model->channels[entry->second].range, "it is declared here already");
+  model->channels.push_back({label, text, type, range});
+  if (type.named || type.isCompound())
+    model->channels.back().message = std::make_shared<const MessageType>(false, std::vector{type}, std::nullopt);
+}
+
+void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
+  constexpr int64_t MaxCapacity = 256;
+  DataType type;
+  uint32_t capacity = 0;
+  withConstants([&](DataTyper &typer) {
+    type = resolveType(definition.type, typer).value_or(type);
+    std::optional<DynamicAPInt> size =
+        definition.capacity ? typer.constant(*definition.capacity, "the size of a buffer") : std::nullopt;
+    if (size && (*size < 1 || *size > MaxCapacity))
+      diagnostics.error(definition.capacity->range, "the size of a buffer is a number from 1 to " + Twine(MaxCapacity))
+          .note("without `buffer`, the writer and the reader meet");
+    else if (size &&
+             checkScalars(type.scalars().size() * static_cast<int64_t>(*size), definition.capacity->range, diagnostics))
+      capacity = static_cast<uint32_t>(static_cast<int64_t>(*size));
+  });
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
     if (!expandLabels(*name, "a channel has no variables but its own indices", labels))
       continue;
     for (LabelId label : labels) {
-      auto [entry, isNew] = channelNumbers.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
-      std::string text = sourceName(model->labels->text(label));
-      if (!isNew) {
-        diagnostics.error(name->range, "duplicate channel '" + text + "'")
-            .note(model->channels[entry->second].range, "it is declared here already");
+      auto input = static_cast<uint32_t>(model->channels.size());
+      addChannel(label, type, name->range);
+      if (capacity == 0)
         continue;
-      }
-      model->channels.push_back({label, text, type.value_or(DataType()), name->range});
+      addChannel(model->labels->intern(model->labels->text(label).str() + ".out"), type, name->range);
+      model->channels[input].buffer = model->channels.back().buffer =
+          makeBuffer(*model, input, input + 1, capacity, definition);
+      checkNoValue(model->channels.back().buffer->alphabet.front(), name->range);
+      model->hasIdle = true;
     }
   }
 }
@@ -359,9 +537,10 @@ void Analyzer::warnUnusedChannels() {
   for (const ComponentModel &component : model->components)
     for (const std::vector<uint32_t> *numbers : {&component.reads, &component.writes})
       for (uint32_t number : *numbers)
-        used[number] = true;
+        used[model->channels[number].buffer ? model->channels[number].buffer->reads.front() : number] = true;
   for (size_t i = 0; i < used.size(); ++i)
-    if (!used[i])
+    if (const ChannelModel &channel = model->channels[i];
+        !used[i] && !channel.isOperation() && (!channel.buffer || channel.buffer->reads.front() == i))
       diagnostics.warning(model->channels[i].range,
                           "no component reads from channel '" + model->channels[i].name + "' or writes to it");
 }

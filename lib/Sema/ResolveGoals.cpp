@@ -128,6 +128,9 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
         .note(system->range, "'" + name.name + "' is defined here");
     return false;
   }
+  if (system && system->isFlat && !system->isAlone && goal.kind != Goal::Kind::Interface &&
+      !checkCalls(*system, *model, diagnostics))
+    return false;
   const ObserverModel *observer = model->findObserver(definition.property.name);
   if (!observer)
     return !observerDefinitions.contains(definition.property.name);
@@ -135,37 +138,32 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   plain.name = name.name.str();
   plain.range = name.range;
   goal.observer = bindObserver(*observer, system ? *system : plain, *model, diagnostics);
-  return goal.observer && (!system || checkObserverLabels(*goal.observer, *system, definition.property.range));
+  if (goal.observer && system)
+    checkObserverLabels(*goal.observer, *system, definition.property.range);
+  return goal.observer != nullptr;
 }
 
-/// A label of an observer that the system does not have never occurs. False if it is meant for a channel, with a value.
-bool Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemModel &system, SMRange goal) {
-  std::vector<StringRef> known, channels;
+/// A label of an observer that the system does not have never occurs.
+void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemModel &system, SMRange goal) {
+  std::vector<StringRef> known;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
-      return true; // The labels of a process are known when it is lowered.
-    auto add = [&](LabelId label, std::vector<StringRef> &names) {
+      return; // The labels of a process are known when it is lowered.
+    auto add = [&](LabelId label) {
       for (LabelId changed : labelsInSystem(label, leaf, *model->labels))
-        names.push_back(model->labels->text(changed));
+        if (!model->labels->text(changed).contains('#'))
+          known.push_back(model->labels->text(changed));
     };
     for (LabelId label : leaf.component->alphabet)
-      add(label, known);
+      add(label);
     for (const std::vector<uint32_t> *used : {&leaf.component->reads, &leaf.component->writes})
       for (uint32_t number : *used)
-        add(model->channels[number].label, channels);
+        add(model->channels[number].label);
   }
-  append_range(known, channels);
-  unsigned errors = diagnostics.errorCount();
+
   auto checkLabel = [&](LabelId label, SMRange range) {
     StringRef text = model->labels->text(label);
-    auto channel = find_if(channels, [&](StringRef k) { return k != text && isLabelPrefix(k, text); });
-    if (channel != channels.end())
-      diagnostics
-          .error(range, "'" + sourceName(text) + "' never occurs: '" + sourceName(*channel) + "' is a channel of '" +
-                            system.name + "'")
-          .note("`" + sourceName(*channel) + "` stands for every communication on it, whatever the value; of values, " +
-                "`[…]` tells, over the variables that get them");
-    else if (none_of(known, [&](StringRef k) { return isLabelPrefix(k, text); }))
+    if (none_of(known, [&](StringRef k) { return isLabelPrefix(k, text); }))
       diagnostics
           .warning(range, "'" + sourceName(text) + "' never occurs in '" + system.name + "'" + suggestion(text, known))
           .note(goal, "the goal is here");
@@ -180,7 +178,6 @@ bool Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
   for (LabelId label : observer.alphabet)
     if (!used.contains(label))
       checkLabel(label, observer.range);
-  return diagnostics.errorCount() == errors;
 }
 
 } // namespace tenon

@@ -94,6 +94,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     return refuseData(expr, "a variable of a component");
   case ast::Expr::Kind::Call:
     return refuseData(expr, "a call");
+  case ast::Expr::Kind::List:
+    return refuseData(expr, "a record");
   case ast::Expr::Kind::Conditional:
     return refuseData(expr, "a conditional expression");
   }
@@ -146,7 +148,7 @@ void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
 }
 
 void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use) {
-  for (const Table *table : {&constants, &ranges, &sets}) {
+  for (const Table *table : {&constants, &ranges, &sets, &records}) {
     auto later = table->find(name);
     if (later != table->end()) {
       if (later->second.order > order)

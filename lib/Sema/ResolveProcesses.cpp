@@ -23,7 +23,8 @@ void Analyzer::declareLocals(const ast::ProcessDefinition &definition, ProcessMo
     if (isNew)
       process.groups.emplace_back();
     process.groups[group->second].push_back(static_cast<uint32_t>(process.locals.size()));
-    process.locals.push_back({nameOf(local.name), group->second, local.accepting, {}, nullptr});
+    process.locals.push_back({nameOf(local.name), group->second, local.accepting, {}, nullptr, local.idle});
+    model->hasIdle |= local.idle;
   }
 }
 

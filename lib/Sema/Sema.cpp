@@ -19,9 +19,17 @@ std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const Se
 
 std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   std::vector<const ast::Definition *> definitions;
-  for (const ast::SourceFile *file : files)
-    definitions.insert(definitions.end(), file->definitions.begin(), file->definitions.end());
-
+  for (const ast::SourceFile *file : files) {
+    append_range(definitions, file->definitions);
+    if (file->isLibrary)
+      libraryBuffers.push_back(file->bufferId);
+    for (const ast::Definition *definition : file->definitions) {
+      if (definition->given || file->isLibrary)
+        model->given.insert(definition->name.name);
+      if (file->isLibrary)
+        model->library.insert(definition->name.name);
+    }
+  }
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);
@@ -59,6 +67,11 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     return nullptr;
   model->indexNames();
   return std::move(model);
+}
+
+bool Analyzer::isInLibrary(SMRange place) const {
+  return !libraryBuffers.empty() &&
+         is_contained(libraryBuffers, diagnostics.sourceManager().FindBufferContainingLoc(place.Start));
 }
 
 Name Analyzer::nameOf(const ast::Identifier &identifier) {
@@ -124,6 +137,13 @@ void Analyzer::collect(const ast::Definition &definition) {
     if (SMRange earlier; isDefinedProcess(name.name, earlier))
       return reportDuplicate(diagnostics, name, "component", earlier);
     return enter(componentDefinitions, cast<ast::ComponentDefinition>(&definition), "component");
+  case ast::Definition::Kind::Struct:
+    return enterValue(records, "record");
+  case ast::Definition::Kind::Function:
+    if (const ast::FunctionStatement *function = cast<ast::FunctionDefinition>(definition).function;
+        !function->isOperation)
+      return enter(functions, function, "function");
+    [[fallthrough]];
   case ast::Definition::Kind::Channel:
     orders[&definition] = order;
     return;
@@ -176,6 +196,9 @@ void Analyzer::define(const ast::Definition &definition) {
     return defineMenu(cast<ast::MenuDefinition>(definition));
   case ast::Definition::Kind::Fluent:
     return defineFluent(cast<ast::FluentDefinition>(definition));
+  case ast::Definition::Kind::Struct:
+    return defineRecord(cast<ast::StructDefinition>(definition));
+  case ast::Definition::Kind::Function:
   case ast::Definition::Kind::Animation: // For the animator only; its names may be in other files.
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Formula:
@@ -205,7 +228,7 @@ static std::optional<Value> parseOverride(StringRef text, LabelTable &labels) {
 
 std::optional<Value> Analyzer::overrideValue(StringRef name, SMRange where) {
   auto entry = options.overrides.find(name.str());
-  if (entry == options.overrides.end())
+  if (entry == options.overrides.end() || isInLibrary(where))
     return std::nullopt;
   usedOverrides.insert(name);
   std::optional<Value> value = parseOverride(entry->second, *model->labels);

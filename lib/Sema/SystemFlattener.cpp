@@ -6,6 +6,7 @@
 #include "llvm/ADT/StringExtras.h"
 
 #include <map>
+#include <set>
 
 using namespace llvm;
 
@@ -39,6 +40,7 @@ bool SystemFlattener::run(const CompositeModel &definition) {
 
 void SystemFlattener::run(const ComponentModel &component) {
   system.name = component.name;
+  system.isAlone = true;
   system.range = component.range;
   SystemLeaf &leaf = addLeaf(component.range);
   leaf.component = &component;
@@ -47,10 +49,19 @@ void SystemFlattener::run(const ComponentModel &component) {
   nameLeaves();
 }
 
+bool SystemFlattener::isCalled(const ComponentModel &provider) const {
+  return any_of(model.components, [&](const ComponentModel &caller) {
+    return any_of(provider.reads, [&](uint32_t operation) { return binary_search(caller.writes, operation); });
+  });
+}
+
 void SystemFlattener::runDefault(StringRef only) {
   system.name = "DEFAULT";
   for (const DefinitionRef &definition : model.definitions) {
     if (definition.kind == DefinitionKind::Composite || (!only.empty() && model.definitionName(definition) != only))
+      continue;
+    if (only.empty() && model.library.contains(model.definitionName(definition)) &&
+        !isCalled(model.components[definition.index]))
       continue;
     SystemLeaf &leaf = addLeaf(SMRange());
     leaf.kind = definition.kind;
@@ -61,6 +72,7 @@ void SystemFlattener::runDefault(StringRef only) {
       leaf.range = leaf.component->range;
     }
   }
+  system.isAlone = system.leaves.size() == 1;
   nameLeaves();
 }
 
@@ -96,6 +108,10 @@ void SystemFlattener::nameLeaves() {
   }
   std::map<std::string, unsigned> used;
   for (SystemLeaf &leaf : system.leaves) {
+    leaf.isProperty =
+        leaf.kind == DefinitionKind::Composite
+            ? model.findComposite(leaf.definition)->modifiers.property
+            : leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property;
     bool short_ = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
     leaf.name = short_ ? sourceName(leaf.prefix) : both(leaf);
     if (!short_ && full[leaf.name] > 1) {
@@ -104,6 +120,58 @@ void SystemFlattener::nameLeaves() {
         leaf.name += "#" + std::to_string(number);
     }
   }
+  addBuffers();
+}
+
+/// The leaf once for each prefix that a visible label is shared under.
+static std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label, LabelTable &labels) {
+  std::vector<SystemLeaf> copies{leaf};
+  copies.front().operations.clear();
+  for (const std::shared_ptr<const LabelOperation> &operation : leaf.operations)
+    for (const SystemLeaf &copy : std::exchange(copies, {})) {
+      if (operation->kind != LabelOperation::Kind::Share ||
+          labels.text(labelsInSystem(label, copy, labels).front()).contains('#'))
+        copies.emplace_back(copy).operations.push_back(operation);
+      else
+        for (LabelId prefix : operation->labels)
+          copies.emplace_back(copy).operations.push_back(
+              std::make_shared<const LabelOperation>(LabelOperation{LabelOperation::Kind::Prefix, {prefix}, {}}));
+    }
+  return copies;
+}
+
+/// There is one buffer for each name that a buffered channel has in the end. It is renamed as its first reader is, or
+/// else its first writer.
+void SystemFlattener::addBuffers() {
+  std::vector<SystemLeaf> buffers;
+  std::set<LabelId> known;
+  for (auto used : {&ComponentModel::reads, &ComponentModel::writes})
+    for (const SystemLeaf &user : system.leaves)
+      for (uint32_t number : user.component ? ArrayRef(user.component->*used) : ArrayRef<uint32_t>()) {
+        const ComponentModel *buffer = model.channels[number].buffer.get();
+        system.isFlat |= buffer || model.channels[number].isOperation();
+        if (!buffer || (system.isAlone && !(binary_search(user.component->reads, buffer->writes.front()) &&
+                                            binary_search(user.component->writes, buffer->reads.front()))))
+          continue;
+        LabelId input = model.channels[buffer->reads.front()].label;
+        for (SystemLeaf &leaf : unshared(user, input, *model.labels)) {
+          std::vector<LabelId> names = labelsInSystem(input, leaf, *model.labels);
+          if (all_of(names, [&](LabelId name) { return known.contains(name); }))
+            continue;
+          known.insert(names.begin(), names.end());
+          StringRef name = model.labels->text(names.front());
+          leaf.prefix = name.split('#').first;
+          leaf.name = sourceName(leaf.prefix);
+          if (any_of(concat<SystemLeaf>(system.leaves, buffers),
+                     [&](const SystemLeaf &other) { return other.name == leaf.name; }))
+            leaf.name += "#" + std::to_string(buffers.size() + 1);
+          leaf.component = buffer;
+          leaf.definition = buffer->declaredName;
+          leaf.arguments.clear();
+          buffers.push_back(std::move(leaf));
+        }
+      }
+  append_range(system.leaves, buffers);
 }
 
 std::string SystemModel::variableName(const VariableRef &variable) const {
@@ -273,6 +341,10 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
     std::vector<LabelId> next;
     for (LabelId old : current) {
       std::string text = labels.text(old).str();
+      if (StringRef(text).contains('#')) {
+        next.push_back(old);
+        continue;
+      }
       auto covers = [&](LabelId prefix) { return isLabelPrefix(labels.text(prefix), text); };
       switch (operation.kind) {
       case LabelOperation::Kind::Prefix:
@@ -281,12 +353,10 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
           next.push_back(labels.intern(labels.text(prefix).str() + "." + text));
         break;
       case LabelOperation::Kind::Hide:
-        if (none_of(operation.labels, covers))
-          next.push_back(old);
-        break;
       case LabelOperation::Kind::Expose:
-        if (any_of(operation.labels, covers))
-          next.push_back(old);
+        next.push_back(any_of(operation.labels, covers) == (operation.kind == LabelOperation::Kind::Expose)
+                           ? old
+                           : labels.intern(text + "#" + std::to_string(operation.scope)));
         break;
       case LabelOperation::Kind::Relabel: {
         // The longest prefix decides.
@@ -319,7 +389,83 @@ struct ChannelUse {
 };
 } // namespace
 
+bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {
+  LabelTable &labels = *model.labels;
+  std::map<LabelId, ChannelUse> offers;
+  for (const SystemLeaf &leaf : system.leaves)
+    for (uint32_t number : leaf.component ? ArrayRef(leaf.component->reads) : ArrayRef<uint32_t>())
+      for (LabelId label : labelsInSystem(model.channels[number].label, leaf, labels)) {
+        offers[label].declared = &model.channels[number];
+        offers[label].readers.push_back(&leaf);
+      }
+  std::set<std::pair<const ComponentModel *, uint32_t>> reported;
+  for (const SystemLeaf &leaf : system.leaves)
+    for (const ComponentModel::CallSite &call :
+         leaf.component ? ArrayRef(leaf.component->calls) : ArrayRef<ComponentModel::CallSite>()) {
+      std::vector<LabelId> names;
+      for (uint32_t number : call.channels)
+        append_range(names, labelsInSystem(model.channels[number].label, leaf, labels));
+      auto isOffered = [&](LabelId name) {
+        return offers.contains(name) &&
+               any_of(offers[name].readers, [&](const SystemLeaf *other) { return other != &leaf; });
+      };
+      if (names.empty() || any_of(names, isOffered) || !reported.emplace(leaf.component, call.channels.front()).second)
+        continue;
+      auto shown = [&](LabelId name) {
+        return "'" + sourceName(labels.text(name).split('#').first) + "'" +
+               (labels.text(name).contains('#') ? " (hidden)" : "");
+      };
+      Diagnostic &error = diagnostics.error(call.range, "in '" + system.name + "' nobody offers the operation " +
+                                                            shown(names.front()) + ", which " + leaf.name + " calls");
+      auto similar = find_if(offers, [&](const auto &offer) {
+        return offer.second.declared->message == model.channels[call.channels.front()].message;
+      });
+      if (offers.contains(names.front()))
+        error.note("a component cannot call itself; put what both need into a function");
+      else if (similar != offers.end())
+        error.note(similar->second.readers.front()->range,
+                   "this offers " + shown(similar->first) +
+                       "; a prefix is part of the name, and `{a, b}::P` offers an operation under several");
+      else
+        error.note(system.range, "compose it with a component that has this operation");
+    }
+  return reported.empty();
+}
+
+/// What a channel carries, and how.
+static std::string kindOf(const ChannelModel &channel, bool withRanges) {
+  if (!channel.isOperation())
+    return "values of type " + toString(withRanges || channel.buffer ? channel.type : channel.type.valueType()) +
+           (channel.buffer ? " " + channel.buffer->name : "");
+  std::vector<std::string> parameters;
+  for (const DataType &type : channel.message->parameters)
+    parameters.push_back(toString(type));
+  return "calls of type " + (channel.message->result ? toString(*channel.message->result) : "void") + " (" +
+         join(parameters, ", ") + ")";
+}
+
+/// Engines for data rename and hide whole channels only. A flat system has no other engine.
+static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
+                          DiagnosticEngine &diagnostics) {
+  SystemLeaf inner;
+  for (const std::shared_ptr<const LabelOperation> &operation : leaf.operations) {
+    std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
+    append_range(listed, make_first_range(operation->oldToNew));
+    for (LabelId name : labelsInSystem(channel.label, inner, labels))
+      for (LabelId label : listed)
+        if (StringRef rest = labels.text(label);
+            rest.consume_front(labels.text(name)) && rest.consume_front(".") && channel.valuesNamed(rest)) {
+          diagnostics.error(
+              leaf.range, "'" + sourceName(labels.text(label)) + "' is one value of '" + sourceName(labels.text(name)) +
+                              "'; a system with operations or buffers renames and hides only all of them");
+          return;
+        }
+    inner.operations.push_back(operation);
+  }
+}
+
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {
+  std::map<LabelId, const SystemLeaf *> crashes;
   std::map<LabelId, ChannelUse> uses;
   bool onlyComponents = true;
   for (const SystemLeaf &leaf : system.leaves) {
@@ -327,17 +473,30 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
       onlyComponents = false;
       continue;
     }
+    if (leaf.component->crash)
+      for (LabelId label : labelsInSystem(leaf.component->crash->labels.front(), leaf, *model.labels))
+        if (const SystemLeaf *other = crashes.emplace(label, &leaf).first->second;
+            other != &leaf && model.labels->text(label) == "crash")
+          diagnostics
+              .warning(leaf.component->crash->range, "in '" + system.name + "' " + other->name + " and " + leaf.name +
+                                                         " can only crash together, since both have the action 'crash'")
+              .note("a prefix or a relabelling, `" + leaf.definition + "/{failure/crash}`, lets them crash one by one");
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
+      if (system.isFlat)
+        checkNoValues(leaf, channel, *model.labels, diagnostics);
       for (LabelId label : labelsInSystem(channel.label, leaf, *model.labels)) {
+        if (!system.isFlat && model.labels->text(label).contains('#') && !channel.message)
+          continue;
         ChannelUse &use = uses[label];
-        if (use.declared && !(use.declared->type.valueType() == channel.type.valueType()))
+        if (use.declared && kindOf(*use.declared, false) != kindOf(channel, false))
           diagnostics
               .error(system.range, "in '" + system.name + "' the channels '" + use.declared->name + "' and '" +
                                        channel.name + "' become one, and their types differ")
-              .note(use.declared->range, "this one carries values of type " + toString(use.declared->type))
-              .note(channel.range, "and this one of type " + toString(channel.type));
-        use.declared = &channel;
+              .note(use.declared->range, "this one carries " + kindOf(*use.declared, true))
+              .note(channel.range, "and this one " + kindOf(channel, true));
+        if (!use.declared)
+          use.declared = &channel;
         (reads ? use.readers : use.writers).push_back(&leaf);
       }
     };
@@ -346,13 +505,24 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     for (uint32_t number : leaf.component->writes)
       add(number, false);
   }
+  for (const auto &[unwritten, input] : uses)
+    for (auto output = uses.begin();
+         input.declared->buffer && input.writers.empty() && !system.isAlone && output != uses.end(); ++output)
+      if (output->second.declared->buffer == input.declared->buffer && output->second.readers.empty()) {
+        diagnostics
+            .warning(input.declared->range, "in '" + system.name + "' nobody writes to the buffer '" +
+                                                input.readers.front()->name + "', and nobody reads from '" +
+                                                output->second.writers.front()->name + "'")
+            .note("a prefix is part of the name; the environment takes the other end of each");
+        break;
+      }
   if (!onlyComponents)
     return; // A process may be at the other end.
   for (const auto &[label, use] : uses) {
     if (!use.readers.empty() && !use.writers.empty())
       continue;
     const auto &all = use.readers.empty() ? use.writers : use.readers;
-    if (all.size() < 2)
+    if (all.size() < 2 || use.declared->isOperation())
       continue;
     StringRef verb = use.readers.empty() ? "write to" : "read from";
     diagnostics

@@ -32,6 +32,8 @@ private:
   void apply(size_t first, const LabelOperation &operation);
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
+  void addBuffers();
+  bool isCalled(const ComponentModel &provider) const;
 
   Analyzer *analyzer = nullptr;
   const Model &model;
@@ -47,7 +49,11 @@ private:
 /// channels that nobody can use.
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics);
 
-/// The labels that `label` of a leaf becomes in the system; none if it is hidden.
+/// Reports the calls that no other component of the system offers; false if there are some.
+bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics);
+
+/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
+/// and LabelOperation::scope.
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
 
 /// `c.1` as the source writes it: `c[1]`.

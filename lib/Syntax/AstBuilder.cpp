@@ -12,10 +12,17 @@ namespace tenon {
 
 using namespace ast;
 
-const Definition *AstBuilder::definition(P::DefinitionContext *rule) {
+Definition *AstBuilder::definition(P::DefinitionContext *rule) {
   depth = 0;
   depthReported = false;
   dialect = Dialect::Fsp;
+  Definition *result = bareDefinition(rule);
+  result->given = rule->given != nullptr;
+  result->range = range(rule);
+  return result;
+}
+
+Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
   if (rule->modelDef)
     return modelDefinition(rule->modelDef);
   if (rule->constDef)
@@ -40,28 +47,38 @@ const Definition *AstBuilder::definition(P::DefinitionContext *rule) {
     return channelDefinition(rule->channelDef);
   if (rule->componentDef)
     return componentDefinition(rule->componentDef);
+  if (rule->structDef)
+    return structDefinition(rule->structDef);
+  if (rule->functionDef) {
+    dialect = Dialect::Component;
+    return context.create<FunctionDefinition>(range(rule), function(rule->functionDef));
+  }
   auto path = [&](antlr4::Token *t) {
     return Identifier{tokens.spelling(token(t)).drop_front().drop_back(), range(t)};
   };
-  if (rule->includeDef)
-    return context.create<IncludeDefinition>(range(rule), path(rule->includeDef->path));
+  if (P::IncludeDefinitionContext *include = rule->includeDef) {
+    auto *result = context.create<IncludeDefinition>(range(rule), include->library ? identifier(include->library)
+                                                                                   : path(include->path));
+    result->isLibrary = include->library != nullptr;
+    return result;
+  }
   return context.create<ImportDefinition>(range(rule), identifier(rule->importDef->name), path(rule->importDef->path));
 }
 
-const Definition *AstBuilder::constDefinition(P::ConstDefinitionContext *rule) {
+Definition *AstBuilder::constDefinition(P::ConstDefinitionContext *rule) {
   return context.create<ConstDefinition>(range(rule), identifier(rule->name), expr(rule->value));
 }
 
-const Definition *AstBuilder::rangeDefinition(P::RangeDefinitionContext *rule) {
+Definition *AstBuilder::rangeDefinition(P::RangeDefinitionContext *rule) {
   const Expr *low = expr(rule->low);
   return context.create<RangeDefinition>(range(rule), identifier(rule->name), low, expr(rule->high));
 }
 
-const Definition *AstBuilder::setDefinition(P::SetDefinitionContext *rule) {
+Definition *AstBuilder::setDefinition(P::SetDefinitionContext *rule) {
   return context.create<SetDefinition>(range(rule), identifier(rule->name), braces(rule->value));
 }
 
-const Definition *AstBuilder::modelDefinition(P::ModelDefinitionContext *rule) {
+Definition *AstBuilder::modelDefinition(P::ModelDefinitionContext *rule) {
   bool isObserver = rule->property && token(rule->property).type == TokenType::Observer;
   Modifiers modifiers{rule->deterministic != nullptr, rule->minimal != nullptr, rule->compose != nullptr,
                       rule->property && !isObserver, isObserver};
@@ -71,7 +88,7 @@ const Definition *AstBuilder::modelDefinition(P::ModelDefinitionContext *rule) {
                        : composite(rule->composite, modifiers, range(rule));
 }
 
-const Definition *AstBuilder::progressDefinition(P::ProgressDefinitionContext *rule) {
+Definition *AstBuilder::progressDefinition(P::ProgressDefinitionContext *rule) {
   auto *definition = context.create<ProgressDefinition>(range(rule), identifier(rule->name));
   definition->indices = indexSpecs(rule->indices);
   if (rule->condition)
@@ -80,7 +97,7 @@ const Definition *AstBuilder::progressDefinition(P::ProgressDefinitionContext *r
   return definition;
 }
 
-const Definition *AstBuilder::animationDefinition(P::AnimationDefinitionContext *rule) {
+Definition *AstBuilder::animationDefinition(P::AnimationDefinitionContext *rule) {
   auto *definition = context.create<AnimationDefinition>(range(rule), identifier(rule->name));
   definition->file = {tokens.spelling(token(rule->path)).drop_front().drop_back(), range(rule->path)};
   if (rule->target)
@@ -98,7 +115,7 @@ const Definition *AstBuilder::animationDefinition(P::AnimationDefinitionContext 
   return definition;
 }
 
-const Definition *AstBuilder::fluentDefinition(P::FluentDefinitionContext *rule) {
+Definition *AstBuilder::fluentDefinition(P::FluentDefinitionContext *rule) {
   auto *definition = context.create<FluentDefinition>(range(rule), identifier(rule->name));
   definition->indices = indexSpecs(rule->indices);
   definition->starting = label(rule->starting);
@@ -108,7 +125,7 @@ const Definition *AstBuilder::fluentDefinition(P::FluentDefinitionContext *rule)
   return definition;
 }
 
-const Definition *AstBuilder::formulaDefinition(P::FormulaDefinitionContext *rule) {
+Definition *AstBuilder::formulaDefinition(P::FormulaDefinitionContext *rule) {
   auto *definition = context.create<FormulaDefinition>(range(rule), identifier(rule->name));
   definition->constraint = token(rule->kind).type == TokenType::Constraint;
   definition->parameters = parameters(rule->params);
@@ -118,7 +135,7 @@ const Definition *AstBuilder::formulaDefinition(P::FormulaDefinitionContext *rul
   return definition;
 }
 
-const Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
+Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   using GoalKind = GoalDefinition::GoalKind;
   GoalKind kind = GoalKind::DeadlockFree;
   switch (token(rule->start).type) {
@@ -277,6 +294,8 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
       result = context.create<DecimalExpr>(range(rule->decimal), tokens.spelling(token(rule->decimal)));
     } else if (rule->name) {
       result = path(rule, where);
+    } else if (!rule->items.empty()) {
+      result = context.create<ListExpr>(where, exprs(rule->items));
     }
   } else if (rule->name) {
     result = context.create<NameExpr>(identifier(rule->name));
@@ -351,15 +370,42 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
   }
   if (rule->args) {
     bool isBits = root.name == "bits" && steps.size() == 1 && steps[0].index;
-    if (!steps.empty() && !isBits)
-      diagnostics.error(steps.back().range, "only a function can be called, by its name");
     refuseOutsideData(where, "a call");
-    return context.create<CallExpr>(where, root, isBits ? steps[0].index : nullptr, exprs(rule->args->items));
+    auto *call = context.create<CallExpr>(where, root, isBits ? steps[0].index : nullptr, exprs(rule->args->items));
+    if (!isBits && !(steps.empty() && (root.name == "int" || root.name == "real")))
+      call->label = calleeLabel(root, steps);
+    for (const PathStep &step : steps)
+      if (!step.index)
+        call->callee = step.name;
+    return call;
   }
   if (steps.empty())
     return context.create<NameExpr>(root);
   refuseOutsideData(steps.front().range, steps.front().index ? "an element of an array" : "a name with a dot");
   return context.create<PathExpr>(where, root, context.copy(steps));
+}
+
+const LabelElement *AstBuilder::calleeLabel(Identifier root, llvm::ArrayRef<PathStep> steps) {
+  std::vector<LabelPart> parts(1);
+  parts.front().name = root.name;
+  parts.front().range = root.range;
+  for (const PathStep &step : steps) {
+    LabelPart &part = parts.emplace_back();
+    if (step.index) {
+      part.kind = LabelPart::Kind::Index;
+      part.range = step.range;
+      part.index.range = step.index->range;
+      part.index.low = step.index;
+    } else {
+      part.name = step.name.name;
+      part.range = step.name.range;
+      part.dotBefore = true;
+    }
+  }
+  auto *result = context.create<LabelElement>();
+  result->range = span(root.range, parts.back().range);
+  result->parts = context.copy(parts);
+  return result;
 }
 
 const Expr *AstBuilder::integer(antlr4::Token *t) {
@@ -566,7 +612,7 @@ llvm::ArrayRef<const RelabelClause *> AstBuilder::relabelClauses(P::RelabelClaus
 // Processes
 //===----------------------------------------------------------------------===//
 
-const Definition *AstBuilder::process(P::ProcessDefinitionContext *rule, Modifiers modifiers, llvm::SMRange where) {
+Definition *AstBuilder::process(P::ProcessDefinitionContext *rule, Modifiers modifiers, llvm::SMRange where) {
   P::FirstProcessContext *first = rule->first;
   auto *definition = context.create<ProcessDefinition>(where, identifier(first->name));
   definition->modifiers = modifiers;
@@ -576,6 +622,7 @@ const Definition *AstBuilder::process(P::ProcessDefinitionContext *rule, Modifie
   locals.reserve(rule->others.size() + 1);
   LocalProcess start;
   start.range = range(first);
+  start.idle = first->idle != nullptr;
   start.name = definition->name;
   start.accepting = first->accepting != nullptr;
   start.indices = indexSpecs(first->indices);
@@ -608,6 +655,7 @@ const Definition *AstBuilder::process(P::ProcessDefinitionContext *rule, Modifie
 LocalProcess AstBuilder::localProcess(P::LocalProcessContext *rule) {
   LocalProcess local;
   local.range = range(rule);
+  local.idle = rule->idle != nullptr;
   if (rule->mark) {
     local.mark = token(rule->mark).type == TokenType::Accept ? LocalProcess::Mark::Accept : LocalProcess::Mark::Reject;
     if (dialect == Dialect::Fsp)
@@ -683,7 +731,7 @@ const ProcessBody *AstBuilder::reference(P::ReferenceContext *rule) {
 // Composites
 //===----------------------------------------------------------------------===//
 
-const Definition *AstBuilder::composite(P::CompositeDefinitionContext *rule, Modifiers modifiers, llvm::SMRange where) {
+Definition *AstBuilder::composite(P::CompositeDefinitionContext *rule, Modifiers modifiers, llvm::SMRange where) {
   auto *definition = context.create<CompositeDefinition>(where, identifier(rule->name));
   definition->modifiers = modifiers;
   definition->parameters = parameters(rule->params);
@@ -830,7 +878,7 @@ const FormulaNode *AstBuilder::formulaOperators(P::FormulaAtomContext *rule) {
 // Definitions
 //===----------------------------------------------------------------------===//
 
-const Definition *AstBuilder::channelDefinition(P::ChannelDefinitionContext *rule) {
+Definition *AstBuilder::channelDefinition(P::ChannelDefinitionContext *rule) {
   dialect = Dialect::Component;
   auto *definition = context.create<ChannelDefinition>(range(rule));
   std::vector<const LabelElement *> names;
@@ -838,21 +886,50 @@ const Definition *AstBuilder::channelDefinition(P::ChannelDefinitionContext *rul
     names.push_back(label(name));
   definition->names = context.copy(names);
   definition->type = dataType(rule->type);
+  llvm::StringSet<> seen;
+  for (P::ChannelTraitContext *trait : rule->traits) {
+    Identifier word = identifier(trait->start);
+    if (!seen.insert(word.name).second)
+      diagnostics.error(word.range, "`" + word.name + "` is written twice");
+    if (trait->capacity)
+      definition->capacity = expr(trait->capacity);
+  }
+  definition->lossy = seen.contains("lossy");
+  definition->duplicating = seen.contains("duplicating");
+  definition->reordering = seen.contains("reordering");
+  if (!seen.empty() && !definition->capacity) {
+    Identifier word = identifier(rule->traits.front()->start);
+    diagnostics.error(word.range, "only a channel with a buffer can be `" + word.name + "`")
+        .note("say how many values it holds: `buffer 2 " + word.name + "`");
+  }
   return definition;
 }
 
-const Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext *rule) {
+Definition *AstBuilder::structDefinition(P::StructDefinitionContext *rule) {
+  dialect = Dialect::Component;
+  auto *definition = context.create<StructDefinition>(range(rule), identifier(rule->name));
+  std::vector<Declaration> members;
+  for (P::DeclarationContext *member : rule->members)
+    members.push_back(declaration(member));
+  definition->members = context.copy(members);
+  return definition;
+}
+
+Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext *rule) {
   dialect = Dialect::Component;
   auto *definition = context.create<ComponentDefinition>(range(rule), identifier(rule->name));
   definition->parameters = parameters(rule->params);
   definition->braces = span(rule->open, rule->close);
   definition->items = statements(rule->items);
+  if (rule->crash)
+    definition->crash = span(&tokens.at(token(rule->crash).index - 1), rule->crash);
   if (!rule->content)
     return definition;
   definition->isAutomaton = true;
   std::vector<LocalProcess> locals;
   LocalProcess start;
   start.range = range(rule->content);
+  start.idle = rule->idle != nullptr;
   start.name = definition->name;
   start.body = body(rule->content);
   locals.push_back(start);
@@ -864,6 +941,23 @@ const Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext 
   return definition;
 }
 
+const Statement *AstBuilder::actionStatement(P::OperationContext *rule) {
+  if (rule->atomic) {
+    if (dialect != Dialect::Component)
+      diagnostics.error(range(rule->start), "only a component can have an `atomic` block");
+    return context.create<AtomicStatement>(range(rule), block(rule->atomic));
+  }
+  if (dialect != Dialect::Component)
+    diagnostics.error(range(rule->args), "only a component can call an operation")
+        .note("a property or observer names its action, alone or with values: `swap`, `swap[0][3].true`");
+  SimpleStatement call;
+  call.kind = SimpleStatement::Kind::Call;
+  call.range = range(rule);
+  call.target = label(rule->target);
+  call.arguments = exprs(rule->args->items);
+  return context.create<StepStatement>(call.range, call);
+}
+
 const Action *AstBuilder::action(P::OperationContext *rule) {
   auto *action = context.create<Action>();
   action->range = range(rule);
@@ -871,6 +965,11 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
     action->kind = Action::Kind::Else;
     if (dialect == Dialect::Fsp)
       diagnostics.error(action->range, "`[else]` can stand in a `component`, `property` or `observer` only");
+    return action;
+  }
+  if (rule->atomic || rule->args) {
+    action->kind = Action::Kind::Statement;
+    action->statement = actionStatement(rule);
     return action;
   }
   action->label = label(rule->target);
@@ -903,6 +1002,17 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
 // Types and declarations
 //===----------------------------------------------------------------------===//
 
+/// In `0..N[3]` the parser has taken the size for an index of the constant.
+static void detachSizes(grammar::TenonParser::DataTypeContext *type) {
+  auto *last = type->base->high->operands.back();
+  if (last->stop != type->stop || last->args || last->steps.empty() ||
+      !llvm::all_of(last->steps, [](auto *step) { return step->index; }))
+    return;
+  for (auto *step : std::exchange(last->steps, {}))
+    type->sizes.push_back(step->index);
+  last->stop = last->name;
+}
+
 TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
   TypeName type;
   type.range = range(rule);
@@ -912,6 +1022,7 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
     type.name = identifier(base->name);
   } else if (base->low) {
     type.kind = TypeName::Kind::Range;
+    detachSizes(rule);
     type.low = expr(base->low);
     type.high = expr(base->high);
   } else {
@@ -923,20 +1034,16 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
     if (base->width)
       type.width = expr(base->width);
   }
-  if (rule->size)
-    type.size = expr(rule->size);
+  type.sizes = exprs(rule->sizes);
   return type;
 }
 
 Declarator AstBuilder::declarator(P::DeclaratorContext *rule) {
   Declarator declarator;
   declarator.name = identifier(rule->name);
-  if (rule->size)
-    declarator.size = expr(rule->size);
+  declarator.sizes = exprs(rule->sizes);
   if (rule->initial)
     declarator.initial = expr(rule->initial);
-  if (rule->cells)
-    declarator.cells = exprs(rule->cells->items);
   return declarator;
 }
 
@@ -981,21 +1088,53 @@ const Statement *AstBuilder::statement(P::StatementContext *rule) {
   return ifStatement(rule);
 }
 
-const Statement *AstBuilder::function(P::StatementContext *rule) {
+Formal AstBuilder::formal(P::FormalContext *rule) {
+  Formal result{dataType(rule->type), rule->name ? identifier(rule->name) : Identifier()};
+  std::vector<const Expr *> sizes = exprs(rule->sizes);
+  llvm::append_range(sizes, result.type.sizes);
+  result.type.sizes = context.copy(sizes);
+  return result;
+}
+
+void AstBuilder::checkFunction(const FunctionStatement &function, bool isOfFile) {
+  const auto &[name, where] = function.name;
+  if (isOfFile && function.isOperation) {
+    if (function.body || function.guard)
+      diagnostics.error(where, "the operation `" + name + "` must be defined in the component that offers it")
+          .note("outside of components only its signature can stand, with `;` behind the parameters");
+    return;
+  }
+  if (!function.body) {
+    diagnostics.error(where, "`" + name + "` has no body in braces")
+        .note("only an operation is declared without one, outside of components: `operation bool swap(int, int);`");
+    return;
+  }
+  if (function.guard && !function.isOperation)
+    diagnostics.error(function.guard->range, "only an `operation` can have a guard, and `" + name + "` is a function");
+  for (const Formal &each : function.formals)
+    if (each.name.name.empty())
+      diagnostics.error(each.type.range, "expected the name of the parameter after its type");
+}
+
+template <typename FunctionRule> const FunctionStatement *AstBuilder::function(FunctionRule *rule) {
   P::FunctionTailContext *tail = rule->function;
   auto *function = context.create<FunctionStatement>(range(rule));
   if (rule->type) {
     function->result = dataType(rule->type);
   } else {
     function->result.kind = TypeName::Kind::Void;
-    function->result.range = range(rule->start);
+    function->result.range = range(&tokens.at(token(tail->name).index - 1));
   }
   function->name = identifier(tail->name);
   std::vector<Formal> formals;
   for (P::FormalContext *item : tail->items)
-    formals.push_back({dataType(item->type), identifier(item->name)});
+    formals.push_back(formal(item));
   function->formals = context.copy(formals);
-  function->body = block(tail->content);
+  bool isOfFile = token(rule->start).isMark();
+  function->isOperation = tokens.at(token(rule->start).index + isOfFile).type == TokenType::Operation;
+  function->guard = tail->guard ? expr(tail->guard) : nullptr;
+  function->body = tail->content ? block(tail->content) : nullptr;
+  checkFunction(*function, isOfFile);
   return function;
 }
 
@@ -1019,6 +1158,14 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
     for (P::SelectBranchContext *branch : rule->branches)
       branches.push_back(statements(branch->inner));
     return context.create<SelectStatement>(range(rule), context.copy(branches));
+  }
+  case TokenType::Atomic:
+    return context.create<AtomicStatement>(range(rule), block(rule->atomic));
+  case TokenType::Idle:
+    return context.create<IdleStatement>(range(rule), statement(rule->content));
+  case TokenType::When: {
+    const Expr *condition = expr(rule->condition);
+    return context.create<WhenStatement>(range(rule), condition, statement(rule->content));
   }
   case TokenType::Break:
     return context.create<JumpStatement>(range(rule), JumpStatement::Word::Break);

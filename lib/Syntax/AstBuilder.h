@@ -20,43 +20,48 @@ public:
   AstBuilder(TokenBuffer &buffer, ast::AstContext &astContext, DiagnosticEngine &diagnosticEngine)
       : tokens(buffer), context(astContext), diagnostics(diagnosticEngine) {}
 
-  const ast::Definition *definition(grammar::TenonParser::DefinitionContext *rule);
+  ast::Definition *definition(grammar::TenonParser::DefinitionContext *rule);
 
 private:
   using P = grammar::TenonParser;
 
   // Definitions.
-  const ast::Definition *constDefinition(P::ConstDefinitionContext *rule);
-  const ast::Definition *rangeDefinition(P::RangeDefinitionContext *rule);
-  const ast::Definition *setDefinition(P::SetDefinitionContext *rule);
-  const ast::Definition *modelDefinition(P::ModelDefinitionContext *rule);
-  const ast::Definition *progressDefinition(P::ProgressDefinitionContext *rule);
-  const ast::Definition *animationDefinition(P::AnimationDefinitionContext *rule);
-  const ast::Definition *fluentDefinition(P::FluentDefinitionContext *rule);
-  const ast::Definition *formulaDefinition(P::FormulaDefinitionContext *rule);
-  const ast::Definition *goalDefinition(P::GoalDefinitionContext *rule);
+  ast::Definition *bareDefinition(P::DefinitionContext *rule);
+  ast::Definition *constDefinition(P::ConstDefinitionContext *rule);
+  ast::Definition *rangeDefinition(P::RangeDefinitionContext *rule);
+  ast::Definition *setDefinition(P::SetDefinitionContext *rule);
+  ast::Definition *modelDefinition(P::ModelDefinitionContext *rule);
+  ast::Definition *progressDefinition(P::ProgressDefinitionContext *rule);
+  ast::Definition *animationDefinition(P::AnimationDefinitionContext *rule);
+  ast::Definition *fluentDefinition(P::FluentDefinitionContext *rule);
+  ast::Definition *formulaDefinition(P::FormulaDefinitionContext *rule);
+  ast::Definition *goalDefinition(P::GoalDefinitionContext *rule);
   llvm::ArrayRef<ast::Parameter> parameters(P::ParametersContext *rule);
   std::optional<ast::HidingClause> hiding(P::HidingContext *rule);
 
   // Channels, components, statements.
-  const ast::Definition *channelDefinition(P::ChannelDefinitionContext *rule);
-  const ast::Definition *componentDefinition(P::ComponentDefinitionContext *rule);
+  ast::Definition *channelDefinition(P::ChannelDefinitionContext *rule);
+  ast::Definition *componentDefinition(P::ComponentDefinitionContext *rule);
+  ast::Definition *structDefinition(P::StructDefinitionContext *rule);
+  ast::Formal formal(P::FormalContext *rule);
   ast::TypeName dataType(P::DataTypeContext *rule);
   ast::Declaration declaration(P::DeclarationContext *rule);
   ast::Declarator declarator(P::DeclaratorContext *rule);
   const ast::BlockStatement *block(P::BlockContext *rule);
   llvm::ArrayRef<const ast::Statement *> statements(const std::vector<P::StatementContext *> &rules);
   const ast::Statement *statement(P::StatementContext *rule);
-  const ast::Statement *function(P::StatementContext *rule);
+  template <typename FunctionRule> const ast::FunctionStatement *function(FunctionRule *rule);
+  void checkFunction(const ast::FunctionStatement &function, bool isOfFile);
   const ast::Statement *ifStatement(P::StatementContext *rule);
   const ast::Statement *keywordStatement(P::StatementContext *rule);
   const ast::Statement *loop(P::StatementContext *rule);
   ast::SimpleStatement simpleStatement(P::SimpleStatementContext *rule);
   const ast::Action *action(P::OperationContext *rule);
+  const ast::Statement *actionStatement(P::OperationContext *rule);
 
   // Processes, composites and formulas.
-  const ast::Definition *process(P::ProcessDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
-  const ast::Definition *composite(P::CompositeDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
+  ast::Definition *process(P::ProcessDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
+  ast::Definition *composite(P::CompositeDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
   ast::LocalProcess localProcess(P::LocalProcessContext *rule);
   const ast::ProcessBody *body(P::BodyContext *rule);
   const ast::ProcessBody *conditional(P::ConditionalContext *rule);
@@ -77,6 +82,7 @@ private:
   const ast::Expr *operators(const std::vector<OperandRule *> &operands, const std::vector<antlr4::Token *> &ops);
   template <typename OperandRule> const ast::Expr *operand(OperandRule *rule);
   const ast::Expr *path(P::DataOperandContext *rule, llvm::SMRange where);
+  const ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);
   void refuseOutsideData(llvm::SMRange where, const llvm::Twine &what);
   const ast::Expr *integer(antlr4::Token *token);
   template <typename ExprRule> llvm::ArrayRef<const ast::Expr *> exprs(const std::vector<ExprRule *> &rules);

@@ -127,6 +127,18 @@ void CommentWeaver::moveBehindTerminators(Document &document) {
     carried = std::exchange(document.gaps[previous], Gap());
 }
 
+/// Passes over the loose tokens that the source has in front of `wanted`. Their comments are added to `gap`.
+void CommentWeaver::skipLoose(const Document &document, StringRef wanted, const char *end, Gap &gap) {
+  while (!document.loose.empty()) {
+    if (Gap more = readGap(end); !more.comments.empty())
+      append(gap, std::move(more));
+    StringRef word = firstWord(StringRef(place, end - place));
+    if (word == firstWord(wanted) || !is_contained(document.loose, word))
+      return;
+    place += word.size();
+  }
+}
+
 bool CommentWeaver::readTokens(Document &document, const char *end) {
   Gap inside;
   int white = -1;
@@ -142,12 +154,14 @@ bool CommentWeaver::readTokens(Document &document, const char *end) {
       append(gap, std::exchange(carried, Gap()));
     append(gap, readGap(end));
     firstToken = false;
-    if (!readToken(command.text, end, inside) || white < 0)
+    skipLoose(document, command.text, end, gap);
+    if ((!readToken(command.text, end, inside) && !is_contained(document.loose, command.text)) || white < 0)
       return false;
     document.commands[white].gap = document.gaps.size();
     document.gaps.push_back(std::move(gap));
     white = -1;
   }
+  skipLoose(document, {}, end, inside);
   carried = std::move(inside);
   return place == end;
 }

@@ -2,7 +2,8 @@
 //
 // The printer prints exactly the tokens that were read, so token n of the source is
 // token n of the print. The weaver walks the source beside the tokens of a document
-// and attaches what it finds between them: no comment can be lost or doubled.
+// and attaches what it finds between them: no comment can be lost or doubled. Only
+// the loose tokens of a document may differ.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,6 +36,7 @@ public:
 private:
   Gap readGap(const char *end);
   bool readToken(llvm::StringRef token, const char *end, Gap &inside);
+  void skipLoose(const Document &document, llvm::StringRef wanted, const char *end, Gap &gap);
   bool readTokens(Document &document, const char *end);
   void moveBehindTerminators(Document &document);
   unsigned columnOf(const char *where) const;

@@ -3,23 +3,123 @@
 #include "SyntaxErrors.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 
 bool SyntaxErrorReporter::component() {
   if (inside(P::RuleChannelDefinition))
     return channelDefinition();
+  if (foreignWord() || bareGuard() || misplacedConstruct())
+    return true;
   if (type(at - 1) == T::Question && inside(P::RuleOperation)) {
     error(at, "expected a variable after `?`, found " + quoted(at));
     return true;
   }
-  if (!inside(P::RuleComponentDefinition))
+  if (!hasStatements(type(first)))
     return false;
   open.clear();
   for (size_t i = first; i < at; ++i)
     track(i);
-  if (inside(P::RuleStatement) || (within({P::RuleComponentDefinition}) && wants(T::RightBrace)))
-    return unclosedBraces() || missingSemicolon() || noStatement() || statement();
+  if (type(first) != T::Component || inside(P::RuleStatement) ||
+      (within({P::RuleComponentDefinition, P::RuleBlock}) && wants(T::RightBrace)))
+    return reservedVariable() || unclosedBraces() || missingSemicolon() || noStatement() || statement();
+  return false;
+}
+
+/// What to write for a word of Promela or C; empty for other words.
+llvm::StringRef SyntaxErrorReporter::foreignAdvice(llvm::StringRef word) {
+  return llvm::StringSwitch<llvm::StringRef>(word)
+      .Cases("enum", "mtype", "a set is an enumeration: `set Kind = {data, ack}`, and then `Kind k = ack;`")
+      .Cases("typedef", "record", "a record is `struct Packet { 0..9 id; bool last; }`")
+      .Case("chan", "a channel is declared outside of components: `channel c : int buffer 3;`")
+      .Cases("proctype", "active", "a process with variables is `component P { … }`")
+      .Case("inline", "a function is `void f(int x) { … }`")
+      .Case("d_step", "`atomic { … }` is one step")
+      .Case("goto", "use a loop with `break` and `continue`, or the automaton form")
+      .Default("");
+}
+
+bool SyntaxErrorReporter::foreignWord() {
+  size_t i = at != first && inside(P::RuleStatement) ? at - 1 : at;
+  bool begins = i == first || (i != at && is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen}));
+  bool declares =
+      isUpper(i + 1) || is(i + 1, {T::Lower, T::Struct, T::LeftBrace, T::LeftBracket}) || type(i + 2) == T::LeftBrace;
+  if (!begins || !declares || beginsLine(i + 1) || foreignAdvice(text(i)).empty())
+    return false;
+  error(i, "Tenon has no " + quoted(i)).note(foreignAdvice(text(i)));
+  return true;
+}
+
+bool SyntaxErrorReporter::misplacedConstruct() {
+  if (at == first && llvm::is_contained({"int", "bool", "real", "byte"}, text(at)) && type(at + 1) == T::Lower &&
+      type(at + 2) != T::LeftParen) {
+    error(at, "a variable must be declared in a component")
+        .note("others use it through operations: `component Cell { int x; operation int get() { return x; } }`");
+  } else if (type(at) == T::Or && type(at + 1) == T::Crash && type(first) != T::Component) {
+    error(at, "`or crash` can stand only at the end of a `component`");
+  } else if (inside(P::RuleStatement) && text(at - 1) == "struct" && isUpper(at)) {
+    error(at - 1, "a `struct` is defined outside of components, and its name alone is the type");
+  } else if (inside(P::RuleStatement) && text(at - 1) == "atomic" && type(at) == T::Lower && !beginsLine(at)) {
+    error(at, "expected `{` after `atomic`, found " + quoted(at));
+  } else {
+    size_t i = at;
+    while (i > first && type(i) != T::Operation)
+      --i;
+    if (type(i) != T::Operation || type(i + 1) != T::Lower || type(i + 2) != T::LeftParen)
+      return false;
+    error(i + 1, "expected the type of the result before " + quoted(i + 1))
+        .note("write `operation void " + text(i + 1) + "(…)` if there is none");
+    insert(i + 1, T::Void);
+  }
+  return true;
+}
+
+/// `int then;`, `set = 1;`, `select++;`
+bool SyntaxErrorReporter::reservedVariable() {
+  auto isStatementWord = [&](size_t i) {
+    return is(i, {T::If, T::When, T::Assert, T::While, T::For, T::Do, T::Select, T::Or, T::Break, T::Continue,
+                  T::Return, T::Accept, T::Assume});
+  };
+  size_t i = isStatementWord(at - 1) && is(at, {T::Equal, T::Plus, T::Minus, T::Semicolon}) ? at - 1 : at;
+  if (!isReservedWord(type(i)) && !isStatementWord(i))
+    return false;
+  bool isDeclared = is(i - 1, {T::IntType, T::RealType, T::BoolType, T::Void, T::Dot});
+  bool beginsMore = isUpper(i + 1) || isStatementWord(i + 1) || is(i + 1, {T::Lower, T::LeftParen, T::LeftBrace}) ||
+                    (i == at && isStatementWord(i) && !isReservedWord(type(i))) || isDefinitionStart(tokens, i);
+  if (beginsMore && !isDeclared)
+    return false;
+  error(i, quoted(i) + " is a keyword and cannot be used as a name")
+      .note("choose another name, for example `" + text(i) + "_`");
+  // Its other uses are the same mistake.
+  bool isClosed;
+  for (size_t use = i + 1, end = componentEnd(first, isClosed); use < end; ++use)
+    if (type(use) == type(i) && !isStatementWord(use) && type(use) != T::Else)
+      retype(use, T::Lower);
+  retype(i, T::Lower);
+  return true;
+}
+
+/// `when p.id > 0 a -> P`: the guard of FSP ends at the first name, and the rest is no action.
+bool SyntaxErrorReporter::bareGuard() {
+  if (!is(first, {T::Component, T::Property, T::Observer}) || !inside(P::RuleAlternative) || inside(P::RuleBlock))
+    return false;
+  size_t when = at;
+  while (when > first && !is(when, {T::When, T::Arrow}))
+    --when;
+  if (type(when) != T::When)
+    return false;
+  for (size_t i = when + 1; i <= at; i += 2) {
+    i += is(i, {T::Bang, T::Minus});
+    if (type(i) == T::LeftParen) {
+      i = bracketEnd(i);
+    } else if (type(i) == T::Decimal || (adjacent(i) && is(i + 1, {T::Dot, T::LeftBracket, T::LeftParen}))) {
+      error(when + 1, "a guard over data must stand in parentheses").note("write `when (…) action`");
+      return true;
+    }
+    if (isUpper(i + 1) || is(i + 1, {T::Lower, T::LeftBrace, T::LeftBracket}))
+      break;
+  }
   return false;
 }
 
@@ -30,7 +130,7 @@ void SyntaxErrorReporter::unknownType(size_t i) {
       .note(word == "float" || word == "double" ? "a number with a fraction is a `real`"
             : word == "boolean"                 ? "the type of `true` and `false` is `bool`"
             : isWhole ? "a number with a fixed number of bits is `bits[N]`, any other whole number `int`"
-                      : "the types are `int`, `real`, `bool`, `bits[N]` and ranges such as `0..3`");
+                      : "the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
   retype(i, T::IntType);
 }
 
@@ -45,6 +145,14 @@ bool SyntaxErrorReporter::channelDefinition() {
         .note("a channel is declared like this: `channel " + text(first + 1) + " : int;`");
     return true;
   }
+  if (type(at - 1) == T::Buffer) {
+    error(at, "expected the size of the buffer, found " + quoted(at)).note("write `buffer 3`");
+    return true;
+  }
+  if (type(at) == T::Lower && wants(T::Semicolon) && !beginsLine(at)) {
+    error(at, "expected `buffer`, `lossy`, `duplicating`, `reordering` or `;`, found " + quoted(at));
+    return true;
+  }
   if (within({P::RuleChannelDefinition, P::RuleDataType}) && wants(T::Semicolon)) {
     error(placeAfter(at - 1), "expected `;` at the end of the channel declaration");
     insert(at, T::Semicolon);
@@ -52,7 +160,7 @@ bool SyntaxErrorReporter::channelDefinition() {
   }
   if (type(at - 1) == T::Colon) {
     error(at, "expected a type after `:`, found " + quoted(at))
-        .note("the types are `int`, `real`, `bool`, `bits[N]` and ranges such as `0..3`");
+        .note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
     return true;
   }
   return false;
@@ -90,22 +198,26 @@ bool SyntaxErrorReporter::beginsDefinition(size_t i) const {
 bool SyntaxErrorReporter::unclosedBraces() {
   bool isClosed;
   size_t end = componentEnd(first, isClosed);
-  if (isClosed || at < end)
+  if (isClosed || at < end || open.empty())
     return false;
   size_t brace = first;
   while (brace < end && type(brace) != T::LeftBrace)
     ++brace;
-  error(end, "expected `}` before " + quoted(end) + ": component `" + definitionName() + "` has not ended")
+  std::string what =
+      type(first) == T::FunctionMark ? "the function" : (text(first) + " `" + definitionName() + "`").str();
+  error(end, "expected `}` before " + quoted(end) + ": " + what + " has not ended")
       .note(place(brace), "its braces begin here");
   return true;
 }
 
 /// A statement that goes on where another should begin: the place is behind its last token.
 bool SyntaxErrorReporter::missingSemicolon() {
-  if (at == first || !inside(P::RuleStatement) || (!open.empty() && type(open.back()) == T::LeftParen))
+  if (at == first || !(inside(P::RuleStatement) || inside(P::RuleStructDefinition)) ||
+      (!open.empty() && type(open.back()) == T::LeftParen))
     return false;
-  bool starts = is(at, {T::Lower, T::While, T::For, T::If, T::Do, T::Select, T::Break, T::Continue, T::Return,
-                        T::Accept, T::Assume, T::Assert, T::IntType, T::RealType, T::BoolType, T::BitsType, T::Upper});
+  bool starts = is(at, {T::Lower,    T::While,    T::For,    T::If,     T::Do,     T::Select,  T::Break,
+                        T::Continue, T::Return,   T::Accept, T::Assume, T::Assert, T::IntType, T::RealType,
+                        T::BoolType, T::BitsType, T::Upper,  T::When,   T::Atomic, T::Idle,    T::Operation});
   bool ends = is(at - 1, {T::Lower, T::Upper, T::Integer, T::Decimal, T::RightParen, T::RightBracket, T::Break,
                           T::Continue, T::Return, T::Accept});
   bool isName = isUpper(at) || type(at) == T::Lower;
@@ -156,8 +268,8 @@ bool SyntaxErrorReporter::statement() {
     retype(at, T::EqualEqual);
     return true;
   }
-  if (within({P::RuleStatement}) && wants(T::LeftParen) &&
-      is(at - 1, {T::If, T::While, T::For, T::Assume, T::Assert})) {
+  if (within({P::RuleStatement, P::RuleFunctionTail}) && wants(T::LeftParen) &&
+      is(at - 1, {T::If, T::When, T::While, T::For, T::Assume, T::Assert})) {
     error(at, "expected `(` after " + quoted(at - 1) + ", found " + quoted(at))
         .note("a condition stands in parentheses: `" + text(at - 1) + " (x > 0)`");
     return true;
@@ -165,6 +277,24 @@ bool SyntaxErrorReporter::statement() {
   if (type(at) == T::Else && within({P::RuleStatement, P::RuleComponentDefinition})) {
     error(at, "this `else` has no `if`")
         .note("only one statement, or a block `{ … }`, stands between `if (…)` and `else`");
+    return true;
+  }
+  if (within({P::RuleFunctionTail}) && wants(T::LeftBrace)) {
+    error(placeAfter(at - 1), "expected the body in braces, or `;` after the signature of an operation");
+    return true;
+  }
+  if (type(at) == T::ColonColon) {
+    error(at, "`::` begins no alternative here")
+        .note("write `select { when (x > 0) a; or b; }`, within `while (true)` to repeat it");
+    return true;
+  }
+  if (type(at) == T::Comma && is(at - 2, {T::Bang, T::Question}) && !inParentheses) {
+    error(at, "a channel carries one value at a time")
+        .note("give it a `struct` as its type: write with `c!{1, 2}`, and read into a variable of that type");
+    return true;
+  }
+  if (type(at) == T::Arrow && type(at - 1) == T::RightParen) {
+    error(at, "there is no `->` between statements").note("a step with a guard is written `when (x > 0) step;`");
     return true;
   }
   if (type(at) == T::Arrow) {

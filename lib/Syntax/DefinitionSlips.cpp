@@ -97,6 +97,10 @@ bool SyntaxErrorReporter::strayToken() {
       retype(at, T::Upper);
       return true;
     }
+    if (isUpper(at + 1) && (text(at) == "component" || text(at) == "struct")) {
+      error(at + 2, "expected `{` after `" + text(at, at + 2) + "`, found " + quoted(at + 2));
+      return true;
+    }
     if (isUpper(at + 1)) {
       unknownKeyword(at);
       return true;
@@ -274,6 +278,8 @@ static llvm::StringRef headerNoun(size_t rule) {
     return "a range";
   case grammar::TenonParser::RuleSetDefinition:
     return "a set";
+  case grammar::TenonParser::RuleStructDefinition:
+    return "a record";
   case grammar::TenonParser::RuleParameter:
     return "a parameter";
   case grammar::TenonParser::RuleFirstProcess:

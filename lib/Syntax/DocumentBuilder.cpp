@@ -275,7 +275,23 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   out.terminator(";");
 }
 
+void DocumentBuilder::include(const IncludeDefinition &include) {
+  out.loose = {";"};
+  word("include");
+  if (!include.isLibrary)
+    return quoted(include.file);
+  out.text("<");
+  out.text(include.file.name);
+  out.text(">");
+}
+
 void DocumentBuilder::definition(const Definition &definition) {
+  if (definition.given)
+    word("given");
+  if (const auto *record = dyn_cast<StructDefinition>(&definition))
+    return this->record(*record);
+  if (const auto *function = dyn_cast<FunctionDefinition>(&definition))
+    return this->function(*function->function);
   if (const auto *process = dyn_cast<ProcessDefinition>(&definition))
     return this->process(*process);
   if (const auto *composite = dyn_cast<CompositeDefinition>(&definition))
@@ -313,13 +329,14 @@ void DocumentBuilder::definition(const Definition &definition) {
     equation("import", definition.name);
     return quoted(cast<ImportDefinition>(definition).file);
   case Definition::Kind::Include:
-    word("include");
-    return quoted(cast<IncludeDefinition>(definition).file);
+    return include(cast<IncludeDefinition>(definition));
   case Definition::Kind::Goal:
     return goal(cast<GoalDefinition>(definition));
   case Definition::Kind::Channel:
     return channel(cast<ChannelDefinition>(definition));
   case Definition::Kind::Component:
+  case Definition::Kind::Struct:
+  case Definition::Kind::Function:
     return;
   }
 }
@@ -458,6 +475,8 @@ void DocumentBuilder::expr(const Expr &expr) {
     return out.text(cast<DecimalExpr>(expr).spelling);
   case Expr::Kind::Path:
     return path(cast<PathExpr>(expr));
+  case Expr::Kind::List:
+    return list("{", cast<ListExpr>(expr).items, "}");
   case Expr::Kind::Call:
     return call(cast<CallExpr>(expr));
   case Expr::Kind::Conditional: {
@@ -490,7 +509,10 @@ void DocumentBuilder::path(const PathExpr &path) {
 }
 
 void DocumentBuilder::call(const CallExpr &call) {
-  out.text(call.callee.name);
+  if (call.label)
+    label(*call.label);
+  else
+    out.text(call.callee.name);
   if (call.width) {
     out.text("[");
     expr(*call.width);
@@ -501,19 +523,22 @@ void DocumentBuilder::call(const CallExpr &call) {
 
 /// Also prints nothing for a call without parentheses.
 void DocumentBuilder::arguments(ArrayRef<const Expr *> arguments, bool written) {
-  if (!written)
-    return;
-  out.text("(");
+  if (written)
+    list("(", arguments, ")");
+}
+
+void DocumentBuilder::list(StringRef open, ArrayRef<const Expr *> items, StringRef close) {
+  out.text(open);
   auto align = out.align();
   auto group = out.group();
-  for (const Expr *argument : arguments) {
-    if (argument != arguments.front()) {
+  for (const Expr *item : items) {
+    if (item != items.front()) {
       out.terminator(",");
       out.fill();
     }
-    expr(*argument);
+    expr(*item);
   }
-  out.text(")");
+  out.text(close);
 }
 
 //===----------------------------------------------------------------------===//
@@ -673,6 +698,8 @@ void DocumentBuilder::localProcess(const ProcessDefinition &process, size_t posi
     return localProcess(local);
   auto group = out.group();
   modifiers(process.modifiers);
+  if (local.idle)
+    word("idle");
   out.text(local.name.name);
   parameters(process.parameters);
   if (local.accepting)
@@ -683,6 +710,11 @@ void DocumentBuilder::localProcess(const ProcessDefinition &process, size_t posi
 
 void DocumentBuilder::localProcess(const LocalProcess &local) {
   auto group = out.group();
+  if (local.idle) {
+    if (!is_contained(out.loose, "idle"))
+      out.loose.push_back("idle");
+    word("idle");
+  }
   if (local.mark != LocalProcess::Mark::None)
     word(local.mark == LocalProcess::Mark::Accept ? "accept" : "reject");
   out.text(local.name.name);
@@ -954,6 +986,18 @@ void DocumentBuilder::channel(const ChannelDefinition &channel) {
   out.space();
   word(":");
   type(channel.type);
+  if (channel.capacity) {
+    out.loose = {"lossy", "duplicating", "reordering", ","};
+    out.space();
+    word("buffer");
+    expr(*channel.capacity);
+  }
+  for (auto [isSet, trait] : {std::pair(channel.lossy, "lossy"), std::pair(channel.duplicating, "duplicating"),
+                              std::pair(channel.reordering, "reordering")})
+    if (isSet) {
+      out.space();
+      out.text(trait);
+    }
   out.terminator(";");
 }
 
@@ -962,6 +1006,10 @@ void DocumentBuilder::action(const Action &action) {
   switch (action.kind) {
   case Action::Kind::Label:
     return label(*action.label);
+  case Action::Kind::Statement:
+    if (const auto *call = dyn_cast<StepStatement>(action.statement))
+      return simple(call->step);
+    return statement(*action.statement);
   case Action::Kind::Else:
     out.text("[");
     out.text("else");
@@ -982,6 +1030,50 @@ void DocumentBuilder::action(const Action &action) {
   }
 }
 
+void DocumentBuilder::record(const StructDefinition &record) {
+  out.loose = {";"};
+  auto group = out.group();
+  header("struct", record.name);
+  out.space();
+  out.text("{");
+  {
+    auto indent = out.indent(2);
+    for (const Declaration &member : record.members) {
+      out.line(ItemLine);
+      declaration(member);
+      out.terminator(";");
+    }
+  }
+  out.line(BodyLine);
+  out.text("}");
+}
+
+void DocumentBuilder::crash(const ComponentDefinition &component) {
+  if (!component.crash.isValid())
+    return;
+  out.loose.append({"or", "crash", ".", ";"});
+  out.space();
+  word("or");
+  out.text("crash");
+  if (!component.isAutomaton)
+    out.terminator(";");
+}
+
+/// A block that stays on one line if the source has it so and its group fits.
+void DocumentBuilder::shortBlock(ArrayRef<const Statement *> items) {
+  out.text("{");
+  {
+    auto indent = out.indent(2);
+    for (const Statement *item : items) {
+      out.line(ItemLine);
+      statement(*item);
+    }
+  }
+  if (!items.empty())
+    out.line(BodyLine);
+  out.text("}");
+}
+
 /// Declarations alone may stand on the line of the name; statements stand on lines of their own.
 void DocumentBuilder::component(const ComponentDefinition &component) {
   auto outer = out.group();
@@ -993,31 +1085,20 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
     out.space();
     bool onlyDeclares =
         component.isAutomaton && all_of(component.items, [](const Statement *s) { return isa<DeclareStatement>(s); });
-    if (!onlyDeclares) {
+    if (onlyDeclares)
+      shortBlock(component.items);
+    else
       block(component.items);
-    } else if (component.items.empty()) {
-      out.text("{");
-      out.text("}");
-    } else {
-      out.text("{");
-      {
-        auto indent = out.indent(2);
-        for (const Statement *item : component.items) {
-          out.line(ItemLine);
-          statement(*item);
-        }
-      }
-      out.line(BodyLine);
-      out.text("}");
-    }
   }
   if (!component.isAutomaton)
-    return;
+    return crash(component);
   {
     auto group = out.group();
     out.space();
     word("=");
     const LocalProcess &start = component.locals.front();
+    if (start.idle)
+      word("idle");
     const auto *options = dyn_cast<ChoiceBody>(start.body);
     body(*start.body, /*withGroup=*/!options || options->alternatives.size() == 1);
   }
@@ -1037,6 +1118,7 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
       word("+");
       set(*component.extension);
     }
+    crash(component);
   }
   out.terminator(".");
 }
@@ -1074,9 +1156,13 @@ void DocumentBuilder::type(const TypeName &type) {
     expr(*type.high);
     break;
   }
-  if (type.size) {
+  sizes(type.sizes);
+}
+
+void DocumentBuilder::sizes(ArrayRef<const Expr *> sizes) {
+  for (const Expr *size : sizes) {
     out.text("[");
-    expr(*type.size);
+    expr(*size);
     out.text("]");
   }
 }
@@ -1092,33 +1178,31 @@ void DocumentBuilder::declaration(const Declaration &declaration) {
       out.fill();
     }
     out.text(item.name.name);
-    if (item.size) {
-      out.text("[");
-      expr(*item.size);
-      out.text("]");
-    }
-    if (!item.initial && item.cells.empty())
+    sizes(item.sizes);
+    if (!item.initial)
       continue;
     out.space();
     word("=");
-    if (item.initial) {
-      expr(*item.initial);
-      continue;
-    }
-    out.text("{");
-    auto align = out.align();
-    for (const Expr *cell : item.cells) {
-      if (cell != item.cells.front()) {
-        out.terminator(",");
-        out.fill();
-      }
-      expr(*cell);
-    }
-    out.text("}");
+    expr(*item.initial);
   }
 }
 
+/// Sizes stay on the side of the name where they were written.
+void DocumentBuilder::formal(const Formal &formal) {
+  TypeName front = formal.type;
+  front.sizes = front.sizes.drop_while(
+      [&](const Expr *size) { return size->range.Start.getPointer() > front.range.End.getPointer(); });
+  type(front);
+  if (formal.name.name.empty())
+    return;
+  out.space();
+  out.text(formal.name.name);
+  sizes(formal.type.sizes.drop_back(front.sizes.size()));
+}
+
 void DocumentBuilder::function(const FunctionStatement &function) {
+  if (function.isOperation)
+    word("operation");
   type(function.result);
   out.space();
   out.text(function.name.name);
@@ -1131,14 +1215,21 @@ void DocumentBuilder::function(const FunctionStatement &function) {
         out.terminator(",");
         out.fill();
       }
-      type(formal.type);
-      out.space();
-      out.text(formal.name.name);
+      this->formal(formal);
     }
   }
   out.text(")");
+  if (function.guard) {
+    out.space();
+    keyword("when", function.guard);
+  }
+  if (!function.body)
+    return out.terminator(";");
   out.space();
-  block(function.body->items);
+  if (!function.isOperation)
+    return block(function.body->items);
+  auto group = out.group();
+  shortBlock(function.body->items);
 }
 
 //===----------------------------------------------------------------------===//
@@ -1230,9 +1321,9 @@ void DocumentBuilder::keyword(StringRef keyword, const Expr *condition) {
 /// What a condition or loop governs: a block on its line; anything else there or, if the source has it so or the width
 /// asks for it, on the next.
 void DocumentBuilder::substatement(const Statement &inner) {
-  if (const auto *compound = dyn_cast<BlockStatement>(&inner)) {
+  if (isa<BlockStatement, AtomicStatement>(inner)) {
     out.space();
-    return block(compound->items);
+    return statement(inner);
   }
   auto indent = out.indent(2);
   out.line(BodyLine);
@@ -1360,6 +1451,19 @@ void DocumentBuilder::statement(const Statement &statement) {
   case Statement::Kind::Step:
     simple(cast<StepStatement>(statement).step);
     return out.terminator(";");
+  case Statement::Kind::Atomic: {
+    auto group = out.group();
+    word("atomic");
+    return shortBlock(cast<AtomicStatement>(statement).body->items);
+  }
+  case Statement::Kind::When: {
+    auto group = out.group();
+    keyword("when", cast<WhenStatement>(statement).condition);
+    return substatement(*cast<WhenStatement>(statement).step);
+  }
+  case Statement::Kind::Idle:
+    word("idle");
+    return this->statement(*cast<IdleStatement>(statement).marked);
   case Statement::Kind::Empty:
     return out.terminator(";");
   }

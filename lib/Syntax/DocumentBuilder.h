@@ -37,6 +37,7 @@ private:
   void indices(llvm::ArrayRef<ast::IndexSpec> indices);
   void set(const ast::LabelSet &set);
   void arguments(llvm::ArrayRef<const ast::Expr *> arguments, bool written);
+  void list(llvm::StringRef open, llvm::ArrayRef<const ast::Expr *> items, llvm::StringRef close);
   void relabels(llvm::ArrayRef<const ast::RelabelClause *> clauses);
   void relabel(const ast::RelabelClause &clause);
   void hiding(const std::optional<ast::HidingClause> &hiding);
@@ -55,6 +56,12 @@ private:
 
   void channel(const ast::ChannelDefinition &channel);
   void component(const ast::ComponentDefinition &component);
+  void crash(const ast::ComponentDefinition &component);
+  void record(const ast::StructDefinition &record);
+  void include(const ast::IncludeDefinition &include);
+  void sizes(llvm::ArrayRef<const ast::Expr *> sizes);
+  void formal(const ast::Formal &formal);
+  void shortBlock(llvm::ArrayRef<const ast::Statement *> items);
   void type(const ast::TypeName &type);
   void declaration(const ast::Declaration &declaration);
   void function(const ast::FunctionStatement &function);

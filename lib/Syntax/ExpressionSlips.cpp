@@ -86,13 +86,10 @@ bool SyntaxErrorReporter::closesOnLine(size_t i) const {
   return false;
 }
 
-static bool isKeyword(size_t type) {
-  return type >= TokenType::Const && type <= TokenType::Initially;
-}
-
 /// `(set -> P)`
 bool SyntaxErrorReporter::keywordAsName() {
-  if (!isKeyword(type(at)) || isDefinitionStart(tokens, at) || is(at, {T::If, T::Then, T::Else, T::When, T::Forall}))
+  if (!isReservedWord(type(at)) || isDefinitionStart(tokens, at) ||
+      is(at, {T::If, T::Then, T::Else, T::When, T::Forall}))
     return false;
   bool lower = wants(T::Lower), upper = wants(T::Upper);
   if (!lower && !upper && !within({P::RuleAlternative, P::RuleLabelPart, P::RuleLabelTail, P::RuleOperand}))
@@ -178,7 +175,7 @@ bool SyntaxErrorReporter::unaryOperators() {
   }
   if (type(at) == T::Equal && is(at - 1, {T::Equal, T::Less, T::Greater}))
     return false;
-  if (type(at) == T::Lower || (isKeyword(type(at)) && type(at) != T::Then && !isDefinitionStart(tokens, at)))
+  if (type(at) == T::Lower || (isReservedWord(type(at)) && type(at) != T::Then && !isDefinitionStart(tokens, at)))
     return false;
   if (type(at) == T::Dot && type(at - 1) == T::DotDot)
     return false;
@@ -236,7 +233,7 @@ bool SyntaxErrorReporter::labelSlips() {
     erase(at);
     return true;
   }
-  if (afterDot && !isKeyword(type(at))) {
+  if (afterDot && !isReservedWord(type(at))) {
     error(at, "expected a name, a set or `[` after `.` in a label, found " + quoted(at));
     if (is(at, {T::Arrow, T::Dot})) {
       erase(at - 1);
@@ -404,6 +401,11 @@ bool SyntaxErrorReporter::formulaSlips() {
 }
 
 bool SyntaxErrorReporter::fileName() {
+  if (within({P::RuleIncludeDefinition}) && type(first + 1) == T::Less) {
+    error(at, "expected one name between `<` and `>`, found " + quoted(at))
+        .note("write `include <mutex>` for a part of the library, and `include \"model.fsp\"` for a file");
+    return true;
+  }
   if (!wants(T::String))
     return false;
   if (tokens.hasLexicalError(at, at)) {

@@ -89,6 +89,8 @@ class Document {
 public:
   std::vector<Command> commands;
   std::vector<Gap> gaps;
+  /// Tokens that the source may lack, or have elsewhere, since a construct has several spellings.
+  llvm::SmallVector<llvm::StringRef, 4> loose;
 
   /// Closes what was opened when it is destroyed.
   class Scope {

@@ -61,7 +61,9 @@ public:
     }
     if (inComponent && levels.size() == 1 && type == TokenType::Equal)
       inComponent = false; // What follows the braces is a process.
-    if (inComponent)
+    if (type == TokenType::Atomic && !inComponent && atomicLevel == 0)
+      atomicLevel = levels.size();
+    if (inComponent || atomicLevel)
       return countStatement(type, level);
     if (type == TokenType::If) {
       add(level, 1);
@@ -81,7 +83,8 @@ public:
 private:
   /// `if`s and loops without braces nest up to the semicolon; with braces, up to their end (see close).
   size_t countStatement(size_t type, Level &level) {
-    if (type == TokenType::If || type == TokenType::While || type == TokenType::For || type == TokenType::Do)
+    if (type == TokenType::If || type == TokenType::While || type == TokenType::For || type == TokenType::Do ||
+        type == TokenType::When || type == TokenType::Idle)
       add(level, 1);
     else if (type == TokenType::Semicolon)
       depth -= std::exchange(level.ifs, 0);
@@ -102,12 +105,15 @@ private:
       return;
     depth -= 1 + levels.back().ifs + levels.back().prefixes + levels.back().questions;
     levels.pop_back();
-    if (inComponent && type == TokenType::RightBrace)
+    if (levels.size() <= atomicLevel)
+      atomicLevel = 0;
+    if ((inComponent || atomicLevel) && type == TokenType::RightBrace)
       depth -= std::exchange(levels.back().ifs, 0);
   }
 
   std::vector<Level> levels{1};
   size_t depth = 0;
+  size_t atomicLevel = 0; ///< Where the open `atomic` block of an automaton stands; 0 if there is none.
   bool inComponent;
 };
 
@@ -119,7 +125,7 @@ bool nestsTooDeep(const TokenBuffer &tokens, DiagnosticEngine &diagnostics) {
     // Only an error can leave brackets open here, and the parser does not go on after it. (The word of a goal may
     // be an action's name within brackets.)
     if (tokens.at(i).type != TokenType::Lower && isDefinitionStart(tokens, i))
-      counter = NestingCounter(tokens.at(i).type == TokenType::Component);
+      counter = NestingCounter(hasStatements(tokens.at(i).type));
     if (counter.count(tokens.at(i).type) <= MaxNesting)
       continue;
     diagnostics.error(tokens.range(tokens.at(i)), "brackets, `if`s and prefix operators are nested more than " +

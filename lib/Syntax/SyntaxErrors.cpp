@@ -59,6 +59,8 @@ static bool isHeader(const TokenBuffer &tokens, size_t i) {
 
 bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   size_t before = i ? tokens.at(i - 1).type : size_t{TokenType::Dot}, next = tokens.at(i + 1).type;
+  bool isInHeader = before == TokenType::Comma || before == TokenType::Accept || before == TokenType::Reject ||
+                    before == TokenType::Idle;
   switch (tokens.at(i).type) {
   case TokenType::Const:
   case TokenType::Range:
@@ -72,18 +74,23 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Import:
     return isUpperType(next) || (next == TokenType::Lower && tokens.at(i + 2).type == TokenType::Equal);
   case TokenType::Include:
-    return next == TokenType::String;
+    return next == TokenType::String || next == TokenType::Less;
   case TokenType::Deterministic:
   case TokenType::Minimal:
   case TokenType::Compose:
   case TokenType::Property:
     return isUpperType(next) || next == TokenType::BarBar || next == TokenType::Deterministic ||
-           next == TokenType::Minimal || next == TokenType::Compose || next == TokenType::Property;
+           next == TokenType::Minimal || next == TokenType::Compose || next == TokenType::Property ||
+           tokens.spelling(tokens.at(i + 1)) == "idle";
   case TokenType::Channel:
   case TokenType::Component:
-    return true;
+  case TokenType::Struct:
+  case TokenType::FunctionMark:
+  case TokenType::Given:
   case TokenType::Observer:
-    return isUpperType(next) || next == TokenType::BarBar;
+    return true;
+  case TokenType::Idle:
+    return !isInHeader && isHeader(tokens, i + 1);
   case TokenType::BarBar:
     return isHeader(tokens, i + 1);
   case TokenType::Lower:
@@ -92,8 +99,7 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Interface:
     return isGoalStart(tokens, i);
   default:
-    return before != TokenType::Comma && before != TokenType::LeftParen && before != TokenType::BarBar &&
-           isHeader(tokens, i);
+    return !isInHeader && before != TokenType::LeftParen && before != TokenType::BarBar && isHeader(tokens, i);
   }
 }
 
@@ -123,7 +129,7 @@ void SyntaxErrorReporter::generalize() {
 }
 
 bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, size_t previousStart) {
-  first = begin;
+  first = begin + (type(begin) == T::Given);
   at = found.token;
   previous = previousStart;
   rules = found.rules;
@@ -166,11 +172,12 @@ bool SyntaxErrorReporter::dropLocalProcess() {
 }
 
 size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
+  begin += type(begin) == T::Given;
   bool goal = isGoalStart(tokens, begin);
-  if (type(begin) == T::Component) {
+  if (hasStatements(type(begin))) {
     bool isClosed;
     size_t end = componentEnd(begin, isClosed);
-    if (!isClosed || type(end) != T::Equal)
+    if (!isClosed || !is(end, {T::Equal, T::Or, T::Semicolon}))
       return std::max(end, begin + 1);
     i = std::max(i, end);
   }
@@ -198,7 +205,8 @@ std::string SyntaxErrorReporter::text(size_t begin, size_t end) const {
   for (size_t i = begin; i < end; ++i) {
     if (row.size() > MaxShown && i + 1 < end)
       return row + " … " + text(end - 1).str();
-    row += (i == begin || adjacent(i - 1) ? "" : " ") + text(i).str();
+    if (!tokens.at(i).isMark())
+      row += (i == begin || adjacent(i - 1) ? "" : " ") + text(i).str();
   }
   return row;
 }

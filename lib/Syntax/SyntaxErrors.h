@@ -42,6 +42,16 @@ public:
 /// Whether a definition begins at token `i`, as far as the next few tokens tell.
 bool isDefinitionStart(const TokenBuffer &tokens, size_t i);
 
+/// Whether FSP reserves the tokens of this type.
+inline bool isReservedWord(size_t type) {
+  return type >= TokenType::Const && type <= TokenType::Initially;
+}
+
+/// Whether a definition that begins with a token of this type has declarations or statements in braces.
+inline bool hasStatements(size_t type) {
+  return type == TokenType::Component || type == TokenType::Struct || type == TokenType::FunctionMark;
+}
+
 /// Whether a goal (`check`, `repair`, `interface`) begins at token `i`.
 bool isGoalStart(const TokenBuffer &tokens, size_t i);
 
@@ -141,6 +151,11 @@ private:
 
   // ComponentSlips.cpp
   bool component();
+  static llvm::StringRef foreignAdvice(llvm::StringRef word);
+  bool foreignWord();
+  bool misplacedConstruct();
+  bool reservedVariable();
+  bool bareGuard();
   bool channelDefinition();
   bool statement();
   bool missingSemicolon();

@@ -195,6 +195,10 @@ void TokenBuffer::insert(size_t i, size_t type) {
   tokens.insert(tokens.begin() + static_cast<ptrdiff_t>(i), &storage.emplace_back(type, where, where));
 }
 
+void TokenBuffer::insertMark(size_t i, size_t type) {
+  tokens.insert(tokens.begin() + static_cast<ptrdiff_t>(i), &storage.emplace_back(type, at(i).begin, at(i).end));
+}
+
 void TokenBuffer::erase(size_t i, size_t count) {
   auto begin = tokens.begin() + static_cast<ptrdiff_t>(i);
   tokens.erase(begin, begin + static_cast<ptrdiff_t>(std::min(count, last() - std::min(i, last()))));

@@ -34,6 +34,10 @@ public:
   size_t index = 0;          ///< In the buffer, as of when it was last handed out.
   llvm::StringRef canonical; ///< What the bytes are read as, if they are not all ASCII.
 
+  bool isMark() const {
+    return type == TokenType::FunctionMark || type == TokenType::ListMark || type == TokenType::CallMark;
+  }
+
   std::string getText() const override { return {}; }
   size_t getType() const override { return type; }
   size_t getLine() const override { return 0; }
@@ -75,6 +79,9 @@ public:
 
   /// Gives the words of a goal that starts at the current token their types, up to its semicolon.
   void markGoalWords();
+
+  /// Puts a mark of the grammar before token `i`. It has the place of that token, so that messages can name it.
+  void insertMark(size_t i, size_t type);
 
   /// Edits for error recovery. `insert` puts a token that has no text before token `i`.
   void insert(size_t i, size_t type);

@@ -39,7 +39,8 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
   std::vector<TextToken> result;
   for (size_t i = 0; i < tokens.last(); ++i) {
     llvm::StringRef word = text.slice(tokens.at(i).begin, tokens.at(i).end);
-    result.push_back({kindOf(tokens.at(i).type, word), word});
+    if (!tokens.at(i).isMark())
+      result.push_back({kindOf(tokens.at(i).type, word), word});
   }
   for (const ast::Comment &comment : comments)
     result.push_back({TextToken::Kind::Comment,

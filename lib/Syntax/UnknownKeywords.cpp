@@ -14,9 +14,9 @@
 namespace tenon {
 
 static constexpr llvm::StringRef DefinitionKeywords[] = {
-    "const",      "range", "set",       "property", "progress",      "fluent",    "assert",
-    "constraint", "menu",  "animation", "minimal",  "deterministic", "compose",   "import",
-    "include",    "check", "interface", "repair",   "channel",       "component", "observer"};
+    "const",     "range",     "set",     "property",      "progress", "fluent", "assert",    "constraint",
+    "menu",      "animation", "minimal", "deterministic", "compose",  "import", "include",   "check",
+    "interface", "repair",    "channel", "component",     "observer", "struct", "operation", "given"};
 
 /// What a definition that begins with this word is for in MTSA, or nothing.
 static llvm::StringRef purposeInMtsa(llvm::StringRef word) {
@@ -38,7 +38,8 @@ bool SyntaxErrorReporter::followsModifier(size_t i) const {
 
 /// Whether token `i`, which is outside of brackets, is a name where only the keyword of a definition can stand.
 bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
-  if (!is(i, {T::Lower, T::Upper}) || llvm::is_contained(DefinitionKeywords, text(i)))
+  if (!is(i, {T::Lower, T::Upper}) || llvm::is_contained(DefinitionKeywords, text(i)) ||
+      !foreignAdvice(text(i)).empty())
     return false;
   bool afterEnd = i == 0 || followsModifier(i) || is(i - 1, {T::Dot, T::Semicolon, T::RightBrace});
   bool afterValue =

@@ -89,6 +89,12 @@ static void writeLts(const Lts &lts, json::OStream &json) {
   });
   if (lts.end())
     writeNumbers(json, "ends", {*lts.end()});
+  std::vector<uint32_t> idle;
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    if (lts.isIdle(s))
+      idle.push_back(s);
+  if (!idle.empty())
+    writeNumbers(json, "idle", idle);
 }
 
 std::optional<size_t> Automata::add(const Lts &lts) {
@@ -124,12 +130,21 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
   Rows rows;
   std::vector<std::string> labels{"tau"};
   StringMap<uint32_t> actionOf;
-  std::vector<uint32_t> ends, rejecting;
+  std::vector<uint32_t> ends, rejecting, idle;
   for (Location location = 0; location < program.locations.size(); ++location) {
     ArrayRef<ProgramTransition> transitions = program.from(location);
-    rows.counts.push_back(static_cast<uint32_t>(transitions.size()));
+    rows.counts.push_back(0);
+    if (program.locations[location].idle)
+      idle.push_back(location);
     for (const ProgramTransition &transition : transitions) {
-      std::string text = describeAction(transition.action, transition.text, *system.labels, nameOf);
+      if (transition.isBystander)
+        continue;
+      ++rows.counts.back();
+      const ProgramAction &action = transition.action;
+      bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
+      std::string text = picksValue ? transition.text : describeAction(action, transition.text, *system.labels, nameOf);
+      if (action.guard && action.label != LabelTable::Tau)
+        text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));
       if (text == "tau")
         known->second = 0;
@@ -158,6 +173,8 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     });
     writeNumbers(json, "ends", ends);
     writeNumbers(json, "rejecting", rejecting);
+    if (!idle.empty())
+      writeNumbers(json, "idle", idle);
   });
   return addText(std::move(text), program.transitions.size());
 }

@@ -98,8 +98,8 @@ static void writeSteps(const Counterexample &run, json::OStream &json) {
     for (const std::vector<Counterexample::Step> *part : {&run.trace, &run.cycle})
       for (const Counterexample::Step &step : *part)
         json.object([&] {
-          json.attribute("action", utf8(step.action));
-          if (!step.hiddenAction.empty())
+          json.attribute("action", utf8(step.shown()));
+          if (!step.hiddenAction.empty() && step.text.empty())
             json.attribute("hidden", utf8(step.hiddenAction));
           writeNames(json, "movers", step.movers);
           if (step.isAlone)

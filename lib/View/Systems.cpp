@@ -25,7 +25,7 @@ std::optional<Network> Systems::network(StringRef name) {
 
 std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property) {
   const SystemModel *data = model().findSystem(name);
-  if (!data || takesValues(*data, lowering))
+  if (!data || prefersLabels(*data, lowering))
     return std::nullopt;
   std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())

@@ -43,6 +43,7 @@ def sections(parser):
 
 def readable(body, spelled):
     body = re.sub(r"\b\w+\+?=(?=[\w('])", "", body)
+    body = re.sub(r"\b[A-Z]\w+Mark\b", "", body)  # Nobody writes these tokens.
     pieces = re.findall(r"\w+|[()|*+?]", body)
     names = "|".join(NAME_TOKENS)
     text = " ".join(pieces)

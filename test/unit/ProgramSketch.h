@@ -87,41 +87,25 @@ public:
   public:
     Automaton(ProgramSketch &ownSketch, Program &ownProgram) : sketch(ownSketch), program(ownProgram) {}
     Automaton &read(llvm::StringRef from, llvm::StringRef channel, const SketchTerm &target, llvm::StringRef to) {
-      ProgramAction action;
-      action.kind = ActionKind::Read;
-      action.label = sketch.channel(program, channel);
-      action.target = target.term->variable();
-      return add(from, action, to);
+      return add(from,
+                 ProgramAction::read(*target.terms, sketch.channel(program, channel),
+                                     StepInput{target.term, {}, {}}.type(), sketch.system.variables,
+                                     target.term->variable()),
+                 to);
     }
     Automaton &write(llvm::StringRef from, llvm::StringRef channel, const SketchTerm &value, llvm::StringRef to) {
-      ProgramAction action;
-      action.kind = ActionKind::Write;
-      action.label = sketch.channel(program, channel);
-      action.value = value.term;
-      return add(from, action, to);
+      return add(from, ProgramAction::write(sketch.channel(program, channel), value.term), to);
     }
     Automaton &assign(llvm::StringRef from, const SketchTerm &target, const SketchTerm &value, llvm::StringRef to) {
-      ProgramAction action;
-      action.kind = ActionKind::Assign;
-      action.target = target.term->variable();
-      action.value = value.term;
-      return add(from, action, to);
+      return add(from, ProgramAction::assignment(target.term->variable(), value.term), to);
     }
     /// target[index] := value
     Automaton &store(llvm::StringRef from, const SketchTerm &target, const SketchTerm &index, const SketchTerm &value,
                      llvm::StringRef to) {
-      ProgramAction action;
-      action.kind = ActionKind::Assign;
-      action.target = target.term->variable();
-      action.index = index.term;
-      action.value = value.term;
-      return add(from, action, to);
+      return add(from, ProgramAction::assignment(target.term->variable(), value.term, index.term), to);
     }
     Automaton &when(llvm::StringRef from, const SketchTerm &condition, llvm::StringRef to) {
-      ProgramAction action;
-      action.kind = ActionKind::Constraint;
-      action.value = condition.term;
-      return add(from, action, to);
+      return add(from, ProgramAction::constraint(condition.term), to);
     }
     Automaton &event(llvm::StringRef from, llvm::StringRef label, llvm::StringRef to) {
       ProgramAction action;

@@ -277,9 +277,9 @@ private:
     if (kind >= 8 && !scope.empty()) {
       ProgramAction action;
       action.kind = ActionKind::Constraint;
-      for (unsigned tries = 0; tries < 4 && (tries == 0 || action.value->op() == TermOp::Constant); ++tries)
-        action.value = condition(1);
-      action.defined = noteDefined(definednessOf(terms(), action.value));
+      for (unsigned tries = 0; tries < 4 && (tries == 0 || action.guard->op() == TermOp::Constant); ++tries)
+        action.guard = condition(1);
+      action.defined = noteDefined(definednessOf(terms(), action.guard));
       return action;
     }
     return scope.empty() ? std::nullopt : std::optional(assign());
@@ -295,19 +295,20 @@ private:
   ProgramAction assign() {
     ProgramAction action;
     action.kind = ActionKind::Assign;
-    action.target = random.pick(scope);
-    const ProgramVariable &target = system().variables[action.target];
+    ProgramAction::Store &store = action.stores.emplace_back();
+    store.variable = random.pick(scope);
+    const ProgramVariable &target = system().variables[store.variable];
     Term defined = terms().boolean(true);
     Sort sort = target.sort;
     if (sort.kind == SortKind::Array) {
-      action.index = indexTerm(action.target);
-      defined = insideOf(target, action.index);
+      store.index = indexTerm(store.variable);
+      defined = insideOf(target, store.index);
       sort = sort.elementSort();
     }
-    action.value = expression(sort, 2);
+    store.value = expression(sort, 2);
     if (target.low && random.chance(0.6)) // Mostly within the range.
-      action.value = terms().make(TermOp::Remainder, {action.value, terms().integer(4)}, sort);
-    action.defined = noteDefined(terms().andOf({definednessOf(terms(), action.value), defined}));
+      store.value = terms().make(TermOp::Remainder, {store.value, terms().integer(4)}, sort);
+    action.defined = noteDefined(terms().andOf({definednessOf(terms(), store.value), defined}));
     return action;
   }
 
@@ -321,29 +322,20 @@ private:
     }
     if (candidates.empty())
       return std::nullopt;
-    ProgramAction action;
-    action.kind = ActionKind::Read;
-    action.label = channel.label;
-    action.target = random.pick(candidates);
-    const ProgramVariable &target = system().variables[action.target];
-    if (channel.type.low && (!target.low || *target.low < *channel.type.low || *channel.type.high < *target.high)) {
-      action.low = channel.type.low;
-      action.high = channel.type.high;
-    }
-    if (target.sort.kind == SortKind::Array) {
-      action.index = indexTerm(action.target);
-      action.defined = noteDefined(insideOf(target, action.index));
-    }
+    VariableId id = random.pick(candidates);
+    const ProgramVariable &target = system().variables[id];
+    Term index = target.sort.kind == SortKind::Array ? indexTerm(id) : nullptr;
+    ProgramAction action = ProgramAction::read(terms(), channel.label, channel.type, system().variables, id, index);
+    if (index)
+      action.defined = noteDefined(insideOf(target, index));
     return action;
   }
 
   ProgramAction write(const RandomChannel &channel) {
-    ProgramAction action;
-    action.kind = ActionKind::Write;
-    action.label = channel.label;
-    action.value = random.chance(0.7) ? leaf(channel.type.sort) : expression(channel.type.sort, 1);
-    action.defined = noteDefined(
-        terms().andOf({definednessOf(terms(), action.value), withinRange(terms(), channel.type, action.value)}));
+    Term value = random.chance(0.7) ? leaf(channel.type.sort) : expression(channel.type.sort, 1);
+    ProgramAction action = ProgramAction::write(channel.label, value);
+    action.defined =
+        noteDefined(terms().andOf({definednessOf(terms(), value), withinRange(terms(), channel.type, value)}));
     return action;
   }
 
@@ -400,7 +392,7 @@ private:
     auto addTransition = [&](Term value) {
       ProgramAction action;
       action.kind = ActionKind::Constraint;
-      action.value = value;
+      action.guard = value;
       action.defined = defined;
       Location to = random.chance(0.4) ? ErrorLocation : random.between(from + 1, count - 1);
       monitor.program.transitions.push_back({from, action, to, {}, {}});
@@ -552,9 +544,7 @@ ExplicitExploration tenon::test::explore(const ProgramSystem &system, size_t max
   };
   for (std::vector<DataValue> &valuation : initialValuations(system))
     visit({initialPlace(system), std::move(valuation)}, 0);
-  auto inputs = [&](const ProgramAction &action) {
-    return valuesOf(system.variables[action.target], action.index != nullptr);
-  };
+  auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
   for (size_t next = 0; next < result.states.size(); ++next) {
     if (result.violationDepth && stopAtViolation)
       return result;

@@ -7,17 +7,18 @@
 
 #include "tenon/Config/Version.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Passes.h"
 #include "tenon/Program/Passes.h"
-#include "tenon/Program/Printer.h"
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/Output.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/CommandLine.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/raw_ostream.h"
@@ -133,6 +134,34 @@ static Expected<ProgramPassUse> findPassUse(StringRef text) {
   return use;
 }
 
+/// The channels and operations, each after the types that it needs.
+static std::string printChannels(const Model &model) {
+  std::string text;
+  StringSet<> known;
+  auto declare = [&](const std::string &line) { text += known.insert(line).second ? line + "\n" : ""; };
+  std::function<std::string(const DataType &)> use = [&](const DataType &type) {
+    if (type.kind == DataType::Kind::Enum)
+      declare("set " + type.named->name + " = {" + join(type.named->members, ", ") + "}");
+    if (type.kind == DataType::Kind::Record) {
+      std::string members;
+      for (auto [name, member] : zip(type.named->members, type.named->types))
+        members += use(member) + " " + name + "; ";
+      declare("struct " + type.named->name + " { " + members + "}");
+    }
+    return toString(type);
+  };
+  for (auto [number, channel] : enumerate(model.channels))
+    if (channel.isOperation()) {
+      std::string result = channel.message->result ? use(*channel.message->result) : "void";
+      declare("operation " + result + " " + channel.name.substr(channel.name.rfind('.') + 1) + "(" +
+              join(map_range(channel.message->parameters, use), ", ") + ");");
+    } else if (!channel.buffer || channel.buffer->reads.front() == number) {
+      declare("channel " + channel.name + " : " + use(channel.type) +
+              (channel.buffer ? " " + channel.buffer->name : "") + ";");
+    }
+  return text;
+}
+
 /// Passes over programs: prints the components, and what they communicate on.
 static ExitCode runOnComponents(const Model &model, ArrayRef<ProgramPassUse> passes) {
   for (const ProgramPassUse &use : passes)
@@ -140,9 +169,7 @@ static ExitCode runOnComponents(const Model &model, ArrayRef<ProgramPassUse> pas
           return component.declaredName == use.component;
         }))
       return fail("no component named '" + use.component + "'");
-  std::string text;
-  for (const ChannelModel &channel : model.channels)
-    text += "channel " + channel.name + " : " + toString(channel.type) + ";\n";
+  std::string text = printChannels(model);
   bool found = false;
   for (const ComponentModel &component : model.components) {
     if (!only.empty() && component.declaredName != only)
@@ -158,8 +185,7 @@ static ExitCode runOnComponents(const Model &model, ArrayRef<ProgramPassUse> pas
         return fail(toString(next.takeError()));
       program = std::move(*next);
     }
-    std::vector<ProgramVariable> variables = program.variables;
-    text += "\n" + printProgram(program, variables, 0, *model.labels);
+    text += "\n" + printPart(std::move(program), model);
   }
   if (!found)
     return fail(only.empty() ? "the file has no component" : "no component named '" + only + "'");

@@ -28,7 +28,9 @@ llvm::Expected<size_t> parseCount(llvm::StringRef text, size_t otherwise);
 
 /// A step or a move, with what it was before it was hidden.
 template <typename Event> std::string describe(const Event &event) {
-  return event.hiddenAction.empty() ? event.action : event.action + " (" + event.hiddenAction + ")";
+  return !event.text.empty()          ? event.text
+         : event.hiddenAction.empty() ? event.action
+                                      : event.action + " (" + event.hiddenAction + ")";
 }
 
 /// What tells a move from others, in a file of steps.
@@ -129,7 +131,7 @@ bool consumeName(StringRef &line, StringRef name) {
 
 /// The channel of `pay?given` and `pay!4`.
 StringRef channelOf(StringRef action) {
-  size_t mark = action.find_first_of("?!");
+  size_t mark = action.find_first_of("?!(");
   return action.starts_with("[") || mark == StringRef::npos ? StringRef() : action.take_front(mark);
 }
 
@@ -181,7 +183,7 @@ void Console::showStep(size_t number) {
     append_range(movers, watching[number]);
   os << number + 1 << ": " << describe(step) << "  " << join(movers, ", ");
   for (const Valuation &value : step.values)
-    os << (&value == &step.values.front() ? "  " : ", ") << value.variable << " = " << printValue(value.value);
+    os << (&value == &step.values.front() ? "  " : ", ") << value.variable << " = " << value.text();
   os << '\n';
 }
 
@@ -189,7 +191,7 @@ void Console::showState() {
   for (const auto &[component, state] : animation->statesWithParts())
     os << "  " << component << ": " << state << '\n';
   for (const Valuation &value : animation->values())
-    os << "  " << value.variable << " = " << printValue(value.value) << '\n';
+    os << "  " << value.variable << " = " << value.text() << '\n';
 }
 
 void Console::showTrace() {
@@ -243,7 +245,7 @@ Error Console::takeNamed(StringRef line) {
   for (size_t number : offered(moves)) {
     const Animation::Move &move = moves[number];
     StringRef rest = line;
-    if (!consumeName(rest, move.action) && !consumeName(rest, move.hiddenAction) &&
+    if (!consumeName(rest, move.text) && !consumeName(rest, move.action) && !consumeName(rest, move.hiddenAction) &&
         !consumeName(rest, channelOf(move.action)))
       continue;
     found.push_back(number);
@@ -386,7 +388,7 @@ Error Console::executeWord(StringRef word, StringRef rest) {
       return problem;
     for (const Valuation &value : animation->initialChoices())
       if (value.variable == rest.split(' ').first)
-        os << "  " << value.variable << " = " << printValue(value.value) << '\n';
+        os << "  " << value.variable << " = " << value.text() << '\n';
     return Error::success();
   }
   if (word == "run")
@@ -474,7 +476,7 @@ static std::string chosenSystem(const Options &options, const Model &model) {
 
 static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name) {
   const Model &model = lowering.theModel();
-  if (const SystemModel *data = model.findSystem(name); data && !takesValues(*data, lowering)) {
+  if (const SystemModel *data = model.findSystem(name); data && !prefersLabels(*data, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
     return system ? animate(std::move(*system)) : nullptr;
   }
@@ -619,7 +621,7 @@ Error Console::save(StringRef file) {
     return problem("'" + file + "' would be replaced, which is a file that is read");
   return writeOutput(file.str(), [&](raw_ostream &out) {
     for (const Valuation &value : animation->initialChoices())
-      out << "set " << value.variable << ' ' << printValue(value.value) << '\n';
+      out << "set " << value.variable << ' ' << value.text() << '\n';
     for (size_t i = 0; i < animation->trace().size(); ++i)
       out << commandOf(i) << '\n';
     return Error::success();

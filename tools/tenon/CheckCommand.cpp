@@ -6,6 +6,7 @@
 #include "tenon/Check/BoundedChecker.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Repair/DataRule.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -52,7 +53,10 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
   VerifyOptions rules;
   rules.jobs = session.options().jobs;
   rules.certify = options.certify;
-  options.runners = {interfaceGoals(session.options().interface), ruleRunner(rules)};
+  options.runners = {
+      interfaceGoals(session.options().interface),
+      dataRuleRunner({.reading = session.options().reading, .jobs = rules.jobs, .certify = rules.certify}),
+      ruleRunner(rules)};
   if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(*model, options.system)) {
     session.fail(std::move(unknown));
     return false;

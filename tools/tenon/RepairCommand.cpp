@@ -7,6 +7,7 @@
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/ComponentMutation.h"
+#include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
 #include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Output.h"
@@ -116,7 +117,8 @@ static RepairSettings settingsOf(const Session &session) {
   settings.sema.overrides = options.definitions;
   VerifyOptions rules;
   rules.jobs = options.jobs;
-  settings.runners = {interfaceGoals(options.interface), ruleRunner(rules)};
+  settings.runners = {interfaceGoals(options.interface),
+                      dataRuleRunner({.reading = options.reading, .jobs = rules.jobs}), ruleRunner(rules)};
   return settings;
 }
 

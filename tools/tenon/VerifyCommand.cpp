@@ -4,7 +4,7 @@
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/RepairGoals.h"
+#include "tenon/Repair/DataRule.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -57,24 +57,42 @@ static bool isComponent(StringRef file) {
          });
 }
 
+static DataRuleOptions dataRuleOptions(const Options &options) {
+  return {options.split, options.assume, options.learning.learner, options.reading, options.jobs, options.certify};
+}
+
 /// An assumption about a component with data, read beside the model.
-static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const Model &model) {
+static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const Model &model, const Goal &goal) {
   const Options &options = session.options();
   ErrorOr<std::unique_ptr<MemoryBuffer>> given = MemoryBuffer::getFile(options.assumptionFile);
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
   const SourceMgr &sources = frontend.sourceManager();
-  RepairSettings settings;
-  settings.reading = options.reading;
-  settings.engine = options.engine;
-  settings.sema.language = session.language();
-  settings.sema.overrides = options.definitions;
-  Expected<CheckResult> result =
-      checkAssumption(sources.getMemoryBuffer(frontend.files().back().bufferId)->getBuffer(), options.arguments[0],
-                      {options.system, options.assume, options.property}, (*given)->getBuffer(), options.assumptionFile,
-                      settings, session.budget());
-  if (!result)
-    return session.fail(result.takeError());
+  SemaOptions sema;
+  sema.language = session.language();
+  sema.overrides = options.definitions;
+  Frontend both;
+  const Model *extended = nullptr;
+  if (both.parseText(sources.getMemoryBuffer(frontend.files().back().bufferId)->getBuffer(), options.arguments[0]) &&
+      both.parseText((*given)->getBuffer(), options.assumptionFile))
+    extended = both.analyze(sema);
+  std::optional<CheckResult> result;
+  if (extended) {
+    std::vector<const ComponentModel *> assumptions;
+    for (const ComponentModel &component : extended->components)
+      if (both.sourceManager().FindBufferContainingLoc(component.range.Start) == both.files().back().bufferId)
+        assumptions.push_back(&component);
+    if (assumptions.empty())
+      return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
+    Lowering lowering(*extended, both.diagnosticEngine(), session.budget(), sema.language);
+    result = checkAssumptions(goal, assumptions, lowering, dataRuleOptions(options));
+  }
+  if (!result) {
+    session.printDiagnostics(both);
+    return ExitCode::BadInput;
+  }
+  if (result->assumptions.size() == 1)
+    result->assumptions.front().automaton.source = (*given)->getBuffer().str();
   session.review(frontend, model, Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
   session.printDiagnostics(frontend);
   FileReport report{options.arguments[0], {std::move(*result)}};
@@ -90,8 +108,12 @@ ExitCode runVerify(Session &session) {
     return ExitCode::BadInput;
   if (Error unknown = checkQuestion(*model, options))
     return session.fail(std::move(unknown));
+  Goal goal;
+  goal.kind = Goal::Kind::Satisfies;
+  goal.subject.text = options.system;
+  goal.property.text = options.property;
   if (!options.assumptionFile.empty() && model->findSystem(options.system) && isComponent(options.assumptionFile))
-    return verifyByAssumption(session, frontend, *model);
+    return verifyByAssumption(session, frontend, *model, goal);
   VerifyOptions verification;
   verification.split.items = options.split;
   verification.assume = options.assume;
@@ -109,10 +131,6 @@ ExitCode runVerify(Session &session) {
       return session.fail(assumption.takeError());
     verification.assumption = *assumption;
   }
-  Goal goal;
-  goal.kind = Goal::Kind::Satisfies;
-  goal.subject.text = options.system;
-  goal.property.text = options.property;
   if (options.rule)
     goal.method = ruleName(*options.rule).str();
   else if (options.isAutomatic)
@@ -123,7 +141,9 @@ ExitCode runVerify(Session &session) {
   check.reading = options.reading;
   check.language = session.language();
   check.goal = goal;
-  check.runners = {ruleRunner(verification)};
+  if (!verification.assumption)
+    check.runners.push_back(dataRuleRunner(dataRuleOptions(options)));
+  check.runners.push_back(ruleRunner(verification));
   Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), check.language);
   lowering.setMaxStates(session.options().maxStates);
   FileReport report{options.arguments[0], Checker(lowering, check).run()};

@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Repair/DataRule.h"
 #include "tenon/View/ModelPage.h"
 
 using namespace llvm;
@@ -35,7 +36,9 @@ static ModelPageOptions optionsOf(const Session &session) {
   page.check.reading = options.reading;
   page.check.engine = options.engine;
   page.check.language = session.language();
-  page.check.runners = {interfaceGoals(options.interface), ruleRunner(rules)};
+  page.check.runners = {interfaceGoals(options.interface),
+                        dataRuleRunner({.reading = options.reading, .jobs = rules.jobs, .certify = rules.certify}),
+                        ruleRunner(rules)};
   page.repair.reading = options.reading;
   page.repair.engine = options.engine;
   page.repair.sema.language = session.language();

@@ -27,6 +27,7 @@ public:
     std::vector<std::string> movers; ///< The components that take part.
     bool takesValue = false;         ///< A value from the environment is needed.
     bool leadsToError = false;       ///< Whatever the value.
+    std::string text;                ///< As Counterexample::Step::text.
   };
 
   virtual ~Animation() = default;

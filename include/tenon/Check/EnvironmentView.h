@@ -13,6 +13,9 @@ struct VisibleLabel {
   LabelId label = LabelTable::Tau;
   /// A channel's: its type, as that of a variable. Its name is what conditions call the value. None: a plain action.
   std::optional<ProgramVariable> value;
+  /// Instead, for an operation or a channel of more than numbers: the single values of a message.
+  std::vector<ProgramVariable> fields = {};
+  std::shared_ptr<const MessageType> message = {};
 };
 
 /// A system with data as a graph of guarded assignments whose actions are visible or silent, for predicate abstraction.

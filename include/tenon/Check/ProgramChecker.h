@@ -50,6 +50,7 @@ struct ProgramAnswer {
   std::vector<std::string> notes;            ///< Unknown: how far each engine has got.
   uint64_t states = 0;                       ///< States, or sets of states, that the search has seen.
   uint64_t depth = 0;                        ///< That it has reached.
+  bool reachesError = false;                 ///< The search for a deadlock has come upon ERROR, where runs end.
 };
 
 /// Decides whether the system can reach the goal. Deterministic but for `engine`, `invariant`, `notes` and what has
@@ -64,9 +65,13 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
 /// The run as people read it: who moves, what the source says, which values change.
 Counterexample describeRun(const ProgramSystem &system, const ProgramRun &run);
 
-/// What a step has done to the variables: those that it assigns or reads into, changed or not, and others that differ.
-std::vector<Valuation> valuesSet(const ProgramSystem &system, const SystemStep &step,
-                                 const std::vector<DataValue> &before, const std::vector<DataValue> &after);
+/// One step of it. Its values are those of the variables that it assigns or reads into; of an `atomic` block, only
+/// those that change or that it assigns on every way.
+Counterexample::Step describeMove(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs,
+                                  const ConcreteState &before, const ConcreteState &after);
+
+/// The names of those who take part in a step from this place.
+std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
 
 } // namespace tenon
 

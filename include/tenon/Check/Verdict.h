@@ -8,7 +8,7 @@
 #define TENON_CHECK_VERDICT_H
 
 #include "tenon/Lts/Compose.h"
-#include "tenon/Program/Term.h"
+#include "tenon/Program/Program.h"
 
 #include <map>
 #include <optional>
@@ -29,6 +29,9 @@ enum class Expectation { None, Holds, Violated };
 struct Valuation {
   std::string variable; ///< `Client.pw`
   DataValue value;
+  std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
+
+  std::string text() const { return printValue(value, enumeration.get()); }
 };
 
 /// Evidence against a property.
@@ -40,6 +43,10 @@ struct Counterexample {
     std::vector<std::string> fluents; ///< Temporal formulas: those of its fluents that are true after the step.
     std::vector<Valuation> values;    ///< Systems with data: the variables that the step sets.
     bool isAlone = false;             ///< A warning says that this action lacks its partner.
+    std::string text = {}; ///< What people are shown for `action`, where that says more: `swap(0, 3) = true`.
+    std::vector<DataValue> inputs = {}; ///< Systems with data: what the environment sends.
+
+    const std::string &shown() const { return text.empty() ? action : text; }
   };
   std::vector<Step> trace;
   std::vector<Valuation> initialValues;          ///< Systems with data: of all variables.

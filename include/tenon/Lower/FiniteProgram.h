@@ -39,13 +39,18 @@ const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> vari
 llvm::Expected<Lts> lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels, const Budget &budget,
                                uint64_t maxStates = DefaultMaxStates);
 
-/// A whole system of finite data as one LTS, its monitor included, constraints and `reject` too: ERROR is reached by
-/// the steps that complete a violation. Labels are `ch.v`; what is hidden is silent. Depths are those of the system,
-/// but for one silent step where the variables can start with several valuations that matter.
-llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget);
-
 /// The values of a channel in a network, by the channel's name: labels `ch.v`.
 using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
+
+/// A whole system of finite data as one LTS, its monitor included, constraints and `reject` too: ERROR is reached by
+/// the steps that complete a violation. Labels are `ch.v`; what is hidden is silent. Depths are those of the system,
+/// but for one silent step where the variables can start with several valuations that matter. `values` gets
+/// those that occur.
+llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr);
+
+/// The LTS with an END that nothing leads to, if it has none. That is for a component whose END or idle states cannot
+/// be reached: it is not excused from a deadlock when the others have ended.
+LtsRef withEnd(LtsRef lts);
 
 /// Whether labels of these say how channels are used.
 bool hasOpenChannels(llvm::ArrayRef<Component> components);
@@ -53,11 +58,11 @@ bool hasOpenChannels(llvm::ArrayRef<Component> components);
 /// Gives the components of a complete system labels `ch.v`. Components in different groups stay apart, but for those
 /// that more than one writer or reader of a channel tie together: they are composed, in the group of the first of them.
 /// A label that is the name of a channel, without a value, stands for all its values: its component takes part in each
-/// communication. `values` gets the channels that were found.
+/// communication. `values` gets the channels that were found. `operations`, sorted, are those that are calls.
 ///
 /// Fails with the budget's sentence. Linear in the sizes of the components where nothing is tied.
 llvm::Error closeChannels(std::vector<std::vector<Component>> &groups, const std::shared_ptr<LabelTable> &table,
-                          ChannelValues &values, const Budget &budget);
+                          ChannelValues &values, const Budget &budget, llvm::ArrayRef<LabelId> operations = {});
 
 /// The composition of a network that others can still communicate with: as compose(), but labels of channels stay open,
 /// apart from those that the network hides.

@@ -25,6 +25,8 @@
 
 namespace tenon {
 
+struct ProgramOptions;
+
 /// One operand of a composite, with the components of the network that it consists of.
 struct Operand {
   std::string name;
@@ -57,6 +59,8 @@ public:
   /// local processes and in the transitions they have.
   LtsRef process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
   LtsRef import(const ImportModel &import);
+  /// lowerComponent(), or nothing after an error.
+  std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
   /// A component with finite data; others are an error. Labels of channels are open (FiniteProgram.h): lts() and
   /// network() close them.
   LtsRef component(const ComponentModel &component);
@@ -132,6 +136,15 @@ private:
   /// Decides who communicates with whom; false with limit() set if that fails.
   bool close(std::vector<std::vector<Component>> &groups);
   LtsRef closed(LtsRef lts);
+  bool checkFinite(const ComponentModel &component);
+  /// The operands of a flat system, and what it hides. Their channels are closed.
+  struct FlatSystem {
+    std::vector<Operand> operands;
+    Network network;
+  };
+  const SystemModel *flatSystem(const DefinitionRef &definition) const;
+  const FlatSystem *lowerFlat(const SystemModel &system);
+  const FlatSystem *lowerApart(const SystemModel &system, const Budget &limits);
   std::optional<std::vector<Operand>> closedOperands(std::vector<Operand> operands);
 
   const Model &model;
@@ -148,6 +161,7 @@ private:
   llvm::DenseSet<const char *> slipsReported; ///< Places in the source.
   llvm::StringMap<LtsRef> processCache, compositeCache, componentCache;
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
+  llvm::StringMap<FlatSystem> flatCache;
   ChannelValues channelValues;                                 ///< Of all networks that were closed.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
 };

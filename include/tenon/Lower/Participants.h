@@ -17,6 +17,8 @@ struct Participant {
     /// It has a transition with it, which for a property does not lead to ERROR. Otherwise it blocks or forbids it.
     bool isDone = false;
     bool isChannel = false;
+    /// An offer, of an operation or of `c.clear`, happens only when it is asked for.
+    enum class Role { Plain, Call, Offer } role = Role::Plain;
   };
   SystemLeaf leaf;
   bool isProperty = false;

@@ -15,9 +15,12 @@
 
 namespace tenon {
 
-/// How lowering is done; the defaults are for everything but tests.
+/// How lowering is done.
 struct ProgramOptions {
-  bool clean = true; ///< Leave out what cannot be reached (Program/Clean.h).
+  bool clean = true;   ///< Leave out what cannot be reached (Program/Clean.h).
+  bool isOpen = false; ///< The environment calls the operations that nobody else does, as it does for one component.
+  /// Takes what is wrong with an `atomic` block, which then has no transitions. Lowering::program() reports it.
+  std::optional<Diagnostic> *problem = nullptr;
 };
 
 /// One component by itself: the ids in its actions are positions in its own `variables`.
@@ -27,14 +30,17 @@ Program lowerComponent(const ComponentModel &component, const Model &model, Term
 /// A composite, or a component by itself, with the labels and variables that the system knows them by. Hidden labels
 /// get names that nothing else has, so that they synchronize with nothing outside of what hides them.
 ///
-/// Nothing, after errors in the diagnostics or with limit() of `lowering` set: a process cannot be lowered; one has
-/// `ch.v` for a channel of a component (it takes an explicit system to compose these).
+/// Nothing, after errors in the diagnostics or with limit() of `lowering` set: a part cannot be lowered, or a
+/// process names values of a channel that has too many.
 std::optional<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering,
                                          const ProgramOptions &options = {});
 
-/// Whether a process in the system, or `property` that is to watch it, has `ch.v` for a channel of a component: then
-/// the system has to be lowered to transition systems, and lowerSystem refuses it. Lowers the processes.
-bool takesValues(const SystemModel &system, Lowering &lowering, const DefinitionRef *property = nullptr);
+/// Whether the system is better searched as transition systems: a process in it, or `property` that is to watch it, has
+/// `ch.v` for a channel, and the components are small enough, without operations and buffers. Lowers the processes.
+bool prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property = nullptr);
+
+/// Makes the labels `ch.v` of a monitor's program pick these values of the system's channels, as addMonitor() does.
+void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms);
 
 /// The type of the channel that is declared with this label, as that of a variable without a name; nothing if none is.
 std::optional<ProgramVariable> channelType(const Model &model, LabelId label);

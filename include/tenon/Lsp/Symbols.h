@@ -4,8 +4,8 @@
 // and has errors. Scopes are those of the analysis (Sema).
 //
 // An action has no definition in FSP: its symbol stands for a part of labels, wherever that is written (`put` in
-// `left.put`). Labels are rows of such parts, so that changing one everywhere leaves a model as it is. A channel is the
-// symbol of its action.
+// `left.put`). Labels are rows of such parts, so that changing one everywhere leaves a model as it is. A channel, an
+// operation and a member of a set are the symbols of their actions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,6 +41,9 @@ enum class SymbolKind {
   Function,
   Channel,
   Action,
+  Operation,
+  Record,
+  Member, ///< Of a record.
 };
 
 /// What a kind is called, in lower case.
@@ -51,7 +54,7 @@ using SymbolId = uint32_t;
 struct Symbol {
   SymbolKind kind = SymbolKind::Action;
   llvm::StringRef name;
-  llvm::SMRange definition;       ///< Its name where it is defined; invalid for actions.
+  llvm::SMRange definition;       ///< Its name where it is defined; invalid for actions that are no values.
   llvm::SMRange extent;           ///< All of the definition or declaration.
   std::optional<SymbolId> parent; ///< The definition within which it can be used; none: everywhere.
   bool isInMacro = false;         ///< C: some use comes out of a macro.

@@ -2,6 +2,7 @@
 //
 // A finite LTS with an explicit alphabet, at most one END state (successful
 // termination) and a distinguished ERROR, which is not a state but the target of transitions.
+// Any number of other states may be idle: to wait there for ever is no deadlock.
 // Stored as compressed sparse rows; each row is sorted by (action, target) without duplicates.
 //
 //===----------------------------------------------------------------------===//
@@ -46,6 +47,13 @@ public:
   static constexpr StateId initial() { return 0; }
   /// The state of successful termination, if there is one; it has no outgoing transitions.
   std::optional<StateId> end() const { return endState; }
+  /// Whether it may wait in this state for ever. An idle state may have transitions; END and ERROR are never idle.
+  bool isIdle(StateId s) const { return s < idle.size() && idle[s]; }
+  bool hasIdle() const { return !idle.empty(); }
+  /// A flag for each state up to the last idle one.
+  const std::vector<bool> &idleStates() const { return idle; }
+  /// Whether the state is END or idle.
+  bool mayRest(StateId s) const { return endState == s || isIdle(s); }
   /// The transitions of a state, sorted by (action, target).
   llvm::ArrayRef<Transition> successors(StateId s) const {
     return llvm::ArrayRef<Transition>(transitions.data() + rowStart[s], transitions.data() + rowStart[s + 1]);
@@ -53,8 +61,8 @@ public:
   /// Those with one action. O(log d).
   llvm::ArrayRef<Transition> successors(StateId s, Action action) const;
 
-  /// A state without transitions that is not END.
-  bool isDeadlock(StateId s) const { return rowStart[s] == rowStart[s + 1] && endState != s; }
+  /// A state without transitions that is neither END nor idle.
+  bool isDeadlock(StateId s) const { return rowStart[s] == rowStart[s + 1] && !mayRest(s); }
   bool hasTau() const;
   bool hasError() const;
   /// No tau and at most one transition for each state and action.
@@ -63,10 +71,14 @@ public:
   size_t errorTransitionCount() const;
 
   Lts renamed(std::string name) const;
+  /// The same with exactly the flagged states idle. States beyond the flags are not idle.
+  Lts withIdle(std::vector<bool> flags) const & { return Lts(*this).withIdle(std::move(flags)); }
+  Lts withIdle(std::vector<bool> flags) &&;
 
 private:
   friend class LtsBuilder;
   void normalizeRows();
+  void normalizeIdle();
   void renumberFrom(StateId start);
 
   std::string ltsName;
@@ -74,6 +86,7 @@ private:
   std::vector<size_t> rowStart{0, 0};
   std::vector<Transition> transitions;
   std::optional<StateId> endState;
+  std::vector<bool> idle;
 };
 
 using LtsRef = std::shared_ptr<const Lts>;
@@ -89,6 +102,9 @@ public:
   void reserveStates(StateId count) { states = std::max(states, count); }
   StateId stateCount() const { return states; }
   void setEnd(StateId s) { endState = s; }
+  void setIdle(StateId s);
+  /// Takes over END and the idle states of an LTS whose states have the same numbers here.
+  void copyMarks(const Lts &lts);
   /// Adds to the alphabet without a transition. Only without a fixed alphabet.
   void addLabel(LabelId label) { extraLabels.push_back(label); }
   /// `label` may be LabelTable::Tau. Only without a fixed alphabet.
@@ -108,7 +124,7 @@ public:
   /// 1]. Rows need not be sorted and may contain duplicates. O(n + m), and O(m log d) for rows that are not sorted.
   static Lts fromRows(std::string name, const Alphabet &alphabet, std::vector<size_t> rowStart,
                       std::vector<Transition> transitions, std::optional<StateId> end, Keep keep = Keep::Reachable,
-                      StateId initial = 0);
+                      StateId initial = 0, std::vector<bool> idle = {});
 
 private:
   struct Edge {
@@ -123,6 +139,7 @@ private:
   std::optional<Alphabet> fixedAlphabet;
   StateId states = 0;
   std::optional<StateId> endState;
+  std::vector<bool> idle;
   std::vector<LabelId> extraLabels;
   std::vector<Edge> edges;
 };

@@ -23,8 +23,8 @@ struct Partition {
 enum class Equivalence { Trace, Strong, Weak, Branching, Simulation };
 llvm::StringRef equivalenceName(Equivalence e);
 
-/// Strong bisimilarity. ERROR is a class of its own; END differs from every other state. Valmari's partition
-/// refinement ("Simple Bisimilarity Minimization in O(m log n) Time", 2010).
+/// Strong bisimilarity. ERROR is a class of its own; END differs from every other state, and idle states from those
+/// that are not. Valmari's partition refinement ("Simple Bisimilarity Minimization in O(m log n) Time", 2010).
 Partition strongBisimulation(const Lts &lts);
 /// Branching bisimilarity without divergence: tau-cycles are contracted first.
 Partition branchingBisimulation(const Lts &lts);

@@ -44,9 +44,11 @@ public:
   void initialStates(llvm::function_ref<bool(uint32_t state)> visit);
 
   struct Successor {
-    const ProgramAction &action; ///< Of the first mover.
-    uint32_t position;           ///< In stepsFrom().
-    const DataValue *input;      ///< What the environment sends; null where it sends nothing.
+    const ProgramAction &action;      ///< Of the first mover.
+    uint32_t position;                ///< In stepsFrom().
+    llvm::ArrayRef<DataValue> inputs; ///< What the environment sends.
+    llvm::ArrayRef<Term> message;     ///< As in SystemStep, for evaluator().
+    Delivery delivery;
     uint32_t state;
   };
   /// Finds the successors of a state, by step and then by input. False if that would take more than `maxSteps`, of
@@ -71,6 +73,11 @@ private:
     llvm::SmallVector<Field, 2> cleared; ///< Numbers that matter no longer, joined within a word.
     llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
     std::vector<SystemStep::Update> updates;
+    std::vector<StepInput> inputs;
+    uint64_t inputCount = 1;
+    Term filter = nullptr; ///< The part of the guard that is about the inputs.
+    llvm::SmallVector<Term, 1> message;
+    Delivery delivery = Delivery::Whole;
   };
   /// A component that can take part in the steps with some label, and at which locations.
   struct Partner {
@@ -92,7 +99,6 @@ private:
   Move compile(const SystemStep &step) const;
   llvm::ArrayRef<Move> movesOf(uint32_t component, const Leader &leader);
   bool take(const Move &move, Successor successor, uint64_t &maxSteps, Visitor visit);
-  bool takeInputs(const Move &move, Successor successor, uint64_t &maxSteps, Visitor visit);
   uint32_t arrive(const Move &move);
   uint32_t intern();
   std::vector<std::pair<size_t, VariableId>> openNumbers() const;

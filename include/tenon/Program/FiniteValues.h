@@ -8,7 +8,7 @@
 #ifndef TENON_PROGRAM_FINITEVALUES_H
 #define TENON_PROGRAM_FINITEVALUES_H
 
-#include "tenon/Program/Program.h"
+#include "tenon/Program/ProgramSystem.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
@@ -43,12 +43,15 @@ struct SmallDomain {
 /// Nothing if there are more than 2^16 of them.
 std::optional<SmallDomain> smallDomainOf(const ProgramVariable &variable);
 
-/// All values of a sort whose numbers are in the domain, and between `low` and `high` where these are given.
-std::vector<DataValue> valuesBetween(const Sort &sort, SmallDomain domain, const std::optional<Rational> &low,
-                                     const std::optional<Rational> &high);
+/// How many rows of values the environment can send; 2^64 - 1 if there are more, or a number needs more than 32 bits.
+uint64_t countValues(llvm::ArrayRef<StepInput> inputs);
 
-/// `ch.v`; for an array, its elements one after the other.
-LabelId valueLabel(LabelTable &labels, LabelId channel, const DataValue &value);
+/// Goes through these rows, the last number fastest.
+void forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<void(llvm::ArrayRef<DataValue>)> visit);
+
+/// `ch.v`, with the single values of the message one after the other; `ch.undefined`; `op.v.failed`.
+LabelId valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
+                   Delivery delivery = Delivery::Whole);
 
 /// Which variables are read before they are written, at each location.
 std::vector<llvm::BitVector> liveVariables(const Program &program, size_t variableCount);
@@ -63,12 +66,14 @@ public:
   /// Of a condition; null is true.
   bool holds(Term condition, ValueRow row);
 
+  llvm::ArrayRef<DataValue> inputs; ///< Of the step whose terms are evaluated. They fit into 32 bits.
+
 private:
   struct Instruction {
     TermOp op;
     Sort sort;
     int64_t constant = 0;
-    size_t place = 0; ///< In the row: Variable; Select from a variable.
+    size_t place = 0; ///< Variable, Select from a variable: in the row, or the id of an input.
     llvm::SmallVector<uint32_t, 3> operands;
   };
   struct Compiled {
@@ -76,6 +81,7 @@ private:
     std::vector<Instruction> instructions;
   };
 
+  DataValue slowly(Term term, ValueRow row) const;
   const Compiled &compile(Term term);
   bool compileNode(Term node, const llvm::DenseMap<Term, uint32_t> &numberOf, Instruction &instruction);
   std::optional<int64_t> run(const Compiled &compiled, ValueRow row);

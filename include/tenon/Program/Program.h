@@ -14,6 +14,7 @@
 
 #include "llvm/Support/SMLoc.h"
 
+#include "tenon/Sema/DataExpr.h"
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,35 +25,89 @@ namespace tenon {
 struct ProgramVariable {
   std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
   Sort sort;
-  std::optional<Rational> low, high; ///< Of a range, or of the elements of an array of ranges. Both or none.
-  Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
-  llvm::SMRange range;               ///< Its declaration.
-  uint32_t component = 0;            ///< Within a system: whose it is.
+  std::optional<Rational> low, high;            ///< Of a range, or of the elements of an array of ranges. Both or none.
+  Term initial = nullptr;                       ///< Null: arbitrary within the sort and the range.
+  llvm::SMRange range;                          ///< Its declaration.
+  uint32_t component = 0;                       ///< Within a system: whose it is.
+  std::shared_ptr<const NamedType> enumeration; ///< Its values have names.
 };
 
+/// With whom a step is taken. The last three are of one component, unless an event has a label.
 enum class ActionKind : uint8_t {
-  Read,       ///< `ch?x`, `ch?a[i]`
-  Write,      ///< `ch!e`
+  Read,       ///< `ch?x`, or an operation that is called
+  Write,      ///< `ch!e`, or a call
   Assign,     ///< `x := e`, `a[i] := e`
-  Constraint, ///< `[e]`
+  Constraint, ///< `[e]`: nothing changes
   Event,      ///< a plain label; `tau` for a step that does nothing
 };
 
-/// What a transition does, over the variables of its program.
+/// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
+constexpr VariableId FirstInput = VariableId(1) << 29;
+
+/// A value that a step receives.
+struct StepInput {
+  Term name = nullptr;
+  std::optional<Rational> low, high; ///< Of what the environment sends; of the elements, for an array. Both or none.
+
+  /// Keeps to the range of the variable, too, if that has one.
+  void narrowTo(const ProgramVariable &variable);
+  /// The sort and the bounds, as those of a variable without a name.
+  ProgramVariable type() const;
+  /// When the environment may send this.
+  Term admits(TermContext &terms, Term value) const;
+  friend bool operator==(const StepInput &, const StepInput &) = default;
+};
+
+/// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. What is
+/// assigned on the way is substituted into what follows, so every term is over the variables before the step, and from
+/// the communication on also over the inputs. A condition that is null holds.
+///
+/// On either side of the communication, the step goes to ERROR where `defined` does not hold, and otherwise waits where
+/// `guard` does not. It does neither without its partners.
 struct ProgramAction {
   ActionKind kind = ActionKind::Event;
-  LabelId label = LabelTable::Tau; ///< Read, Write: the channel. Event: the label.
-  VariableId target = 0;           ///< Read, Assign
-  Term index = nullptr;   ///< Read, Assign: of the array's element, if target is an array and not all of it is meant.
-  Term value = nullptr;   ///< Write, Assign: the value. Constraint: the condition.
-  Term defined = nullptr; ///< Null: always. Otherwise what must hold lest the step goes to ERROR: divisors are not
-                          ///< zero, indices inside, what is written to a channel is within the channel's range.
-  /// Read: the channel's range, where it is narrower than the target's. The environment sends no other values.
-  std::optional<Rational> low, high;
-  bool integral = false; ///< Read into a real from a channel of integers.
+  LabelId label = LabelTable::Tau; ///< Read, Write: the channel or operation. Event: the label.
+  Term guard = nullptr;            ///< Not null for a Constraint.
+  Term defined = nullptr; ///< Divisors are not zero, indices are inside, what is sent is within the channel's range.
+  std::vector<Term> sent; ///< Write: the value or the arguments. Read: the result of an operation.
+  std::vector<StepInput> inputs; ///< Read: the value or the arguments. Write: the result of an operation.
+  /// For an event that is named like a channel, the inputs are the whole message, and the guard picks some values.
+  Term guardAfter = nullptr, definedAfter = nullptr;
+  struct Store {
+    VariableId variable = 0;
+    Term index = nullptr; ///< Of the array's element; null where all of the variable is meant.
+    Term value = nullptr;
+    friend bool operator==(const Store &, const Store &) = default;
+  };
+  std::vector<Store> stores; ///< At most one for each variable. They happen at once.
+  /// It is more than one read, write, assignment, constraint or event of the paper. Then its conditions see to the
+  /// ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
+  bool isCompound = false;
+  bool takesUndefined = true;                 ///< Event: it also goes with a message that cannot be computed.
+  std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
+
+  // The actions of the paper. `type` is the channel's.
+  static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
+                            llvm::ArrayRef<ProgramVariable> variables, VariableId target, Term index = nullptr);
+  static ProgramAction write(LabelId channel, Term value);
+  static ProgramAction assignment(VariableId target, Term value, Term index = nullptr);
+  static ProgramAction constraint(Term condition);
+
+  bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
+  bool isOperation() const { return message && message->isOperation; }
+  /// All terms that are not null.
+  llvm::SmallVector<Term, 4> terms() const;
+  /// The variables that these mention, without the inputs.
+  std::vector<VariableId> variablesRead() const;
+  /// Makes it speak of other variables of the same sorts.
+  void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
 
   friend bool operator==(const ProgramAction &, const ProgramAction &) = default;
 };
+
+/// `term` with these values for the inputs; true if it is null.
+Term withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values);
+bool mentionsInputs(Term term);
 
 using Location = uint32_t;
 /// Where a violation leads: reached by ranges that are left, by `assert`, by local names out of range.
@@ -66,6 +121,8 @@ struct ProgramTransition {
   /// What the source says behind `ch?` and `ch!`, within `[ ]`, or as an assignment, over the component's own names;
   /// empty: nothing but the terms is known.
   std::string text;
+  llvm::StringRef remark = {}; ///< What a trace says beside the step: `lost`.
+  bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
 };
 
 struct ProgramLocation {
@@ -73,6 +130,7 @@ struct ProgramLocation {
   bool accepting = true;
   bool end = false; ///< Successful termination.
   llvm::SMRange range;
+  bool idle = false; ///< Waiting here for ever is fine.
 };
 
 /// An automaton. Transitions are sorted by `from`, and as written within it.
@@ -92,6 +150,15 @@ struct Program {
 /// That a value of the variable's sort (of its elements' sort: with `element`) is within its range. Variables always
 /// are, so that `value` needs no check where it is a variable of the same program with a range inside.
 Term withinRange(TermContext &terms, const ProgramVariable &variable, Term value, bool element = false);
+
+/// Of the values of a variable, the one nearest to zero.
+DataValue leastValue(const ProgramVariable &variable);
+
+/// A value as a term.
+Term constantOf(TermContext &terms, const DataValue &value);
+
+/// As printValue(), with the names of an enumeration unless that is null.
+std::string printValue(const DataValue &value, const NamedType *enumeration);
 
 /// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty
 /// (ProgramTransition::text).

@@ -42,15 +42,22 @@ struct ProgramSystem {
 /// A place of the whole: one location for each component, then the monitor's.
 using Place = llvm::SmallVector<Location, 4>;
 
-/// One symbolic step: a guarded assignment of all at once.
+/// How much of a message there is.
+enum class Delivery : uint8_t {
+  Whole,
+  Undefined, ///< The writer or caller fails before it has its values.
+  Failed,    ///< The operation fails before it has its result.
+};
+
+/// One symbolic step: a guarded assignment of all at once. Its terms are over the variables before it, and the inputs.
 struct SystemStep {
-  Term guard = nullptr; ///< Over the variables before the step.
+  Term guard = nullptr;
+  std::vector<StepInput> inputs;      ///< What the environment sends.
+  llvm::SmallVector<Term, 1> message; ///< What is communicated: the value, or the arguments and the result.
+  Delivery delivery = Delivery::Whole;
   struct Update {
     VariableId variable = 0;
-    Term value = nullptr;              ///< Over the variables before the step; null: arbitrary, within sort and range.
-    Term index = nullptr;              ///< Only this element of the array becomes arbitrary; null where value is not.
-    std::optional<Rational> low, high; ///< Arbitrary within these as well: the channel's range.
-    bool integral = false;             ///< An arbitrary real that is an integer.
+    Term value = nullptr;
   };
   llvm::SmallVector<Update, 2> updates;
   Place target;
@@ -65,9 +72,17 @@ bool isViolation(const ProgramSystem &system, const Place &place);
 
 Place initialPlace(const ProgramSystem &system);
 
-/// Whether a place where nothing is possible is successful termination and no deadlock, as in FSP: every component that
-/// has an END is there, and the others have no label, and use no channel, that these do not have. O(size of the
-/// system).
+/// The program with this number in a place or a mover.
+inline const Program &programAt(const ProgramSystem &system, size_t number) {
+  return number < system.components.size() ? system.components[number] : system.monitor->program;
+}
+inline const ProgramTransition &transitionAt(const ProgramSystem &system, std::pair<uint32_t, uint32_t> mover) {
+  return programAt(system, mover.first).transitions[mover.second];
+}
+
+/// Whether a place where nothing is possible is no deadlock: every component that has an END or idle locations is at
+/// one of these, and the others have no label, and use no channel, that those at their END do not have, and no
+/// operation. O(size of the system).
 bool hasEnded(const ProgramSystem &system, const Place &place);
 
 /// The steps from a place where no component is in ERROR, in a fixed order: by component, then as written; a
@@ -80,6 +95,10 @@ std::vector<SystemStep> stepsFrom(const ProgramSystem &system, const Place &plac
 /// How a step prints: `enc!pw`, `[pw > 999]`, as its source (the writer's side, for a synchronization), with the names
 /// that the component itself uses; a constraint of the monitor has qualified names. `tau` where the label is hidden.
 std::string describeStep(const ProgramSystem &system, const SystemStep &step);
+
+/// A step with the values of its message: `swap(0, 3) = true`, `c!{3, ack} (lost)`. Empty where describeStep() says as
+/// much.
+std::string describeMessage(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> message);
 
 } // namespace tenon
 

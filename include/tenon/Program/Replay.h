@@ -28,8 +28,8 @@ struct ConcreteMove {
   /// monitor that falls into ERROR because it does not list a label is no mover; neither is one beside a component
   /// that goes to ERROR because a range is left or the action is undefined.
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
-  /// What the environment sends, for a read from it: a value of the target's sort, or of its element's.
-  std::optional<DataValue> input;
+  std::vector<DataValue> inputs; ///< What the environment sends.
+
   friend bool operator==(const ConcreteMove &, const ConcreteMove &) = default;
 };
 
@@ -55,11 +55,11 @@ ReplayedRun replayRun(const ProgramSystem &system, std::vector<DataValue> initia
 llvm::Expected<ConcreteState> replayMove(const ProgramSystem &system, const ConcreteState &state,
                                          const ConcreteMove &move);
 
-/// All moves that are possible in a state. `inputs` lists the values that the environment may send for a read with
-/// this action: those of the target's sort (of its element's sort) that are to be tried; others are filtered out.
+/// All moves that are possible in a state. `valuesOf` lists the values of a type that the environment is to try.
 /// For explicit exploration of small systems: tries all combinations of transitions.
-std::vector<ConcreteMove> possibleMoves(const ProgramSystem &system, const ConcreteState &state,
-                                        llvm::function_ref<std::vector<DataValue>(const ProgramAction &action)> inputs);
+std::vector<ConcreteMove>
+possibleMoves(const ProgramSystem &system, const ConcreteState &state,
+              llvm::function_ref<std::vector<DataValue>(const ProgramVariable &type)> valuesOf);
 
 /// Whether the values have the sorts and ranges of the variables, and those of the initializers where there are some.
 bool isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataValue> values);

@@ -13,18 +13,6 @@
 
 namespace tenon {
 
-/// What an update without a value takes from the environment.
-struct ArbitraryValue {
-  Sort sort;      ///< Of what is chosen: that of the variable or its element; Int for an integral real.
-  bool isElement; ///< Of an array.
-
-  ArbitraryValue(const ProgramSystem &system, const SystemStep::Update &update);
-  /// When the environment may choose this.
-  static Term domain(const ProgramSystem &system, const SystemStep::Update &update, Term chosen);
-  /// What the variable is then.
-  static Term result(const ProgramSystem &system, const SystemStep::Update &update, Term chosen);
-};
-
 /// The formula of a growing trace. Step 0 stands for the initial values.
 class TraceFormula {
 public:
@@ -44,7 +32,7 @@ public:
   /// A value that nothing determines: an initial one, or one that the environment sends.
   struct Choice {
     Term name;
-    VariableId variable; ///< Which takes it.
+    VariableId variable; ///< Which takes it; of several, the first; FirstInput if none does.
     size_t step;         ///< In which it is made.
   };
   /// All choices, in the order in which they are made.
@@ -86,8 +74,8 @@ private:
   std::vector<Definition> defined;
 };
 
-/// Of what the environment may send for this read, the value nearest to zero.
-DataValue leastInput(const ProgramSystem &system, const ProgramAction &action);
+/// The move that takes a step with these values for its inputs.
+ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
 
 /// A run with values, and what it does.
 struct ProgramRun {

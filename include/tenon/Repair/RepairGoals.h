@@ -73,15 +73,6 @@ struct RepairSettings {
 llvm::Expected<CheckResult> repairSource(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &question,
                                          const RepairSettings &settings, const Budget &budget);
 
-/// Whether `component`, as the text has it, may stand where the assumption in `assumption` was proved about one: the
-/// rest of the system satisfies the property with the assumption in its place (premise 1), and the traces of the
-/// component are among the assumption's (premise 2). For systems with components; `assumption` is what
-/// RepairReport::assumption is, read beside the text. `question.component` may be empty: whom the name of the
-/// assumption says it is about.
-llvm::Expected<CheckResult> checkAssumption(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &question,
-                                            llvm::StringRef assumption, llvm::StringRef assumptionFile,
-                                            const RepairSettings &settings, const Budget &budget);
-
 } // namespace tenon
 
 #endif // TENON_REPAIR_REPAIRGOALS_H

@@ -24,15 +24,29 @@
 
 namespace tenon {
 
-/// `channel c[1..3] : int;` is three channels, `c.1`, `c.2` and `c.3`.
+struct ComponentModel;
+struct Statement;
+using StatementRef = std::shared_ptr<const Statement>;
+
+/// `channel c[1..3] : int;` is three channels, `c.1`, `c.2` and `c.3`. An operation has one for each name that it is
+/// offered or called by: the provider reads from it, callers write to it.
 struct ChannelModel {
   LabelId label = LabelTable::Tau; ///< Its name; prefixes, relabelling, sharing and hiding change it like any label.
   std::string name;                ///< As the source writes it: `c[1]`.
   DataType type;                   ///< Of the values. A value outside of a range goes to ERROR.
   llvm::SMRange range;             ///< Of the name in the declaration.
+  std::shared_ptr<const MessageType> message = {}; ///< Null for numbers, and arrays of them.
+  /// A buffer is a component that reads `c` and writes `c.out`. Both of these channels name it here.
+  std::shared_ptr<const ComponentModel> buffer = {};
+
+  bool isOperation() const { return message && message->isOperation; }
+  /// The single values that the end of a label names, `3.ack`; nothing unless it names a whole message. A number may
+  /// be outside of its range.
+  std::optional<std::vector<int64_t>> valuesNamed(llvm::StringRef suffix) const;
 };
 
-/// A variable of a component.
+/// A variable of a component: a single value or a row of them. A record `p` is a variable for each member, `p.id`; an
+/// array of records is an array for each member; an array of arrays is one long array.
 struct VariableModel {
   /// As the source writes it. A variable of a function or an inner block has a name that no other of the component has:
   /// `f.x` for a variable `x` of the function `f`, `x.2` for the second `x`.
@@ -46,13 +60,19 @@ struct VariableModel {
   /// stays from one execution of the block to the next, unless the declaration has an initializer, which is an
   /// assignment each time.
   bool isLocal = false;
+  std::optional<DataType> declared; ///< In the first of the variables that one declaration makes: its type.
 };
+
+/// Variables from this number on are ComponentModel::temporaries.
+constexpr uint32_t FirstTemporary = uint32_t(1) << 28;
 
 /// What an assignment or a read changes: a variable (perhaps a whole array) or an element.
 struct DataTarget {
   uint32_t variable = 0;
   DataExprRef index; ///< Of an element, an int; otherwise null. Outside of the array: ERROR.
   llvm::SMRange range;
+  DataType type;
+  std::vector<DataTarget> parts; ///< Its single values, where it is neither one nor all of one variable.
 };
 
 /// One step that a component can do. The order of the operands of a step is: the value is computed, then stored.
@@ -63,6 +83,9 @@ struct DataAction {
     Write,      ///< `channel!value`; the value has the channel's type (Int for a range, then outside of it: ERROR).
     Assign,     ///< `target := value`
     Constraint, ///< `[value]`
+    Call,   ///< `target = channel(value)`, where the value is an Aggregate of the arguments. The target may be unused.
+    Reply,  ///< The `value` that an operation returns. It has begun with a Read of its parameters.
+    Atomic, ///< All of `body` is one step.
   };
   Kind kind = Kind::Label;
   llvm::SMRange range; ///< The action as it stands in the source.
@@ -74,6 +97,8 @@ struct DataAction {
   /// negation of its siblings.
   DataExprRef value;
   bool isElse = false; ///< Constraint: written `[else]`.
+  StatementRef body;
+  llvm::StringRef remark; ///< What a trace says beside the step.
 };
 
 //===----------------------------------------------------------------------===//
@@ -92,16 +117,14 @@ struct ComponentState {
   std::string name;
   llvm::SMRange range; ///< Of the name where it is defined, or of what follows the arrow.
   bool accepting = true;
-  bool isEnd = false;                           ///< END: successful termination.
+  bool isEnd = false; ///< END: successful termination.
+  bool isIdle = false;
   std::vector<ComponentTransition> transitions; ///< In textual order.
 };
 
 //===----------------------------------------------------------------------===//
 // The C-like form
 //===----------------------------------------------------------------------===//
-
-struct Statement;
-using StatementRef = std::shared_ptr<const Statement>;
 
 /// Statements are structured, without calls. Names in comments are members that the kind uses; the others are empty.
 struct Statement {
@@ -110,6 +133,7 @@ struct Statement {
     Action,   ///< action: Label, Read, Write, Assign; Constraint for `assume(e);`.
     Assert,   ///< condition: if it does not hold, ERROR.
     Accept,   ///< Accepting while control is here; it is no step.
+    Idle,     ///< Waiting for ever is fine while control is here; it is no step.
     If,       ///< condition, children[0], perhaps children[1]: `else`.
     Loop,     ///< See below.
     Select,   ///< A choice of children: each begins where the whole does.
@@ -120,8 +144,8 @@ struct Statement {
     Return,   ///< Leaves the innermost Call; outside of a call, the component ends as at END.
   };
   Kind kind = Kind::Block;
-  llvm::SMRange range; ///< The statement; for If and Loop: its head, `while (x < 3)`.
-  DataAction action;
+  llvm::SMRange range;   ///< The statement; for If and Loop: its head, `while (x < 3)`.
+  DataAction action;     ///< If, Loop: if it has a body, the call whose result the condition tests in the same step.
   DataExprRef condition; ///< Of type Bool. Loop: null where it is always true, which is no step then.
   std::vector<StatementRef> children;
   /// Loop: children[0] is the body. With `step`, children[1] is done after the body and after `continue` (the third
@@ -157,6 +181,24 @@ struct ComponentModel {
   /// Channels that it reads from and writes to, sorted indices into Model::channels, in unreachable parts too. In the
   /// alphabet extension, the name of a channel counts as both.
   std::vector<uint32_t> reads, writes;
+
+  /// What is declared within one step, and so is no part of any state.
+  std::vector<VariableModel> temporaries;
+  std::vector<uint32_t> received;     ///< Those of them that a communication fills.
+  std::vector<DataAction> operations; ///< Atomic actions that it offers everywhere.
+  struct CallSite {
+    llvm::SMRange range;
+    std::vector<uint32_t> channels; ///< Several where an index is data.
+  };
+  std::vector<CallSite> calls;
+  std::optional<DataAction> crash; ///< `or crash`
+  bool isBuffer = false;
+  /// Where it first uses more than the paper's programs have, if it does: guards, operations, records and so on.
+  llvm::SMRange extended;
+
+  const VariableModel &variable(uint32_t number) const {
+    return number < FirstTemporary ? variables[number] : temporaries[number - FirstTemporary];
+  }
 };
 
 //===----------------------------------------------------------------------===//
@@ -167,6 +209,7 @@ struct ObserverTransition {
   /// Null: one of `labels`. A label that names a channel (as the system names it, prefixes applied) matches every
   /// communication on it, whatever the value; any other a plain action.
   DataExprRef constraint;
+  DataExprRef guard; ///< Of the labels, on the values before the step; may be null.
   std::vector<LabelId> labels;
   bool isElse = false;
   llvm::SMRange range;

@@ -11,12 +11,16 @@
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/Support/SMLoc.h"
 
+#include "llvm/ADT/StringRef.h"
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace tenon {
+
+struct NamedType;
 
 /// The type of a variable, a channel or an expression.
 ///
@@ -24,21 +28,51 @@ namespace tenon {
 /// integers from `low` to `high`, and giving it another goes to ERROR. Values of a range are computed with as `int`, so
 /// the type of an expression is never Range.
 struct DataType {
-  enum class Kind { Int, Real, Bool, Bits, Range };
+  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record };
   Kind kind = Kind::Int;
   unsigned width = 0;                              ///< Bits: N, at least 1.
   llvm::DynamicAPInt low = llvm::DynamicAPInt(0);  ///< Range
   llvm::DynamicAPInt high = llvm::DynamicAPInt(0); ///< Range, not less than `low`.
   uint32_t size = 0;                               ///< Of an array of such values; 0: this is no array.
+  std::vector<uint32_t> innerSizes;       ///< Of an array of arrays: those of its elements, the outermost first.
+  std::shared_ptr<const NamedType> named; ///< Enum, whose values are the numbers `low` to `high`; Record
 
   bool isArray() const { return size != 0; }
+  /// Whether it takes more than one plain variable or index to hold it: records, and arrays of arrays.
+  bool isCompound() const { return kind == Kind::Record || !innerSizes.empty(); }
+  bool hasBounds() const { return kind == Kind::Range || kind == Kind::Enum; }
+  DataType arrayOf(uint32_t length) const;
+  /// The types of the single values in one of this type, in the order in which they are written.
+  std::vector<DataType> scalars() const;
   /// A single value of an array.
   DataType element() const;
   /// The type that values of this type are computed with: `int` for a range.
   DataType valueType() const;
   /// Whether there are finitely many values: bool, bits, ranges, and arrays of these.
-  bool isFinite() const { return kind == Kind::Bool || kind == Kind::Bits || kind == Kind::Range; }
+  bool isFinite() const { return kind == Kind::Bool || kind == Kind::Bits || hasBounds(); }
   friend bool operator==(const DataType &, const DataType &);
+};
+
+/// A set that is used as an enumeration, or a `struct`.
+struct NamedType {
+  std::string name;
+  std::vector<std::string> members;
+  std::vector<DataType> types; ///< Of the members of a record.
+
+  std::optional<uint32_t> find(llvm::StringRef member) const;
+};
+
+/// What an operation takes and gives, or what a channel carries if that is more than numbers. Such a message passes as
+/// a row of single values: those of the parameters, then those of the result.
+struct MessageType {
+  bool isOperation = false;
+  std::vector<DataType> parameters; ///< A channel has one.
+  std::optional<DataType> result;
+  std::vector<DataType> scalars;
+  size_t argumentScalars = 0; ///< How many of them belong to the parameters.
+
+  MessageType(bool isOperation, std::vector<DataType> parameters, std::optional<DataType> result);
+  friend bool operator==(const MessageType &, const MessageType &) = default;
 };
 
 /// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`.
@@ -93,6 +127,7 @@ enum class DataOp {
   Divide,      ///< Int: truncates. Real: exact. Bits: unsigned. Dividing by zero goes to ERROR.
   Remainder,   ///< Int: of the division that truncates, so it has the sign of the dividend. Bits: unsigned.
   Conditional, ///< `c ? a : b`
+  Aggregate,   ///< A record or array, with an operand for each of DataType::scalars().
 };
 
 struct DataExpr;
@@ -106,7 +141,7 @@ using DataExprRef = std::shared_ptr<const DataExpr>;
 /// a product, and so has a power.
 struct DataExpr {
   DataOp op = DataOp::Constant;
-  DataType type; ///< Never a Range; an array only for Variable and Conditional.
+  DataType type; ///< Never a Range; an array only for Variable, Conditional and Aggregate.
   /// In the source. An expression from the body of an inlined function has its place there.
   llvm::SMRange range;
   ScalarValue constant;              ///< Constant

@@ -21,6 +21,7 @@
 #include "llvm/Support/Allocator.h"
 #include "llvm/Support/SMLoc.h"
 
+#include "llvm/ADT/StringSet.h"
 #include <deque>
 #include <memory>
 #include <optional>
@@ -190,6 +191,7 @@ struct LocalModel {
   bool accepting = false;
   llvm::ArrayRef<IndexPattern> indices;
   const BodyModel *body = nullptr;
+  bool idle = false;
 };
 
 /// A primitive process.
@@ -381,12 +383,15 @@ public:
   std::vector<Menu> menus;
   std::vector<Goal> goals;
   std::vector<DefinitionRef> definitions;
+  llvm::StringSet<> given;   ///< The names of definitions that repairs leave alone.
+  llvm::StringSet<> library; ///< Those of them that come from the library.
   // Components with data (ComponentModel.h, SystemModel.h).
   std::vector<ChannelModel> channels;
   /// The instances that the file uses; the first of a name has the default parameters. (DefinitionKind::Component)
   std::deque<ComponentModel> components;
   std::deque<SystemModel> systems;
   std::vector<ObserverModel> observers;
+  bool hasIdle = false; ///< Some definition has an idle state.
 
   const ProcessModel *findProcess(llvm::StringRef name) const;
   const ImportModel *findImport(llvm::StringRef name) const;

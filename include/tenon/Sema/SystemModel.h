@@ -43,6 +43,7 @@ struct SystemLeaf {
   /// A component, or a process, import, constraint or composite without components, with its arguments.
   const ComponentModel *component = nullptr; ///< Null for the others; they have no variables.
   DefinitionKind kind{};
+  bool isProperty = false;
   std::string definition;       ///< The name of the process, import, constraint or composite.
   std::vector<Value> arguments; ///< Empty: the defaults.
   llvm::SMRange range;          ///< Where the composite names it.
@@ -54,6 +55,10 @@ struct SystemModel {
   std::string name;
   llvm::SMRange range;            ///< Of its name in the definition.
   std::vector<SystemLeaf> leaves; ///< In textual order, `forall` and prefixes expanded in order of their values.
+
+  bool isAlone = false; ///< It is a component by itself, whose operations the environment calls.
+  /// It has operations or buffers. What these do depends on all of the system, so no part is composed beforehand.
+  bool isFlat = false;
 
   /// The name of a variable as a property writes it: `Client.pw`, `c[1].a`.
   std::string variableName(const VariableRef &variable) const;

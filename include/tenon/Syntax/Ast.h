@@ -65,10 +65,13 @@ public:
     Goal,
     Channel,
     Component,
+    Struct,
+    Function,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
   Identifier name;     ///< Empty for `include`, `channel` and goals.
+  bool given = false;  ///< Written with `given`.
 
 protected:
   Definition(Kind kind, llvm::SMRange range, Identifier name) : range(range), name(name), nodeKind(kind) {}
@@ -215,12 +218,13 @@ public:
   static bool classof(const Definition *d) { return d->kind() == Kind::Import; }
 };
 
-/// `include "file"`
+/// `include "file"` or `include <name>`
 class IncludeDefinition : public Definition {
 public:
   IncludeDefinition(llvm::SMRange range, Identifier file)
       : Definition(Kind::Include, range, Identifier()), file(file) {}
   Identifier file;
+  bool isLibrary = false;
   static bool classof(const Definition *d) { return d->kind() == Kind::Include; }
 };
 
@@ -248,7 +252,26 @@ public:
   explicit ChannelDefinition(llvm::SMRange range) : Definition(Kind::Channel, range, Identifier()) {}
   llvm::ArrayRef<const LabelElement *> names;
   TypeName type;
+  const Expr *capacity = nullptr; ///< `buffer 3`; null without a buffer.
+  bool lossy = false, duplicating = false, reordering = false;
   static bool classof(const Definition *d) { return d->kind() == Kind::Channel; }
+};
+
+/// `struct Packet { 0..9 id; Kind kind; }`
+class StructDefinition : public Definition {
+public:
+  StructDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Struct, range, name) {}
+  llvm::ArrayRef<Declaration> members;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Struct; }
+};
+
+/// A function that all components can call, or the signature of an operation: `operation bool swap(Ref, Ref);`
+class FunctionDefinition : public Definition {
+public:
+  FunctionDefinition(llvm::SMRange range, const FunctionStatement *function)
+      : Definition(Kind::Function, range, function->name), function(function) {}
+  const FunctionStatement *function;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Function; }
 };
 
 /// `component C(N=1) { items }`, with ` = body, locals + extension.` behind it in the automaton form.
@@ -259,6 +282,7 @@ public:
   llvm::SMRange braces;
   llvm::ArrayRef<const Statement *> items; ///< Automaton: declarations and functions.
   bool isAutomaton = false;
+  llvm::SMRange crash;                 ///< Of `or crash`; invalid without it.
   llvm::ArrayRef<LocalProcess> locals; ///< Automaton: the first is the start, under the component's name.
   const LabelSet *extension = nullptr;
   static bool classof(const Definition *d) { return d->kind() == Kind::Component; }
@@ -275,6 +299,7 @@ struct SourceFile {
   unsigned bufferId = 0;                       ///< In the llvm::SourceMgr.
   std::vector<const Definition *> definitions; ///< In textual order.
   std::vector<Comment> comments;               ///< In textual order.
+  bool isLibrary = false;                      ///< It was included as `<name>`.
 };
 
 } // namespace tenon::ast

@@ -16,15 +16,14 @@ struct TypeName {
   Identifier name;             ///< Named
   const Expr *low = nullptr;   ///< Range
   const Expr *high = nullptr;
-  const Expr *size = nullptr; ///< Of an array; null: none is written here.
+  llvm::ArrayRef<const Expr *> sizes; ///< Of an array, the outermost first.
 };
 
 /// `x[3] = {1, 2, 3}`
 struct Declarator {
   Identifier name;
-  const Expr *size = nullptr;         ///< Of an array; null for a single variable.
+  llvm::ArrayRef<const Expr *> sizes; ///< Of an array, the outermost first.
   const Expr *initial = nullptr;      ///< `= e`
-  llvm::ArrayRef<const Expr *> cells; ///< `= {e, …}`; empty if there are no braces.
 };
 
 /// `int x, y = 2` without its semicolon.
@@ -42,7 +41,7 @@ struct Formal {
 
 class Statement {
 public:
-  enum class Kind { Block, Function, Declare, If, Loop, Select, Jump, Return, Claim, Step, Empty };
+  enum class Kind { Block, Function, Declare, If, Loop, Select, Jump, Return, Claim, Step, Empty, Atomic, When, Idle };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< With its semicolon.
 
@@ -62,14 +61,16 @@ public:
   static bool classof(const Statement *s) { return s->kind() == Kind::Block; }
 };
 
-/// `int f(int x) { … }`
+/// `int f(int x) { … }`, or `operation int f(int x) when (e) { … }`
 class FunctionStatement : public Statement {
 public:
   explicit FunctionStatement(llvm::SMRange range) : Statement(Kind::Function, range) {}
   TypeName result;
   Identifier name;
   llvm::ArrayRef<Formal> formals;
-  const BlockStatement *body = nullptr;
+  bool isOperation = false;
+  const Expr *guard = nullptr;          ///< Of an operation; may be null.
+  const BlockStatement *body = nullptr; ///< Null where an operation is only declared; its formals may lack names then.
   static bool classof(const Statement *s) { return s->kind() == Kind::Function; }
 };
 
@@ -172,6 +173,32 @@ public:
   bool isAssert;
   const Expr *condition;
   static bool classof(const Statement *s) { return s->kind() == Kind::Claim; }
+};
+
+/// `atomic { … }`
+class AtomicStatement : public Statement {
+public:
+  AtomicStatement(llvm::SMRange range, const BlockStatement *body) : Statement(Kind::Atomic, range), body(body) {}
+  const BlockStatement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Atomic; }
+};
+
+/// `when (e) step`. The step is any statement here; Sema refuses what is more than one step.
+class WhenStatement : public Statement {
+public:
+  WhenStatement(llvm::SMRange range, const Expr *condition, const Statement *step)
+      : Statement(Kind::When, range), condition(condition), step(step) {}
+  const Expr *condition;
+  const Statement *step;
+  static bool classof(const Statement *s) { return s->kind() == Kind::When; }
+};
+
+/// `idle statement`
+class IdleStatement : public Statement {
+public:
+  IdleStatement(llvm::SMRange range, const Statement *marked) : Statement(Kind::Idle, range), marked(marked) {}
+  const Statement *marked;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Idle; }
 };
 
 /// `;`

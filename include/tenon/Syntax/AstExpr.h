@@ -66,6 +66,7 @@ public:
     Path,
     Call,
     Conditional,
+    List,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;
@@ -183,9 +184,18 @@ public:
   CallExpr(llvm::SMRange range, Identifier callee, const Expr *width, llvm::ArrayRef<const Expr *> arguments)
       : Expr(Kind::Call, range), callee(callee), width(width), arguments(arguments) {}
   Identifier callee;
-  const Expr *width; ///< Of `bits[8]`; otherwise null.
+  const LabelElement *label = nullptr; ///< The callee with its prefixes, `m[i].swap`; null for a conversion.
+  const Expr *width;                   ///< Of `bits[8]`; otherwise null.
   llvm::ArrayRef<const Expr *> arguments;
   static bool classof(const Expr *e) { return e->kind() == Kind::Call; }
+};
+
+/// `{3, ack}`: a record or an array.
+class ListExpr : public Expr {
+public:
+  ListExpr(llvm::SMRange range, llvm::ArrayRef<const Expr *> items) : Expr(Kind::List, range), items(items) {}
+  llvm::ArrayRef<const Expr *> items;
+  static bool classof(const Expr *e) { return e->kind() == Kind::List; }
 };
 
 /// `c ? a : b`

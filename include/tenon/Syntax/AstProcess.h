@@ -59,21 +59,25 @@ public:
   static bool classof(const ProcessBody *b) { return b->kind() == Kind::If; }
 };
 
+class Statement;
+
 /// What stands before an arrow. A constraint `[e]` is a Label here: Sema finds out which it is.
 struct Action {
   enum class Kind {
     Label,
     Else, ///< `[else]`
     // Only in components:
-    Read,   ///< `label?place`
-    Write,  ///< `label!value`
-    Assign, ///< `label := value`
+    Read,      ///< `label?place`
+    Write,     ///< `label!value`
+    Assign,    ///< `label := value`
+    Statement, ///< `atomic { … }`, or a call `m.put(x)`
   };
   Kind kind = Kind::Label;
   llvm::SMRange range;
-  const LabelElement *label = nullptr; ///< Null for Else. Assign: a variable or an element, `a[i]`.
-  const LabelElement *place = nullptr; ///< Read: a variable or an element.
-  const Expr *value = nullptr;         ///< Write, Assign
+  const LabelElement *label = nullptr;  ///< Null for Else and Statement. Assign: a variable or an element, `a[i]`.
+  const LabelElement *place = nullptr;  ///< Read: a variable or an element.
+  const Expr *value = nullptr;          ///< Write, Assign
+  const Statement *statement = nullptr; ///< An AtomicStatement, or the StepStatement of a call.
 };
 
 /// `when g a -> b -> B`
@@ -98,6 +102,7 @@ struct LocalProcess {
   enum class Mark { None, Accept, Reject };
   llvm::SMRange range;
   Mark mark = Mark::None;
+  bool idle = false; ///< Written with `idle`.
   Identifier name;
   bool accepting = false; ///< Written with `@`.
   llvm::ArrayRef<IndexSpec> indices;

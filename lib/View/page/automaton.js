@@ -19,6 +19,7 @@ class Automaton {
     this.names = json.names || null;
     this.initial = json.initial || 0;
     this.ends = new Set(json.ends || []);
+    this.idle = new Set(json.idle || []);
     this.rejecting = new Set(json.rejecting || []);
     this.components = json.components || null;
     this.vectors = json.vectors ? json.vectors.map(unpack) : null;
@@ -78,7 +79,7 @@ class Automaton {
   }
 
   isDeadlock(state) {
-    return state !== this.error && this.starts[state] === this.starts[state + 1] && !this.ends.has(state);
+    return state !== this.error && this.starts[state] === this.starts[state + 1] && !this.ends.has(state) && !this.idle.has(state);
   }
 
   /** What to say of a state besides its name. */
@@ -86,6 +87,7 @@ class Automaton {
     const remarks = [];
     if (state === this.initial) remarks.push("initial");
     if (this.ends.has(state)) remarks.push("END");
+    if (this.idle.has(state)) remarks.push("idle");
     if (this.isDeadlock(state)) remarks.push("nothing is possible here");
     if (this.rejecting.has(state)) remarks.push("does not accept");
     return remarks;
@@ -182,6 +184,7 @@ class Automaton {
       this.names.forEach((name, state) => name.toLowerCase().includes(text) && add(state, "its name"));
     if ("error".startsWith(text) && this.targets.includes(this.error)) add(this.error, "ERROR");
     for (const end of this.ends) if ("end".startsWith(text)) add(end, "END");
+    if (text === "idle") for (const state of this.idle) add(state, "idle");
     if (text.length > 2 && "deadlock".startsWith(text))
       for (let s = 0; s < this.states && found.length < limit; ++s) if (this.isDeadlock(s)) add(s, "nothing is possible");
     this.findActions(text, limit, add, found);

@@ -216,8 +216,8 @@ class GraphView {
         width: width + 2 * grow, height: height + 2 * grow, class: grow ? "rim" : "box" });
       const first = y - ((node.lines.length - 1) * lineHeight) / 2 + 4.5;
       return draw("g", { class: `node ${node.kind || ""}`, "data-id": node.id },
-        draw("title", {}, node.title || node.lines.join("\n")), node.isEnd ? box(3) : null, box(0),
-        node.isInitial ? draw("path", { class: "start", d: startPath(x - width / 2 - (node.isEnd ? 3 : 0), y) }) : null,
+        draw("title", {}, node.title || node.lines.join("\n")), node.hasRim ? box(3) : null, box(0),
+        node.isInitial ? draw("path", { class: "start", d: startPath(x - width / 2 - (node.hasRim ? 3 : 0), y) }) : null,
         this.isMap ? draw("circle", { cx: x, cy: y, class: "dot" }) : null,
         draw("text", {}, node.lines.map((line, i) =>
           draw("tspan", { x, y: first + i * lineHeight, class: i ? "second" : "first" }, line))),
@@ -267,6 +267,7 @@ function automatonLegend(automaton) {
   const states = [...Array(Math.min(automaton.states, 5000)).keys()];
   const signs = [[node("initial", draw("path", { class: "start", d: startPath(16, 10) })), "initial state"], [node("current"), "where you are"]];
   if (automaton.ends.size) signs.push([node("", draw("rect", { x: 13, y: 0, width: 20, height: 20, rx: 10, class: "rim" })), "END, the end as it should be"]);
+  if (automaton.idle.size) signs.push([node("idle", draw("rect", { x: 13, y: 0, width: 20, height: 20, rx: 10, class: "rim" })), "idle, it may wait for ever"]);
   if (states.some((state) => automaton.isDeadlock(state))) signs.push([node("deadlock"), "nothing is possible"]);
   if (automaton.targets.includes(automaton.error)) signs.push([node("error"), "ERROR"]);
   if (automaton.rejecting.size) signs.push([node("rejecting"), "does not accept"]);
@@ -321,10 +322,11 @@ function layoutOptions(nodes, edges, rankdir) {
 function stateNode(automaton, state, isFolded, hidden) {
   const text = shorten(automaton.nameOf(state), 28);
   const kinds = [state === automaton.error ? "error" : "", state === automaton.initial ? "initial" : "",
-    automaton.isDeadlock(state) ? "deadlock" : "", automaton.rejecting.has(state) ? "rejecting" : "", isFolded ? "folded" : ""];
+    automaton.isDeadlock(state) ? "deadlock" : "", automaton.idle.has(state) ? "idle" : "",
+    automaton.rejecting.has(state) ? "rejecting" : "", isFolded ? "folded" : ""];
   const parts = automaton.parts(state).slice(0, 40).map((part) => `${part.name}: ${part.state}`);
   const title = [`State ${automaton.nameOf(state)}`, ...automaton.remarks(state), ...parts,
     hidden ? `${count(hidden.size, "successor")} not shown` : ""].filter(Boolean).join("\n");
   return { id: state, lines: [text], width: Math.max(28, measureText(text, nodeFont) + 16), height: 28, isRound: true,
-    isEnd: automaton.ends.has(state), isInitial: state === automaton.initial, kind: kinds.filter(Boolean).join(" "), title, badge: hidden ? `+${hidden.size}` : "" };
+    hasRim: automaton.ends.has(state) || automaton.idle.has(state), isInitial: state === automaton.initial, kind: kinds.filter(Boolean).join(" "), title, badge: hidden ? `+${hidden.size}` : "" };
 }

@@ -272,5 +272,28 @@ expect([entry["name"] for entry in outline] == ["nondet_int", "total", "add", "m
 expect(client.call("textDocument/formatting", {"textDocument": {"uri": c["uri"]}, "options": {}}) is None)
 client.replace(c["uri"], PROGRAM.replace("nondet_int();", "1.5;"))
 expect(client.diagnostics(c["uri"])[0]["severity"] == 1)
+
+# Records, members of sets, operations, functions of the file, and the library.
+PROTOCOL = """\
+include <mutex>
+set Kind = {data, ack}
+struct Packet { 0..3 id; Kind kind; }
+Kind kindOf(Packet given) { return given.kind; }
+component Box { Packet last; operation void put(Packet p) when (p.id > 0) { last = p; } }
+component User { Packet q[2]; 0..3 id; atomic { q[0].id = id; } idle when (kindOf(q[1]) == ack) m.put({1, ack}); }
+property Small = (when (m.last.id < 3) m.put -> Small).
+||All = (User || m:Box || Mutex).
+"""
+p = dict(text=PROTOCOL, uri="file:///models/protocol.fsp")
+client.open(p["uri"], PROTOCOL)
+for needle, wanted in (("put({", (4, "put")), ("ack})", (1, "ack")), ("kindOf(q", (3, "kindOf")),
+                       ("Packet q", (2, "Packet")), ("p.id", (4, "p")), ("Mutex", (0, "mutex"))):
+    expect(places(at("definition", needle, **p), PROTOCOL) == [wanted], needle)
+expect(places(at("references", "id > 0", context={}, **p), PROTOCOL) == [(2, "id"), (4, "id"), (5, "id"), (6, "id")])
+expect("kind" in labels(PROTOCOL + "component New { Packet r; r.@@"))
+expect({"given", "put", "atomic", "Packet"} <= set(labels(PROTOCOL.replace("return given", "@@ return given"))))
+expect("library" in refused("Mutex", "Lock", PROTOCOL, p["uri"]))
+expect("operation void put(Packet p)" in hover("put({", **p))
+expect(renamed("put(", "store", PROTOCOL, p["uri"]) == PROTOCOL.replace("put", "store"))
 client.finish()
 print("passed")

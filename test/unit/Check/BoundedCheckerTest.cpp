@@ -13,7 +13,7 @@ using namespace tenon::seq;
 
 namespace {
 
-InputValues randomInputs(const Program &program, std::mt19937 &random) {
+InputValues randomInputs(const seq::Program &program, std::mt19937 &random) {
   constexpr unsigned Most = 200; // Later ones are 0.
   InputValues inputs(program.inputs.size());
   for (std::vector<Number> &values : inputs)
@@ -30,7 +30,7 @@ struct Verdicts {
 void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
   CFrontend frontend;
   frontend.parseText(text, "random.c");
-  const Program *program = frontend.analyze(/*isMath=*/false);
+  const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program) << text;
   BoundedOptions options;
   options.bound = 1 + seed % 4;

@@ -116,9 +116,7 @@ std::optional<bool> canStop(const ProgramSystem &system) {
   ExplicitExploration all = explore(system, 3000, false);
   if (!all.complete)
     return std::nullopt;
-  auto inputs = [&](const ProgramAction &action) {
-    return valuesOf(system.variables[action.target], action.index != nullptr);
-  };
+  auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
   return llvm::any_of(all.states, [&](const ConcreteState &state) {
     bool isEnd = true;
     for (auto [component, location] : llvm::zip(system.components, state.place)) {
@@ -151,9 +149,7 @@ TEST(ProgramCheckerTest, DeadlockAgreesWithTryingAllValues) {
     }
     if (answer.run) {
       ASSERT_FALSE(answer.run->replay.problem) << "seed " << seed << *answer.run->replay.problem;
-      auto inputs = [&](const ProgramAction &action) {
-        return valuesOf(system.system.variables[action.target], action.index != nullptr);
-      };
+      auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
       const std::vector<ReplayedStep> &steps = answer.run->replay.steps;
       ASSERT_TRUE(
           possibleMoves(system.system, steps.empty() ? answer.run->replay.initial : steps.back().after, inputs).empty())
@@ -271,8 +267,8 @@ TEST(ProgramCheckerTest, PasswordOverflows) {
     trace.push_back(describeStep(system, step));
   EXPECT_EQ(trace, (std::vector<std::string>{"read?pw", "[pw > 999]", "enc!pw", "key := 2*key", "getEnc!key",
                                              "[Client.pw == Client.pw2 || Server.key >= 18446744073709551616]"}));
-  ASSERT_TRUE(answer.run->moves[0].input);
-  EXPECT_EQ(printValue(*answer.run->moves[0].input), "9223372036854775808");
+  ASSERT_EQ(answer.run->moves[0].inputs.size(), 1U);
+  EXPECT_EQ(printValue(answer.run->moves[0].inputs.front()), "9223372036854775808");
   EXPECT_TRUE(answer.run->replay.isViolation);
 }
 

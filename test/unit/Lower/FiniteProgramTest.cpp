@@ -111,9 +111,7 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
     }
     if (system.monitor)
       continue;
-    auto inputs = [&](const ProgramAction &action) {
-      return valuesOf(system.variables[action.target], action.index != nullptr);
-    };
+    auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
     bool deadlocks = llvm::any_of(exploration.states, [&](const ConcreteState &state) {
       return !llvm::is_contained(state.place, ErrorLocation) && possibleMoves(system, state, inputs).empty();
     });

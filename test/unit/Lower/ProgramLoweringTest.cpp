@@ -66,9 +66,7 @@ std::set<std::string> behaviorOf(const ProgramSystem &system, bool namedMonitor)
       text += printValue(value) + " ";
     return text;
   };
-  auto inputs = [&](const ProgramAction &action) {
-    return valuesOf(system.variables[action.target], action.index != nullptr);
-  };
+  auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
   for (const ConcreteState &state : exploration.states) {
     llvm::ArrayRef<Location> locations(state.place);
     behavior.insert(describe(state));

@@ -32,9 +32,7 @@ std::string describeState(const ProgramSystem &system, const ConcreteState &stat
 std::set<std::string> behaviorOf(const ProgramSystem &system, size_t maxStates) {
   std::set<std::string> behavior;
   ExplicitExploration exploration = explore(system, maxStates, false);
-  auto inputs = [&](const ProgramAction &action) {
-    return valuesOf(system.variables[action.target], action.index != nullptr);
-  };
+  auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
   for (const ConcreteState &state : exploration.states) {
     std::string before = describeState(system, state) + (isViolation(system, state.place) ? "! " : "");
     behavior.insert(before);

@@ -28,13 +28,10 @@ static void compareSuccessors(const ProgramSystem &system, FiniteStates &states,
     EXPECT_TRUE(states.place(successor.state) == step.target);
     for (VariableId id = 0; id < system.variables.size(); ++id) {
       DataValue value = before(id);
-      for (const SystemStep::Update &update : step.updates) {
-        if (update.variable == id && update.index)
-          value.elements[static_cast<int64_t>(evaluate(update.index, before).scalar().numerator)] =
-              successor.input->scalar();
-        else if (update.variable == id)
-          value = update.value ? evaluate(update.value, before) : *successor.input;
-      }
+      for (const SystemStep::Update &update : step.updates)
+        if (update.variable == id)
+          value = evaluate(update.value,
+                           [&](VariableId v) { return v < FirstInput ? before(v) : successor.inputs[v - FirstInput]; });
       if (!states.isLive(step.target, id))
         value.elements.assign(value.elements.size(), Rational(llvm::DynamicAPInt(states.domain(id).low)));
       EXPECT_TRUE(layout.valueOf(id, states.row(successor.state)) == value);

@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tenon/Program/FiniteValues.h"
 #include <set>
 
 using namespace tenon;
@@ -16,7 +17,7 @@ using llvm::DynamicAPInt;
 namespace {
 
 /// Who moves, and the state afterwards, as a text.
-std::string describeMove(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, const ConcreteState &after) {
+std::string moveText(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, const ConcreteState &after) {
   std::string text;
   for (auto [number, position] : movers)
     text += std::to_string(number) + "." + std::to_string(position) + " ";
@@ -30,46 +31,24 @@ std::string describeMove(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, c
 /// The concrete moves that the symbolic steps from a state stand for.
 std::set<std::string> concreteSteps(const ProgramSystem &system, const ConcreteState &state) {
   std::set<std::string> moves;
-  auto valueOf = [&](VariableId id) { return state.values[id]; };
-  for (const SystemStep &step : stepsFrom(system, state.place)) {
-    if (evaluate(step.guard, valueOf).scalar().numerator == 0)
-      continue;
-    std::vector<ConcreteState> results{{step.target, state.values}};
-    for (const SystemStep::Update &update : step.updates) {
-      const ProgramVariable &variable = system.variables[update.variable];
-      if (update.value) {
-        for (ConcreteState &result : results)
-          result.values[update.variable] = evaluate(update.value, valueOf);
-        continue;
-      }
-      std::vector<ConcreteState> more;
-      for (const DataValue &value : valuesOf(variable, update.index != nullptr)) {
-        if (update.low && (value.scalar() < *update.low || *update.high < value.scalar()))
-          continue;
-        ConcreteState result = results.front();
-        if (update.index)
-          result.values[update.variable]
-              .elements[static_cast<size_t>(static_cast<int64_t>(evaluate(update.index, valueOf).scalar().numerator))] =
-              value.scalar();
-        else
-          result.values[update.variable] = value;
-        more.push_back(result);
-      }
-      results = std::move(more);
-    }
-    for (const ConcreteState &result : results)
-      moves.insert(describeMove(step.movers, result));
-  }
+  for (const SystemStep &step : stepsFrom(system, state.place))
+    forEachValue(step.inputs, [&](llvm::ArrayRef<DataValue> inputs) {
+      auto valueOf = [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; };
+      if (evaluate(step.guard, valueOf).scalar().numerator == 0)
+        return;
+      ConcreteState result{step.target, state.values};
+      for (const SystemStep::Update &update : step.updates)
+        result.values[update.variable] = evaluate(update.value, valueOf);
+      moves.insert(moveText(step.movers, result));
+    });
   return moves;
 }
 
 std::set<std::string> replayedSteps(const ProgramSystem &system, const ConcreteState &state) {
   std::set<std::string> moves;
-  auto inputs = [&](const ProgramAction &action) {
-    return valuesOf(system.variables[action.target], action.index != nullptr);
-  };
+  auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
   for (const ConcreteMove &move : possibleMoves(system, state, inputs))
-    moves.insert(describeMove(move.movers, llvm::cantFail(replayMove(system, state, move))));
+    moves.insert(moveText(move.movers, llvm::cantFail(replayMove(system, state, move))));
   return moves;
 }
 
@@ -90,7 +69,7 @@ TEST(ProgramSystem, StepsAreThoseOfTheDefinitions) {
         continue;
       ASSERT_EQ(concreteSteps(system, state), replayedSteps(system, state))
           << "seed " << seed << "\n"
-          << example.describe() << describeMove({}, state);
+          << example.describe() << moveText({}, state);
       for (const SystemStep &step : stepsFrom(system, state.place))
         if (step.movers.front().first < system.components.size())
           ++stepKinds[static_cast<int>(

@@ -33,32 +33,14 @@ public:
   }
 
   ProgramAction read(llvm::StringRef channel, Term target) {
-    ProgramAction action;
-    action.kind = ActionKind::Read;
-    action.label = system.labels->intern(channel);
-    action.target = target->variable();
-    return action;
+    return ProgramAction::read(terms(), system.labels->intern(channel), system.variables[target->variable()],
+                               system.variables, target->variable());
   }
   ProgramAction write(llvm::StringRef channel, Term value) {
-    ProgramAction action;
-    action.kind = ActionKind::Write;
-    action.label = system.labels->intern(channel);
-    action.value = value;
-    return action;
+    return ProgramAction::write(system.labels->intern(channel), value);
   }
-  ProgramAction assign(Term target, Term value) {
-    ProgramAction action;
-    action.kind = ActionKind::Assign;
-    action.target = target->variable();
-    action.value = value;
-    return action;
-  }
-  ProgramAction when(Term condition) {
-    ProgramAction action;
-    action.kind = ActionKind::Constraint;
-    action.value = condition;
-    return action;
-  }
+  ProgramAction assign(Term target, Term value) { return ProgramAction::assignment(target->variable(), value); }
+  ProgramAction when(Term condition) { return ProgramAction::constraint(condition); }
   ProgramAction event(llvm::StringRef label) {
     ProgramAction action;
     action.label = system.labels->intern(label);

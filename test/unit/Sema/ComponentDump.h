@@ -117,6 +117,8 @@ private:
       return place(action.target) + " := " + own(*action.value);
     case DataAction::Kind::Constraint:
       return "[" + own(*action.value) + "]" + (action.isElse ? " else" : "");
+    default:
+      return "atomic";
     }
     return "";
   }
@@ -136,6 +138,9 @@ private:
       break;
     case Statement::Kind::Assert:
       os << "assert " << own(*s.condition);
+      break;
+    case Statement::Kind::Idle:
+      os << "idle";
       break;
     case Statement::Kind::Accept:
       os << "accept";

@@ -29,7 +29,7 @@ public:
 
   void definition(const ast::Definition &d) {
     using Kind = ast::Definition::Kind;
-    os << "(definition " << int(d.kind()) << ' ' << d.name.name << ' ';
+    os << "(definition " << int(d.kind()) << ' ' << d.name.name << (d.given ? " given " : " ");
     switch (d.kind()) {
     case Kind::Const:
       expr(llvm::cast<ast::ConstDefinition>(d).value);
@@ -76,23 +76,32 @@ public:
       os << '"' << llvm::cast<ast::ImportDefinition>(d).file.name << '"';
       break;
     case Kind::Include:
-      os << '"' << llvm::cast<ast::IncludeDefinition>(d).file.name << '"';
+      os << '"' << llvm::cast<ast::IncludeDefinition>(d).file.name << '"'
+         << llvm::cast<ast::IncludeDefinition>(d).isLibrary;
       break;
     case Kind::Channel: {
       const auto &c = llvm::cast<ast::ChannelDefinition>(d);
       list(c.names, [this](const ast::LabelElement *l) { label(l); });
       type(c.type);
+      expr(c.capacity);
+      os << c.lossy << c.duplicating << c.reordering;
       break;
     }
     case Kind::Component: {
       const auto &c = llvm::cast<ast::ComponentDefinition>(d);
       parameters(c.parameters);
       statements(c.items);
-      os << c.isAutomaton;
+      os << c.isAutomaton << c.crash.isValid();
       locals(c.locals);
       set(c.extension);
       break;
     }
+    case Kind::Struct:
+      list(llvm::cast<ast::StructDefinition>(d).members, [this](const ast::Declaration &m) { declaration(m); });
+      break;
+    case Kind::Function:
+      statement(llvm::cast<ast::FunctionDefinition>(d).function);
+      break;
     case Kind::Goal: {
       const auto &g = llvm::cast<ast::GoalDefinition>(d);
       os << int(g.goal) << ' ' << g.subject.name << ' ' << g.system.name << ' ' << g.property.name << ' '
@@ -159,8 +168,12 @@ private:
         expr(step.index);
       });
       break;
+    case Kind::List:
+      exprs(llvm::cast<ast::ListExpr>(e)->items);
+      break;
     case Kind::Call:
       os << llvm::cast<ast::CallExpr>(e)->callee.name;
+      label(llvm::cast<ast::CallExpr>(e)->label);
       expr(llvm::cast<ast::CallExpr>(e)->width);
       exprs(llvm::cast<ast::CallExpr>(e)->arguments);
       break;
@@ -255,7 +268,7 @@ private:
 
   void locals(llvm::ArrayRef<ast::LocalProcess> items) {
     list(items, [this](const ast::LocalProcess &local) {
-      os << "(local " << local.name.name << local.accepting << int(local.mark);
+      os << "(local " << local.name.name << local.accepting << int(local.mark) << local.idle;
       indices(local.indices);
       body(local.body);
       os << ')';
@@ -267,13 +280,15 @@ private:
     label(a.label);
     label(a.place);
     expr(a.value);
+    statement(a.statement);
     os << ')';
   }
 
   void type(const ast::TypeName &t) {
     os << "(t" << int(t.kind) << ' ' << t.name.name;
-    for (const ast::Expr *e : {t.width, t.low, t.high, t.size})
+    for (const ast::Expr *e : {t.width, t.low, t.high})
       expr(e);
+    exprs(t.sizes);
     os << ')';
   }
 
@@ -281,9 +296,8 @@ private:
     type(d.type);
     list(d.items, [this](const ast::Declarator &item) {
       os << item.name.name;
-      expr(item.size);
+      exprs(item.sizes);
       expr(item.initial);
-      exprs(item.cells);
     });
   }
 
@@ -314,7 +328,8 @@ private:
     case Kind::Function: {
       const auto *f = llvm::cast<ast::FunctionStatement>(s);
       type(f->result);
-      os << f->name.name;
+      os << f->name.name << f->isOperation;
+      expr(f->guard);
       list(f->formals, [this](const ast::Formal &formal) {
         type(formal.type);
         os << formal.name.name;
@@ -361,6 +376,16 @@ private:
       break;
     case Kind::Step:
       simple(llvm::cast<ast::StepStatement>(s)->step);
+      break;
+    case Kind::Atomic:
+      statement(llvm::cast<ast::AtomicStatement>(s)->body);
+      break;
+    case Kind::When:
+      expr(llvm::cast<ast::WhenStatement>(s)->condition);
+      statement(llvm::cast<ast::WhenStatement>(s)->step);
+      break;
+    case Kind::Idle:
+      statement(llvm::cast<ast::IdleStatement>(s)->marked);
       break;
     case Kind::Empty:
       break;

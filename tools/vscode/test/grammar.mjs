@@ -77,6 +77,13 @@ const checks = [
   ['component C { int x; while (x < 3) { c?x; } }', 'int', 'storage.type.fsp'],
   ['component C { int x; while (x < 3) { c?x; } }', 'while', 'keyword.control.fsp'],
   ['channel c : bits[8];', 'bits', 'storage.type.fsp'],
+  ['channel buffer : int buffer 2 lossy;', 'buffer', 'variable.other.fsp'],
+  ['channel buffer : int buffer 2 lossy;', 'lossy', 'storage.modifier.fsp'],
+  ['struct P { bool last; }', 'bool', 'storage.type.fsp'],
+  ['Ref f(int x) { return x; }', 'return', 'keyword.control.fsp'],
+  ['operation bool swap(Ref, Ref);', 'operation', 'keyword.control.fsp'],
+  ['component C { idle c?x; }', 'idle', 'keyword.control.fsp'],
+  ['component C { idle = true; }', 'idle', 'variable.other.fsp'],
   // Words of goals and components are names in FSP.
   ['P = (check -> repair -> while -> int -> P).', 'check', 'variable.other.fsp'],
   ['P = (check -> repair -> while -> int -> P).', 'repair', 'variable.other.fsp'],
@@ -96,7 +103,8 @@ assert.equal(scopeOf(after, 'while'), 'variable.other.fsp');
 const lexer = fs.readFileSync(path.join(here, '../../../grammar/TenonLexer.g4'), 'utf8');
 const reserved = [...lexer.matchAll(/^[A-Z]\w*\s*: '([a-z]+)' ;$/gm)].map((match) => match[1]);
 assert.ok(reserved.length > 20 && reserved.includes('deterministic'), String(reserved));
-const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').map((name) => name.trim().toLowerCase().replace(/type$/, ''));
+const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !name.includes('Mark'))
+  .map((name) => name.trim().toLowerCase().replace(/type$/, ''));
 assert.ok(contextual.includes('deadlockfree') && contextual.includes('bits'), String(contextual));
 const known = new Set(grammarText.match(/[a-z]+/g));
 for (const word of [...reserved, ...contextual]) {

@@ -1,0 +1,33 @@
+//===- tenon/Lower/SystemParts.h - The leaves of a system, one by one -----===//
+//
+// lowerSystem() in two halves, so that an assumption can take the place of a leaf in between.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_SYSTEMPARTS_H
+#define TENON_LOWER_SYSTEMPARTS_H
+
+#include "tenon/Lower/ProgramLowering.h"
+
+namespace tenon {
+
+/// A program for each leaf, with the labels and variables of its definition.
+struct SystemParts {
+  std::shared_ptr<TermContext> terms;
+  std::vector<Program> programs;
+};
+
+std::optional<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering,
+                                      const ProgramOptions &options = {});
+std::optional<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                       const ProgramOptions &options = {});
+
+/// Whether a user means this leaf by the name: its own, that of its definition, or that of a composite around it.
+bool isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model);
+
+/// printProgram() of a part, for a text that has the channels and operations of the model.
+std::string printPart(Program part, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_SYSTEMPARTS_H

@@ -1,0 +1,33 @@
+//===- AtomicSteps.h - Statements as one step -----------------------------===//
+//
+// Statements are run on terms instead of values. Ways that a condition has parted are joined again by conditional
+// terms, so there is one step for each communication, branch of a `select` and exit, however many `if`s there are.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_ATOMICSTEPS_H
+#define TENON_LIB_LOWER_ATOMICSTEPS_H
+
+#include "DataTerms.h"
+
+#include "tenon/Sema/Model.h"
+
+namespace tenon {
+
+/// One transition of those that an `atomic` block stands for.
+struct AtomicStep {
+  ProgramAction action;
+  Statement::Kind exit = Statement::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
+  const DataAction *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
+};
+
+/// The steps of an action, after which `test` has to have the value `outcome` unless it is null. `variables` are those
+/// of the component, followed by its temporaries. There are no steps if `problem` is set: a way has two communications,
+/// or a loop has no bound.
+std::vector<AtomicStep> atomicSteps(const DataAction &action, const DataExpr *test, bool outcome, const Model &model,
+                                    const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
+                                    TermContext &terms, std::optional<Diagnostic> &problem);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_ATOMICSTEPS_H
