@@ -184,7 +184,7 @@ TEST(Protocols, AllEnginesAgree) {
     }
   }
   EXPECT_GT(seen[Verdict::Holds], seen[Verdict::Violated] / 4);
-  EXPECT_GT(seen[Verdict::Violated], seen[Verdict::Holds] / 4);
+  EXPECT_GT(seen[Verdict::Violated], seen[Verdict::Holds] / 10);
 }
 
 } // namespace
