@@ -22,7 +22,7 @@ void AssumptionEncoding::addState() {
     if (!variables.live.empty()) {
       variables.live.push_back(solver.addVariable());
       if (!variables.targets.empty())
-        addTargets(variables, s);
+        variables.addTargets(solver, s);
     }
   for (uint32_t set = 0; set < sets.size(); ++set)
     for (bool isNeeded : {true, false})
@@ -41,15 +41,15 @@ void AssumptionEncoding::addState() {
 }
 
 /// Transitions from and to state s, the last.
-void AssumptionEncoding::addTargets(LetterVariables &variables, uint32_t s) {
-  variables.targets.emplace_back();
+void LetterVariables::addTargets(SatSolver &solver, uint32_t s) {
+  targets.emplace_back();
   for (uint32_t from = 0; from <= s; ++from)
     for (uint32_t to = from == s ? 0 : s; to <= s; ++to) {
       SatLiteral target = solver.addVariable();
-      solver.addClause({~target, variables.live[from]});
-      for (SatLiteral other : variables.targets[from])
+      solver.addClause({~target, live[from]});
+      for (SatLiteral other : targets[from])
         solver.addClause({~target, ~other});
-      variables.targets[from].push_back(target);
+      targets[from].push_back(target);
     }
 }
 
@@ -59,19 +59,18 @@ void AssumptionEncoding::demandTarget(const LetterVariables &variables, uint32_t
   solver.addClause(clause);
 }
 
-void AssumptionEncoding::useLetter(Action letter) {
-  std::vector<SatLiteral> &live = letters[letter].live;
+void LetterVariables::use(SatSolver &solver, uint32_t states) {
   while (live.size() < states)
     live.push_back(solver.addVariable());
 }
 
 void AssumptionEncoding::continueLetter(Action letter) {
-  useLetter(letter);
+  letters[letter].use(solver, states);
   LetterVariables &variables = letters[letter];
   if (!variables.targets.empty())
     return;
   for (uint32_t s = 0; s < states; ++s)
-    addTargets(variables, s);
+    variables.addTargets(solver, s);
   for (uint32_t s = 0; s < states; ++s)
     demandTarget(variables, s);
 }
@@ -81,7 +80,7 @@ void AssumptionEncoding::useSet(uint32_t set, bool isNeeded) {
   if (!literals.empty() || sample.letterSet(set).empty())
     return;
   for (Action letter : sample.letterSet(set))
-    useLetter(letter);
+    letters[letter].use(solver, states);
   while (literals.size() < states)
     addSetState(set, isNeeded);
 }

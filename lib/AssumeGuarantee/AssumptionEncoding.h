@@ -19,6 +19,15 @@ struct Conjecture {
   uint32_t target(uint32_t state, Action letter) const { return next[size_t(state) * letterCount + letter - 1]; }
 };
 
+/// The transitions with one letter, as variables of a solver.
+struct LetterVariables {
+  std::vector<SatLiteral> live;                 ///< By state; empty if there is nothing to be said of the letter yet.
+  std::vector<std::vector<SatLiteral>> targets; ///< By state and target; empty if it leads to no node.
+
+  void use(SatSolver &solver, uint32_t states);
+  void addTargets(SatSolver &solver, uint32_t s);
+};
+
 /// The automata with a given number of states that agree with a sample, as clauses of one solver: nodes, letters and
 /// states are only added.
 ///
@@ -46,18 +55,12 @@ public:
   const SatSolver &sat() const { return solver; }
 
 private:
-  struct LetterVariables {
-    std::vector<SatLiteral> live;                 ///< By state; empty if there is nothing to be said of the letter yet.
-    std::vector<std::vector<SatLiteral>> targets; ///< By state and target; empty if it leads to no node.
-  };
   struct LetterSetVariables {
     std::vector<SatLiteral> needs, refuses; ///< By state; empty if not in use.
   };
 
-  void useLetter(Action letter);
   void continueLetter(Action letter);
   void useSet(uint32_t set, bool isNeeded);
-  void addTargets(LetterVariables &variables, uint32_t s);
   void addSetState(uint32_t set, bool isNeeded);
   void addNode(Sample::NodeId node);
   void addNodeState(Sample::NodeId node, uint32_t s);

@@ -9,8 +9,6 @@
 #include "CircularEncoding.h"
 
 #include <algorithm>
-#include <cassert>
-#include <set>
 
 namespace tenon {
 

@@ -7,9 +7,7 @@
 
 #include "tenon/Lts/Compose.h"
 #include "tenon/Lts/LegalLanguage.h"
-#include "tenon/Lts/Minimize.h"
 
-#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -291,12 +289,6 @@ AssumptionResult AssumptionLearning::run() {
   }
   result.membershipQueries = learner->statistics().membershipQueries + earlierQueries;
   return std::move(result);
-}
-
-AssumptionResult learnAssumption(const AssumptionProblem &problem, const LearningOptions &options,
-                                 const Budget &budget) {
-  LtsRef covered = borrow(problem.covered);
-  return learnAssumption(problem.checked, covered, problem.interface, options, budget);
 }
 
 AssumptionResult learnAssumption(const Lts &checked, ArrayRef<LtsRef> covered, const Alphabet &interface,

@@ -14,23 +14,6 @@ namespace tenon {
 
 using Kind = MembershipConstraint::Kind;
 
-std::string describe(const MembershipConstraint &constraint, const Alphabet &letters) {
-  std::string text;
-  if (constraint.kind == Kind::Contains || constraint.kind == Kind::Excludes) {
-    text = constraint.kind == Kind::Contains ? "+(<" : "-(<";
-    for (Action letter : constraint.word)
-      text += (text.size() == 3 ? "" : ",") + letters.text(letter).str();
-    return text + ">," + std::to_string(constraint.side + 1) + ")";
-  }
-  for (const MembershipConstraint &part : constraint.parts) {
-    bool isAtom = part.kind == Kind::Contains || part.kind == Kind::Excludes;
-    if (!text.empty())
-      text += constraint.kind == Kind::All ? " /\\ " : " \\/ ";
-    text += isAtom ? describe(part, letters) : "(" + describe(part, letters) + ")";
-  }
-  return text;
-}
-
 //===----------------------------------------------------------------------===//
 // Languages
 //===----------------------------------------------------------------------===//

@@ -55,10 +55,6 @@ private:
     std::vector<SatLiteral> is;
     std::vector<std::pair<Action, NodeId>> children; ///< Sorted.
   };
-  struct Letter {
-    std::vector<SatLiteral> live;
-    std::vector<std::vector<SatLiteral>> targets;
-  };
 
   NodeId find(llvm::ArrayRef<Action> word);
   NodeId addNode(NodeId parent, Action letter);
@@ -66,13 +62,11 @@ private:
   void fix(NodeId node, bool isIn);
   void materialize(NodeId node);
   void addState();
-  void useLetter(Action letter);
   void continueLetter(Action letter);
-  void addTargets(Letter &letter, uint32_t s);
   void addNodeState(NodeId node, uint32_t s);
   void addLeafState(NodeId node, uint32_t s);
   void addStep(NodeId node, uint32_t from, uint32_t to);
-  void demandTarget(const Letter &letter, uint32_t s, uint32_t states);
+  void demandTarget(const LetterVariables &letter, uint32_t s, uint32_t states);
   void demandState(NodeId node, uint32_t states);
   bool isKnown(NodeId node, bool isIn) const { return nodes[node].accepted == (isIn ? truth : ~truth); }
   bool conflict(NodeId a, NodeId b) const;
@@ -81,7 +75,7 @@ private:
   Action letterCount;
   SatLiteral truth;
   uint32_t states = 0;
-  std::vector<Letter> variables;
+  std::vector<LetterVariables> variables;
   std::vector<Node> nodes;
   std::vector<std::optional<SatLiteral>> guards; ///< By number of states.
 };
@@ -106,7 +100,7 @@ NodeId SideEncoding::addNode(NodeId parent, Action letter) {
   nodes.push_back({parent, letter, ~truth, {}, {}});
   std::vector<std::pair<Action, NodeId>> &children = nodes[parent].children;
   children.insert(std::lower_bound(children.begin(), children.end(), std::pair(letter, NodeId(0))), {letter, node});
-  useLetter(letter);
+  variables[letter].use(solver, states);
   if (isKnown(parent, false))
     return node;
   SatLiteral accepted = solver.addVariable();
@@ -197,11 +191,11 @@ void SideEncoding::addStep(NodeId id, uint32_t from, uint32_t to) {
 
 void SideEncoding::addState() {
   uint32_t s = states++;
-  for (Letter &letter : variables)
+  for (LetterVariables &letter : variables)
     if (!letter.live.empty()) {
       letter.live.push_back(solver.addVariable());
       if (!letter.targets.empty())
-        addTargets(letter, s);
+        letter.addTargets(solver, s);
     }
   // Predecessors come before their successors.
   for (NodeId id = 0; id < nodes.size(); ++id) {
@@ -219,39 +213,20 @@ void SideEncoding::addState() {
   }
 }
 
-void SideEncoding::useLetter(Action letter) {
-  std::vector<SatLiteral> &live = variables[letter].live;
-  while (live.size() < states)
-    live.push_back(solver.addVariable());
-}
-
 void SideEncoding::continueLetter(Action action) {
-  useLetter(action);
-  Letter &letter = variables[action];
+  variables[action].use(solver, states);
+  LetterVariables &letter = variables[action];
   if (!letter.targets.empty())
     return;
   for (uint32_t s = 0; s < states; ++s)
-    addTargets(letter, s);
+    letter.addTargets(solver, s);
   for (uint32_t k = 0; k < guards.size(); ++k)
     if (guards[k])
       for (uint32_t s = 0; s < k; ++s)
         demandTarget(letter, s, k);
 }
 
-/// Transitions from and to state s, the last.
-void SideEncoding::addTargets(Letter &letter, uint32_t s) {
-  letter.targets.emplace_back();
-  for (uint32_t from = 0; from <= s; ++from)
-    for (uint32_t to = from == s ? 0 : s; to <= s; ++to) {
-      SatLiteral target = solver.addVariable();
-      solver.addClause({~target, letter.live[from]});
-      for (SatLiteral other : letter.targets[from])
-        solver.addClause({~target, ~other});
-      letter.targets[from].push_back(target);
-    }
-}
-
-void SideEncoding::demandTarget(const Letter &letter, uint32_t s, uint32_t count) {
+void SideEncoding::demandTarget(const LetterVariables &letter, uint32_t s, uint32_t count) {
   std::vector<SatLiteral> clause{~*guards[count], ~letter.live[s]};
   clause.insert(clause.end(), letter.targets[s].begin(), letter.targets[s].begin() + count);
   solver.addClause(clause);
@@ -274,7 +249,7 @@ SatLiteral SideEncoding::guard(uint32_t count) {
   if (guards[count])
     return *guards[count];
   guards[count] = solver.addVariable();
-  for (const Letter &letter : variables)
+  for (const LetterVariables &letter : variables)
     if (!letter.targets.empty())
       for (uint32_t s = 0; s < count; ++s)
         demandTarget(letter, s, count);
@@ -320,7 +295,7 @@ Conjecture SideEncoding::conjecture(uint32_t count) const {
   Conjecture result{count, letterCount, {}};
   for (uint32_t s = 0; s < count; ++s)
     for (Action action = 1; action <= letterCount; ++action) {
-      const Letter &letter = variables[action];
+      const LetterVariables &letter = variables[action];
       uint32_t target = Conjecture::Refused;
       if (!letter.live.empty() && solver.value(letter.live[s]))
         target = s;

@@ -6,7 +6,6 @@
 
 #include "tenon/Check/Certify.h"
 #include "tenon/Lts/Formats.h"
-#include "tenon/Lts/Interpreter.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -4,6 +4,7 @@
 
 #include "AssumptionEncoding.h"
 #include "PremiseSearch.h"
+#include "Projection.h"
 #include "ViolationSearch.h"
 
 #include <cassert>
@@ -34,7 +35,6 @@ private:
   void search(Sample &sample, AssumptionEncoding &encoding);
   bool solve(const Sample &sample, AssumptionEncoding &encoding);
   bool grow(AssumptionEncoding &encoding);
-  Lts assumption(const Conjecture &conjecture) const;
   void showProgress(const AssumptionEncoding &encoding) const {
     budget.proofProgress({encoding.stateCount(), letters.size(), result.iterations, 0});
   }
@@ -88,7 +88,7 @@ void SeparatingSearch::search(Sample &sample, AssumptionEncoding &encoding) {
     if (result.limit != Budget::Limit::None)
       return;
     if (uncovered.empty() && illegal.empty()) {
-      result.assumption = assumption(conjecture);
+      result.assumption = conjectureLts(conjecture, problem.interface).renamed("A");
       return;
     }
     // A conjecture makes no mistake about nodes, so there is a new state or word in each.
@@ -131,16 +131,6 @@ bool SeparatingSearch::grow(AssumptionEncoding &encoding) {
   encoding.addState();
   showProgress(encoding);
   return true;
-}
-
-Lts SeparatingSearch::assumption(const Conjecture &conjecture) const {
-  LtsBuilder builder(problem.interface);
-  builder.reserveStates(conjecture.stateCount);
-  for (uint32_t s = 0; s < conjecture.stateCount; ++s)
-    for (Action letter : letters)
-      if (uint32_t target = conjecture.target(s, letter); target != Conjecture::Refused)
-        builder.addAction(s, letter, target);
-  return builder.build("A");
 }
 
 } // namespace

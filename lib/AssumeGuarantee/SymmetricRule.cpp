@@ -2,8 +2,6 @@
 
 #include "SymmetricRule.h"
 
-#include "tenon/Check/Certify.h"
-
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 

@@ -12,6 +12,7 @@
 #include "tenon/Check/Lasso.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
 
 #include <functional>
 
@@ -20,9 +21,13 @@ namespace tenon {
 /// On positions of runs, each a configuration with fluents, or with what subformulas are true.
 static constexpr size_t MaxPositions = 10 * MaxCertifiedConfigurations;
 
-std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget) {
+std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget,
+                                   uint64_t maxMoves) {
   Interpreter interpreter(network);
-  std::set<Configuration> seen{interpreter.initial()};
+  llvm::StringSet<llvm::BumpPtrAllocator> seen;
+  auto isNew = [&](const Configuration &c) {
+    return seen.insert(llvm::StringRef(reinterpret_cast<const char *>(c.data()), c.size() * sizeof(StateId))).second;
+  };
   std::deque<Configuration> queue{interpreter.initial()};
   for (uint64_t count = 0; !queue.empty(); ++count) {
     if (count % 256 == 0 && budget.exceeded() != Budget::Limit::None)
@@ -30,13 +35,16 @@ std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome
     Configuration c = std::move(queue.front());
     queue.pop_front();
     std::vector<Interpreter::Move> moves = interpreter.moves(c);
+    if (moves.size() > maxMoves)
+      return std::nullopt;
+    maxMoves -= moves.size();
     if (outcome == ReplayOutcome::Deadlock && moves.empty() && interpreter.outcome(c) == outcome)
       return false;
     for (Interpreter::Move &move : moves) {
       bool isError = isInError(move.target);
       if (isError && outcome == ReplayOutcome::Error)
         return false;
-      if (!isError && seen.insert(move.target).second)
+      if (!isError && isNew(move.target))
         queue.push_back(std::move(move.target));
     }
   }

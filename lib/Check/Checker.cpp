@@ -251,7 +251,7 @@ CheckResult Checker::searchResult(CheckKind kind, const Network &network, const 
       return result;
     setCertified(result,
                  certifyAbsence(network, kind == CheckKind::Deadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error,
-                                lowering.theBudget()));
+                                lowering.theBudget(), options.maxCertifiedMoves));
   }
   return result;
 }
@@ -281,7 +281,8 @@ void Checker::diagnose() {
 
 std::vector<CheckResult> Checker::run() {
   const Model &model = lowering.theModel();
-  compileEverything();
+  if (options.review)
+    compileEverything();
   Review review(lowering, options);
   std::vector<CheckResult> all;
   auto answer = [&](const Goal *goal, const Target *target) {

@@ -310,9 +310,6 @@ bool EnvironmentView::isComplete() const {
 std::string EnvironmentView::text(Term term) const {
   return builder->text(term);
 }
-Term EnvironmentView::original(Term term) const {
-  return builder->graph.view().original(term);
-}
 LabelId EnvironmentView::systemLabel(uint32_t label) const {
   return builder->labelOf[label];
 }

@@ -9,22 +9,11 @@
 
 #include "tenon/Check/Buchi.h"
 #include "tenon/Lower/Ltl.h"
+#include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 
 namespace tenon {
-
-/// Strongly connected components of a graph of `count` nodes, numbered such that edges lead to the same or to a lower
-/// number. `trivial` components have one node and no cycle.
-struct Components {
-  std::vector<uint32_t> of;
-  std::vector<bool> trivial;
-  uint32_t count() const { return static_cast<uint32_t>(trivial.size()); }
-};
-
-/// `edge(node, i)` is the i-th successor of a node, or nullopt if it has no more. Tarjan's algorithm, without
-/// recursion.
-Components findComponents(uint32_t count, llvm::function_ref<std::optional<uint32_t>(uint32_t node, size_t i)> edge);
 
 struct LetterBuchi {
   struct Edge {

@@ -218,17 +218,6 @@ CheckResult Checker::progressResult(const Network &network, const ProgressRequir
 // Temporal formulas
 //===----------------------------------------------------------------------===//
 
-static void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels) {
-  append_range(labels, formula.labels);
-  if (formula.op == TemporalFormula::Op::Fluent) {
-    append_range(labels, model.fluents[formula.fluent].starting);
-    append_range(labels, model.fluents[formula.fluent].ending);
-  }
-  for (const TemporalFormula *operand : {formula.lhs.get(), formula.rhs.get()})
-    if (operand)
-      collectLabels(model, *operand, labels);
-}
-
 /// Where the assertion names the label; at least its own name.
 static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowering &lowering) {
   DenseMap<LabelId, SMRange> places;

@@ -5,7 +5,6 @@
 #include "tenon/Program/TraceFormula.h"
 
 #include "Enabling.h"
-#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

@@ -2,8 +2,6 @@
 
 #include "SystemActions.h"
 
-#include "tenon/Support/LabelSets.h"
-
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -106,18 +104,6 @@ std::vector<LabelId> SystemActions::shifted(StringRef name) const {
         append_range(found, named((name.take_front(at) + Twine(index + step) + name.substr(at + part.size())).str()));
   }
   return found;
-}
-
-std::string SystemActions::describe(ArrayRef<LabelId> labels) const {
-  constexpr size_t Line = 100;
-  std::vector<std::string> names;
-  for (LabelId label : labels)
-    names.push_back(nameOf(label).str());
-  llvm::sort(names, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
-  names.erase(llvm::unique(names), names.end());
-  for (size_t shown = names.size();; shown /= 2)
-    if (std::string text = compactSet(ArrayRef(names).take_front(shown)); text.size() <= Line || shown == 1)
-      return shown == names.size() ? text : text + " and " + std::to_string(names.size() - shown) + " more";
 }
 
 std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {

@@ -5,6 +5,7 @@
 
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lts/LabelSpelling.h"
+#include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -45,7 +46,7 @@ public:
   std::vector<LabelId> shifted(llvm::StringRef name) const;
 
   /// `p[1..2].enter`, shortened if it would fill more than a line.
-  std::string describe(llvm::ArrayRef<LabelId> labels) const;
+  std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
   /// `the system does p[1..2].enter`, for labels that it does not have; empty if nothing resembles them.
   std::string describeLikely(llvm::ArrayRef<LabelId> absent) const;
   /// Why a property has seen nothing: `MUTEX watches enter, but the system does p[1..2].enter`.

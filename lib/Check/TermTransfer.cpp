@@ -2,8 +2,6 @@
 
 #include "TermTransfer.h"
 
-#include "tenon/Program/LinearForm.h"
-
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
 

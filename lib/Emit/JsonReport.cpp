@@ -205,6 +205,15 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     json.attributeArray("remarks", [&] { writeNames(json, report.remarks); });
     json.attribute("source", utf8(report.source));
     json.attribute("diff", utf8(report.diff));
+    json.attributeArray("alternatives", [&] {
+      for (const RepairReport::Alternative &alternative : report.alternatives)
+        json.object([&] {
+          writeNames(json, "changes", alternative.changes);
+          writeNames(json, "costs", alternative.costs);
+          json.attribute("source", utf8(alternative.source));
+          json.attribute("diff", utf8(alternative.diff));
+        });
+    });
   });
 }
 
@@ -247,6 +256,8 @@ static void writeResult(json::OStream &json, const CheckResult &result, StringRe
       writeTerminalSets(json, result);
     if (result.interface)
       writeInterface(json, *result.interface);
+    if (result.kind == CheckKind::Equivalence && !result.notes.empty())
+      writeNames(json, "costs", result.notes);
     if (result.repair)
       writeRepair(json, *result.repair);
     if (!result.assumptions.empty())

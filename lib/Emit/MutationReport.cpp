@@ -3,7 +3,7 @@
 #include "tenon/Emit/MutationReport.h"
 
 #include "tenon/Config/Version.h"
-#include "tenon/Repair/SourceRepair.h"
+#include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -21,174 +21,178 @@ static std::string count(size_t number, StringRef what) {
   return std::to_string(number) + " " + what.str() + (number == 1 ? "" : "s");
 }
 
-MutationReport reportOf(const seq::Program &program, const MutationRepairResult &result,
-                        ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
-                        const Budget &budget) {
-  MutationReport report{program, result, files, options.maxSize, options.maxRepairs == 1};
-  report.bound = options.bound;
-  if (result.limit != Budget::Limit::None)
-    report.limit = budget.describe(result.limit);
-  return report;
-}
-
-MutationReport reportOf(const ComponentMutationResult &result, const seq::MutationRepairOptions &options,
-                        const Budget &budget) {
-  MutationReport report = reportOf(result.sites, result.result, result.source, options, budget);
-  if (report.limit.empty())
-    report.limit = result.reason;
-  report.system = result.question.system;
-  report.property = result.question.aim();
-  report.component = result.question.component;
-  report.statement = result.question.statement();
-  report.texts = result.texts;
-  report.trivial = result.trivial;
-  return report;
-}
-
-std::vector<std::string> textsOf(const MutationReport &report, size_t repair) {
-  if (report.isComponent())
-    return {report.texts[repair]};
-  std::vector<std::string> texts = report.result.repairs[repair].written.texts;
-  if (texts.empty())
-    texts = applyRepair(report.program, report.result.mutations, report.result.repairs[repair], report.files);
-  return texts;
-}
-
-std::string diffOf(const MutationReport &report, size_t repair) {
-  std::vector<std::string> texts = textsOf(report, repair);
-  std::string result;
-  for (size_t i = 0; i < report.files.size(); ++i)
-    result += unifiedDiff(report.files[i].text, texts[i], report.files[i].name);
-  return result;
-}
-
-/// `prog.c:4, prog.c:7`
-static std::vector<std::string> placesOf(const MutationReport &report, ArrayRef<seq::UnitId> units) {
-  std::vector<std::string> places;
-  for (seq::UnitId unit : units) {
-    auto line = seq::lineOf(report.program.units[unit].range.Start, report.files);
-    std::string place = line ? report.files[line->first].name + ":" + std::to_string(line->second) : "?";
-    if (!is_contained(places, place))
-      places.push_back(place);
-  }
-  return places;
-}
-
-static std::vector<std::string> placesOf(const MutationReport &report, const seq::Patch &patch) {
-  std::vector<seq::UnitId> units;
-  for (size_t mutation : patch)
-    units.push_back(report.result.mutations[mutation].unit);
-  return placesOf(report, units);
+/// `prog.c:4`
+static void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
+  if (std::string place = (file + ":" + Twine(line)).str(); !is_contained(places, place))
+    places.push_back(place);
 }
 
 /// What a refuted candidate changes, in a line.
-static std::string changesOf(const MutationReport &report, const seq::Patch &patch) {
-  if (patch.empty())
-    return report.isComponent() ? report.component : "the program";
-  std::string result;
+static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation> mutations, const seq::Patch &patch,
+                             ArrayRef<seq::SourceFile> files) {
+  std::vector<std::string> changes;
   for (size_t mutation : patch) {
-    SmallVector<StringRef, 2> all;
-    const seq::Expr &site = report.program.expr(report.result.mutations[mutation].site);
-    seq::ProgramRepair one;
-    one.patch = {mutation};
-    one.constants.assign(report.result.mutations.size(), seq::Number(0));
-    auto line = seq::lineOf(site.source.range.Start, report.files);
-    result += result.empty() ? "" : "; ";
-    if (!line) {
-      result += "?";
+    std::string &change = changes.emplace_back("?");
+    auto line = seq::lineOf(program.expr(mutations[mutation].site).source.range.Start, files);
+    if (!line)
       continue;
-    }
-    std::string after = applyRepair(report.program, report.result.mutations, one, report.files)[line->first];
-    auto lineText = [&](StringRef text) {
-      StringRef rest = text;
-      for (unsigned i = 1; i < line->second; ++i)
-        rest = rest.split('\n').second;
-      return rest.split('\n').first.trim().str();
-    };
-    result += std::to_string(line->second) + ": " + lineText(after);
-    if (report.result.mutations[mutation].kind == seq::Mutation::Kind::Unknown)
-      result += " (or any other number)";
+    std::string after = applyRepair(program, mutations, {{mutation}, std::vector(mutations.size(), seq::Number(0))},
+                                    files)[line->first];
+    StringRef rest = after;
+    for (unsigned i = 1; i < line->second; ++i)
+      rest = rest.split('\n').second;
+    change = std::to_string(line->second) + ": " + rest.split('\n').first.trim().str();
+    if (mutations[mutation].kind == seq::Mutation::Kind::Unknown)
+      change += " (or any other number)";
   }
-  return result;
+  return patch.empty() ? "the program" : join(changes, "; ");
 }
 
-static StringRef verdictText(const MutationRepairResult &result) {
-  switch (result.verdict) {
-  case RepairVerdict::Correct:
-  case RepairVerdict::Repaired:
-    return "holds";
-  case RepairVerdict::None:
-    return "violated";
-  case RepairVerdict::Unknown:
-    return "unknown";
+/// What is known of other repairs than those that were found.
+static std::string othersOf(const MutationReport &report, const seq::MutationRepairOptions &options,
+                            const std::string &limit) {
+  bool isNone = report.repairs.empty();
+  if (report.isComplete)
+    return isNone ? "no repair: there is none of any size" : "; there are no others of any size";
+  if (!isNone && report.repairs.size() == options.maxRepairs)
+    return "; there may be others";
+  std::string text = isNone ? "no repair found" : "; others are possible";
+  if (report.finishedSize)
+    text = formatv(isNone ? "no repair with at most {0}" : "; there are no others with at most {0}",
+                   count(report.finishedSize, "change"));
+  if (!limit.empty())
+    text += "; " + limit;
+  if (report.statistics.undecided)
+    text += "; " + count(report.statistics.undecided, "candidate") + " undecided";
+  if (report.statistics.unwritten)
+    text += "; " + count(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
+  if (report.trivial && isNone)
+    text += "; " + count(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
+  return text;
+}
+
+MutationReport reportOf(const seq::Program &program, const MutationRepairResult &result,
+                        ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
+                        const Budget &budget) {
+  MutationReport report;
+  report.files = files;
+  report.system = program.functions[program.entry].name;
+  if (result.verdict != RepairVerdict::Unknown)
+    report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
+  report.isComplete = result.isComplete;
+  report.finishedSize = result.finishedSize;
+  report.statistics = result.statistics;
+  auto placesOf = [&](const auto &units) {
+    std::vector<std::string> places;
+    for (seq::UnitId unit : units)
+      if (auto line = seq::lineOf(program.units[unit].range.Start, files))
+        addPlace(places, files[line->first].name, line->second);
+    return places;
+  };
+  for (const seq::ProgramRepair &repair : result.repairs) {
+    std::vector<std::string> texts =
+        repair.written.texts.empty() ? applyRepair(program, result.mutations, repair, files) : repair.written.texts;
+    std::string diff;
+    for (auto [file, text] : zip(files, texts))
+      diff += unifiedDiff(file.text, text, file.name);
+    auto places = placesOf(map_range(repair.patch, [&](size_t mutation) { return result.mutations[mutation].unit; }));
+    report.repairs.push_back(
+        {repair.patch.size(), repair.sameRuns, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
   }
-  return "unknown";
+  for (const seq::Refutation &one : result.refutations)
+    report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
+  if (result.hasCuts && report.verdict == Verdict::Holds)
+    report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
+  if (result.verdict == RepairVerdict::Correct)
+    report.summary = "no assertion fails" + report.summary + ": nothing to repair";
+  else
+    report.summary +=
+        othersOf(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));
+  return report;
+}
+
+Expected<MutationReport> reportMutations(StringRef text, StringRef file, const RepairQuestion &question,
+                                         const RepairSettings &settings, const seq::MutationRepairOptions &options,
+                                         const Budget &budget) {
+  Budget::Clock::time_point start = Budget::Clock::now();
+  Expected<RepairSearchResult> found = searchMutations(text, file, question, settings, options, budget);
+  if (!found)
+    return found.takeError();
+  MutationReport report;
+  report.files = {{file.str(), text}};
+  report.system = question.system;
+  report.property = question.aim();
+  report.component = !found->repairs.empty()       ? found->repairs.front().changes.front().definition
+                     : found->editable.size() == 1 ? found->editable.front()
+                                                   : question.system;
+  report.trivial = found->trivial;
+  report.finishedSize = found->triedAll && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
+  if (options.explain && found->triedAll && !found->suspects.empty()) {
+    report.refuted.push_back({report.component, {}});
+    for (unsigned line : found->suspects)
+      addPlace(report.refuted.back().places, file, line);
+  }
+  for (const FoundRepair &repair : found->repairs) {
+    auto whole = [](double runs) { return static_cast<size_t>(std::min(runs, 1e18)); };
+    report.repairs.push_back({repair.changes.size(),
+                              whole(repair.runs.kept),
+                              whole(repair.runs.kept + repair.runs.lost),
+                              "",
+                              repair.text,
+                              unifiedDiff(text, repair.text, file),
+                              {},
+                              repair.costs});
+    for (const FoundRepair::Change &change : repair.changes)
+      addPlace(report.repairs.back().places, file, change.line);
+  }
+  seq::MutationStatistics &statistics = report.statistics;
+  statistics.units = found->editable.size();
+  statistics.mutations = statistics.candidates = found->candidates;
+  statistics.refutedByRuns = found->replayed;
+  statistics.solverCalls = found->proved;
+  statistics.undecided = found->undecided;
+  statistics.seconds = statistics.secondsToFirst = std::chrono::duration<double>(Budget::Clock::now() - start).count();
+  std::string limit = found->asWritten.verdict == Verdict::Unknown ? found->asWritten.reason : "";
+  if (budget.exceeded() != Budget::Limit::None)
+    limit = budget.describe(budget.exceeded());
+  report.isComplete = found->asWritten.verdict == Verdict::Holds;
+  if (report.isComplete || !report.repairs.empty())
+    report.verdict = Verdict::Holds;
+  else if (limit.empty() && !found->undecided)
+    report.verdict = found->asWritten.verdict;
+  report.summary = report.isComplete ? question.statement() + ": nothing to repair" : othersOf(report, options, limit);
+  return report;
 }
 
 /// What was found in all. `isFirst`: only the first repair is shown.
 static std::string summary(const MutationReport &report, bool isFirst = false) {
-  const MutationRepairResult &result = report.result;
-  std::string bound =
-      result.hasCuts ? " where loops are entered at most " + std::to_string(report.bound) + " times" : "";
-  if (!report.vacuity.empty())
-    return report.vacuity;
-  if (result.verdict == RepairVerdict::Correct && report.isComponent())
-    return report.statement + ": nothing to repair";
-  if (result.verdict == RepairVerdict::Correct)
-    return "no assertion fails" + bound + ": nothing to repair";
-  std::string text;
-  if (result.repairs.empty())
-    text = result.verdict == RepairVerdict::None ? "no repair" : "no repair found";
-  else
-    text = count(result.repairs.size(), "repair") +
-           (isFirst && result.repairs.size() > 1 ? ", the first as a diff" : "") + bound;
-  if (result.isComplete)
-    return text + (result.repairs.empty() ? ": there is none of any size" : "; there are no others of any size");
-  if (report.first && !result.repairs.empty())
-    return text + "; there may be others";
-  std::string size = "with at most " + count(result.finishedSize, "change");
-  if (!result.finishedSize)
-    text += "; others are possible";
-  else
-    text += isFirst ? "; there are no others " + size : "; all " + size + " are here";
-  if (result.finishedSize && result.repairs.empty())
-    text = "no repair " + size;
-  if (!report.limit.empty())
-    text += "; " + report.limit;
-  if (result.statistics.undecided)
-    text += "; " + count(result.statistics.undecided, "candidate") + " undecided";
-  if (result.statistics.unwritten)
-    text += "; " + count(result.statistics.unwritten, "other") + " cannot be written where it would have to stand";
-  if (report.trivial)
-    text += "; " + count(report.trivial, "candidate") + (report.trivial == 1 ? " leaves" : " leave") +
-            " too little of " + report.component + " (--allow-trivial takes " + (report.trivial == 1 ? "it)" : "them)");
-  return text;
+  size_t repairs = report.repairs.size();
+  return (repairs ? count(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
+         report.summary;
 }
 
 /// Which component is repaired for what; and candidates that were refuted, if they are to be explained.
 static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream &os) {
   if (report.isComponent() && !isQuiet)
     os << report.system << "  repair " << report.component << " for " << report.property << "  "
-       << (report.vacuity.empty() ? verdictText(report.result) : "vacuous") << '\n';
-  for (const seq::Refutation &refutation : report.result.refutations)
-    os << "refuted: " << changesOf(report, refutation.patch) << "\n  must change one of "
-       << join(placesOf(report, refutation.locations), ", ") << '\n';
+       << (report.isVacuous ? "vacuous" : verdictName(report.verdict)) << '\n';
+  for (const MutationReport::Refuted &refuted : report.refuted)
+    os << "refuted: " << refuted.changes << "\n  must change one of " << join(refuted.places, ", ") << '\n';
 }
 
 /// `repair 1: 2 changes, 68 of 68 passing runs as before`
-static void writeTitle(size_t number, const seq::ProgramRepair &repair, raw_ostream &os) {
-  os << "repair " << number << ": " << count(repair.patch.size(), "change") << ", " << repair.sameRuns << " of "
-     << count(repair.runs, "passing run") << " as before"
-     << (repair.written.cut.empty() ? "" : "; " + repair.written.cut) << '\n';
+static void writeTitle(size_t number, const MutationReport::Repair &repair, raw_ostream &os) {
+  os << "repair " << number << ": " << count(repair.size, "change") << ", " << repair.sameRuns << " of "
+     << count(repair.runs, "passing run") << " as before" << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
+  for (const std::string &cost : repair.costs)
+    os << "  but: " << cost << '\n';
 }
 
 static void writeStatistics(const MutationReport &report, raw_ostream &os) {
-  const seq::MutationStatistics &statistics = report.result.statistics;
+  const seq::MutationStatistics &statistics = report.statistics;
   if (report.isComponent()) {
-    os << formatv("{0} units, {1} mutations; {2} candidates, {3} refuted by known runs, {4} checks; {5:F2} s to the "
-                  "first, {6:F2} s in all\n",
-                  statistics.units, statistics.mutations, statistics.candidates, statistics.refutedByRuns,
-                  statistics.solverCalls, statistics.secondsToFirst, statistics.seconds);
+    os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
+                  statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
     return;
   }
   os << formatv("{0} units, {1} mutations, {2} constraints; {3} candidates, {4} refuted by known inputs, {5} calls of "
@@ -200,18 +204,18 @@ static void writeStatistics(const MutationReport &report, raw_ostream &os) {
 
 void writeText(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
   writeHeading(report, options.quiet, os);
-  for (auto [i, repair] : enumerate(report.result.repairs)) {
+  for (auto [i, repair] : enumerate(report.repairs)) {
     writeTitle(i + 1, repair, os);
-    os << diffOf(report, i);
+    os << repair.diff;
   }
-  if (!options.quiet || report.result.repairs.empty())
+  if (!options.quiet || report.repairs.empty())
     os << summary(report) << '\n';
   if (options.verbose)
     writeStatistics(report, os);
 }
 
 void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
-  const std::vector<seq::ProgramRepair> &repairs = report.result.repairs;
+  const std::vector<MutationReport::Repair> &repairs = report.repairs;
   writeHeading(report, options.quiet, os);
   if (!options.quiet && !repairs.empty())
     writeTitle(1, repairs.front(), os);
@@ -229,9 +233,8 @@ static void writeStrings(json::OStream &json, StringRef key, ArrayRef<std::strin
 }
 
 static void writeResult(json::OStream &json, const MutationReport &report) {
-  const MutationRepairResult &result = report.result;
   json.attribute("kind", "repair");
-  json.attribute("system", report.isComponent() ? report.system : report.program.functions[report.program.entry].name);
+  json.attribute("system", report.system);
   if (report.isComponent())
     json.attribute("property", report.property);
   else
@@ -241,33 +244,34 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
     json.attribute("component", report.component);
     json.attribute("trivial_candidates", static_cast<int64_t>(report.trivial));
   }
-  json.attribute("verdict", verdictText(result));
-  json.attribute("as_wanted", verdictText(result) == "holds" && report.vacuity.empty());
-  if (!report.vacuity.empty())
+  json.attribute("verdict", verdictName(report.verdict));
+  json.attribute("as_wanted", report.verdict == Verdict::Holds && !report.isVacuous);
+  if (report.isVacuous)
     json.attribute("vacuous", true);
   json.attribute("reason", summary(report));
-  json.attribute("complete", result.isComplete);
-  json.attribute("finished_size", static_cast<int64_t>(result.finishedSize));
+  json.attribute("complete", report.isComplete);
+  json.attribute("finished_size", static_cast<int64_t>(report.finishedSize));
   json.attributeArray("repairs", [&] {
-    for (size_t i = 0; i < result.repairs.size(); ++i)
+    for (const MutationReport::Repair &repair : report.repairs)
       json.object([&] {
-        const auto &repair = result.repairs[i];
-        json.attribute("size", static_cast<int64_t>(repair.patch.size()));
+        json.attribute("size", static_cast<int64_t>(repair.size));
         json.attribute("same_runs", static_cast<int64_t>(repair.sameRuns));
         json.attribute("runs", static_cast<int64_t>(repair.runs));
-        if (!repair.written.cut.empty())
-          json.attribute("cut", json::fixUTF8(repair.written.cut));
-        writeStrings(json, "places", placesOf(report, repair.patch));
-        json.attribute("diff", json::fixUTF8(diffOf(report, i)));
+        if (!repair.cut.empty())
+          json.attribute("cut", json::fixUTF8(repair.cut));
+        writeStrings(json, "places", repair.places);
+        if (report.isComponent())
+          writeStrings(json, "costs", repair.costs);
+        json.attribute("diff", json::fixUTF8(repair.diff));
       });
   });
-  if (result.refutations.empty())
+  if (report.refuted.empty())
     return;
   json.attributeArray("refuted", [&] {
-    for (const seq::Refutation &refutation : result.refutations)
+    for (const MutationReport::Refuted &refuted : report.refuted)
       json.object([&] {
-        json.attribute("changes", json::fixUTF8(changesOf(report, refutation.patch)));
-        writeStrings(json, "must_change_one_of", placesOf(report, refutation.locations));
+        json.attribute("changes", json::fixUTF8(refuted.changes));
+        writeStrings(json, "must_change_one_of", refuted.places);
       });
   });
 }
@@ -307,7 +311,7 @@ void writeJson(ArrayRef<MutationReport> reports, ArrayRef<PlacedDiagnostic> diag
       json.attribute("memory_bytes", static_cast<int64_t>(Budget::peakResidentBytes()));
       json.attributeArray("results", [&] {
         for (const MutationReport &report : reports)
-          json.object([&] { writeStatistics(json, report.result.statistics); });
+          json.object([&] { writeStatistics(json, report.statistics); });
       });
     });
   });

@@ -31,8 +31,7 @@ static std::string question(const CheckResult &result) {
   case CheckKind::Simulation:
     return (result.method == "direct" ? "simulates " : "simulated by ") + result.property;
   case CheckKind::Repair:
-    return result.repair ? "repair " + result.repair->component + " for " + result.property
-                         : text + " " + result.property;
+    return text + " " + (result.repair ? result.repair->component + " for " : "") + result.property;
   default:
     return result.property.empty() ? text : text + " " + result.property;
   }
@@ -55,6 +54,8 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
 }
 
 static std::string remark(const CheckResult &result, const ReportOptions &options) {
+  if (result.repair && !options.verbose && result.certified != false)
+    return result.reason + (result.certified ? "; certified" : "");
   std::vector<std::string> parts;
   if (result.expectation == Expectation::Violated && !result.vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: violated");
@@ -326,6 +327,19 @@ static void writeTree(ArrayRef<ActionTree> branches, raw_ostream &os) {
   writeBranches(branches, "    ", true, os);
 }
 
+/// The diffs stand behind a bar, so that `patch` applies none of them with the repair that is taken.
+static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
+  for (auto [number, alternative] : enumerate(alternatives)) {
+    os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
+       << '\n';
+    for (const std::string &cost : alternative.costs)
+      os << "    but: " << cost << '\n';
+    for (StringRef line : split(StringRef(alternative.diff).split("\n@@").second, '\n'))
+      if (line.starts_with("-") || line.starts_with("+"))
+        os << "    | " << line << '\n';
+  }
+}
+
 static void writeFile(const FileReport &report, const ReportOptions &options, raw_ostream &os) {
   size_t systemWidth = 0, questionWidth = 0;
   for (const CheckResult &result : report.results) {
@@ -355,12 +369,16 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       writeInterface(*result.interface, os);
     for (const std::string &note : result.notes)
       os << "  " << note << '\n';
-    if (options.verbose)
+    if (result.repair && result.repair->alternatives.size() > 1)
+      writeAlternatives(result.repair->alternatives, os);
+    if (result.repair && options.verbose)
+      for (const std::string &detail : result.repair->details)
+        os << "  " << detail << '\n';
+    if (options.verbose) {
       writeSearch(result, os);
-    if (options.verbose)
       writeEffort(result, os);
-    if (options.verbose)
       writeInvariant(result, os);
+    }
     if (result.counterexample)
       writeCounterexample(result, printed, options, os);
     if (result.tree)

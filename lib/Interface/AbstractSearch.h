@@ -5,8 +5,6 @@
 
 #include "tenon/Interface/MayMust.h"
 
-#include <map>
-
 namespace tenon {
 
 /// Which letters may come next, from each state of a word or of a conjecture.

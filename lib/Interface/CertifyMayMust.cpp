@@ -7,7 +7,6 @@
 #include "tenon/Lower/FiniteProgram.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 
 #include <functional>
 #include <map>

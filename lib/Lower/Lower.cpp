@@ -9,7 +9,6 @@
 #include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Transform.h"
-#include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Path.h"
@@ -31,6 +30,13 @@ Lowering Lowering::withoutProperties(DiagnosticEngine &ownDiagnostics, const Bud
   unwatched.maxStates = maxStates;
   unwatched.ignoresProperties = true;
   return unwatched;
+}
+
+void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
+  for (auto cache : {&Lowering::processCache, &Lowering::compositeCache, &Lowering::componentCache})
+    for (const auto &[instance, lts] : other.*cache)
+      if (!changed.contains(instance.split('(').first))
+        (this->*cache)[instance] = lts;
 }
 
 static LtsRef bystander(const Model &model, const std::string &name) {

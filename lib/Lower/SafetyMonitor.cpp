@@ -138,6 +138,16 @@ std::vector<LabelId> distinguishedLabels(const ProgressionAutomaton &automaton, 
   return labels;
 }
 
+std::optional<Lts> minimal(const Lts &lts, const Budget &budget) {
+  Expected<Lts> result = minimized(lts, Equivalence::Strong, budget);
+  if (result)
+    return std::move(*result);
+  consumeError(result.takeError());
+  return std::nullopt;
+}
+
+} // namespace
+
 void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels) {
   append_range(labels, formula.labels);
   if (formula.op == TemporalFormula::Op::Fluent) {
@@ -148,16 +158,6 @@ void collectLabels(const Model &model, const TemporalFormula &formula, std::vect
     if (operand)
       collectLabels(model, *operand, labels);
 }
-
-std::optional<Lts> minimal(const Lts &lts, const Budget &budget) {
-  Expected<Lts> result = minimized(lts, Equivalence::Strong, budget);
-  if (result)
-    return std::move(*result);
-  consumeError(result.takeError());
-  return std::nullopt;
-}
-
-} // namespace
 
 bool isSafety(const Model &model, const TemporalFormula &formula, const Alphabet *occurring) {
   StepAlphabet steps(model, formula, occurring);

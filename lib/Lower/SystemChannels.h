@@ -6,6 +6,8 @@
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Sema/Model.h"
 
+#include "llvm/ADT/DenseSet.h"
+
 namespace tenon {
 
 /// The channels of a system's components, by the names that the system knows them by.

@@ -3,7 +3,6 @@
 #include "tenon/Lsp/Symbols.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringMap.h"
 
 using namespace llvm;
 

@@ -2,7 +2,7 @@
 
 #include "Tasks.h"
 
-#include "tenon/Repair/SourceRepair.h"
+#include "tenon/Edit/SourceEdit.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -8,11 +8,11 @@
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
-#include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -175,28 +175,24 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 //===----------------------------------------------------------------------===//
 
 /// As many as a person looks through.
-static constexpr size_t MaxFixes = 5;
+static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
 static json::Value failed(const Twine &message) {
   return json::Object{{"title", "? no repair"}, {"text", jsonText(message.str())}, {"fixes", json::Array()}};
 }
 
-static json::Object fix(const Snapshot &snapshot, const Twine &title, StringRef text) {
-  return json::Object{{"title", jsonText(title.str())}, {"edits", editsBetween(snapshot, text)}};
+static json::Object fix(const Snapshot &snapshot, std::string title, StringRef text, ArrayRef<std::string> costs) {
+  if (!costs.empty())
+    title += " (but " + join(costs, "; ") + ")";
+  return json::Object{{"title", jsonText(title)}, {"edits", editsBetween(snapshot, text)}};
 }
 
-static StringRef titleOf(const seq::MutationRepairResult &result) {
-  switch (result.verdict) {
-  case seq::MutationRepairResult::Verdict::Correct:
-    return "✓ nothing to repair";
-  case seq::MutationRepairResult::Verdict::Repaired:
-    return "✓ repaired";
-  case seq::MutationRepairResult::Verdict::None:
-    return "✗ no repair of this size";
-  case seq::MutationRepairResult::Verdict::Unknown:
-    break;
-  }
-  return "? no repair found";
+static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
+  StringRef title = !fixes.empty()                 ? "✓ repaired"
+                    : verdict == Verdict::Holds    ? "✓ nothing to repair"
+                    : verdict == Verdict::Violated ? "✗ no repair"
+                                                   : "? no repair found";
+  return json::Object{{"title", title}, {"text", jsonText(text)}, {"fixes", std::move(fixes)}};
 }
 
 static seq::MutationRepairOptions mutationOptions() {
@@ -211,17 +207,11 @@ static json::Value mutationAnswer(const Snapshot &snapshot, const MutationReport
   raw_string_ostream os(text);
   writeText(report, {}, os);
   json::Array fixes;
-  for (size_t i = 0; i < std::min(MaxFixes, report.result.repairs.size()); ++i) {
-    std::string repaired =
-        report.isComponent()
-            ? report.texts[i]
-            : applyRepair(report.program, report.result.mutations, report.result.repairs[i], report.files).front();
+  for (auto [i, repair] : enumerate(report.repairs))
     fixes.push_back(fix(snapshot,
-                        "Repair " + what + " (" + Twine(i + 1) + " of " +
-                            Twine(std::min(MaxFixes, report.result.repairs.size())) + ")",
-                        repaired));
-  }
-  return json::Object{{"title", titleOf(report.result)}, {"text", jsonText(text)}, {"fixes", std::move(fixes)}};
+                        ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str(),
+                        repair.source, repair.costs));
+  return repairAnswer(report.verdict, text, std::move(fixes));
 }
 
 static json::Value repairProgram(const Snapshot &snapshot) {
@@ -234,16 +224,6 @@ static json::Value repairProgram(const Snapshot &snapshot) {
   seq::MutationRepairOptions options = mutationOptions();
   seq::MutationRepairResult result = seq::repairByMutation(frontend.program(), options, budget);
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
-}
-
-static json::Value repairMutation(const Snapshot &snapshot, const RepairQuestion &question,
-                                  const RepairSettings &settings, const Budget &budget) {
-  seq::MutationRepairOptions options = mutationOptions();
-  Expected<ComponentMutationResult> answer =
-      repairByMutation(snapshot.parsed.text(), snapshot.document.path, question, settings, options, budget);
-  if (!answer)
-    return failed(toString(answer.takeError()));
-  return mutationAnswer(snapshot, reportOf(*answer, options, budget), answer->question.component);
 }
 
 /// What a goal asks of its system.
@@ -279,24 +259,23 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   settings.sema = snapshot.sema();
   settings.runners = checkOptions(snapshot.options).runners;
   StringRef method = goal->method && goal->goal == Kind::Repair ? goal->method->name : StringRef();
-  if (method == "mutation")
-    return repairMutation(snapshot, question, settings, budget);
+  if (method == "mutation") {
+    Expected<MutationReport> report =
+        reportMutations(snapshot.parsed.text(), snapshot.document.path, question, settings, mutationOptions(), budget);
+    return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
+  }
+  settings.alternatives = ShownAlternatives;
   settings.method = findRepairMethod(method).value_or(RepairMethod::Best);
-  settings.mayMutate = method.empty();
   Expected<CheckResult> result =
       repairSource(snapshot.parsed.text(), snapshot.document.path, question, settings, budget);
   if (!result)
     return failed(toString(result.takeError()));
   json::Array fixes;
   const RepairReport &repair = *result->repair;
-  if (!repair.source.empty())
-    fixes.push_back(
-        fix(snapshot, "Repair " + Twine(repair.component) + ", so that " + question.statement(), repair.source));
-  StringRef title = !fixes.empty()                         ? "✓ repaired"
-                    : result->verdict == Verdict::Holds    ? "✓ nothing to repair"
-                    : result->verdict == Verdict::Violated ? "✗ no repair"
-                                                           : "? no repair found";
-  return json::Object{{"title", title}, {"text", jsonText(reportOf(snapshot, *result))}, {"fixes", std::move(fixes)}};
+  for (const RepairReport::Alternative &one : repair.alternatives)
+    fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")),
+                        one.source, one.costs));
+  return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
 }
 
 } // namespace tenon::lsp

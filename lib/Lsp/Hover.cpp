@@ -9,8 +9,6 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Format.h"
 
-#include <set>
-
 using namespace llvm;
 
 namespace tenon::lsp {

@@ -5,7 +5,6 @@
 #include "tenon/Syntax/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 
 #include <set>
 

@@ -11,7 +11,6 @@
 #include "Document.h"
 
 #include "tenon/Lsp/Server.h"
-#include "tenon/Support/Budget.h"
 
 namespace tenon::lsp {
 

@@ -2,7 +2,6 @@
 
 #include "tenon/Lsp/Transport.h"
 
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/raw_ostream.h"
 
 #include <algorithm>

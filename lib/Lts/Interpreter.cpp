@@ -10,16 +10,27 @@ bool isInError(const Configuration &c) {
   return llvm::is_contained(c, ErrorState);
 }
 
+Interpreter::Interpreter(const Network &network) : network(network) {
+  for (auto [i, component] : llvm::enumerate(network.components))
+    for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
+      owners[component.lts->alphabet().label(action)].emplace_back(i, action);
+}
+
 std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const {
   std::vector<Move> result;
   if (isInError(c))
     return result;
-  std::set<LabelId> offered;
+  llvm::SmallVector<LabelId, 32> offered; // By all who have them.
+  auto offers = [&](auto owner) {
+    return !network.components[owner.first].lts->successors(c[owner.first], owner.second).empty();
+  };
   for (uint32_t i = 0; i < c.size(); ++i) {
     const Lts &lts = *network.components[i].lts;
     for (const Transition &t : lts.successors(c[i])) {
       if (t.action != TauAction) {
-        offered.insert(lts.alphabet().label(t.action));
+        const auto &[label, all] = *owners.find(lts.alphabet().label(t.action));
+        if (all.front().first == i && llvm::all_of(llvm::drop_begin(all), offers))
+          offered.push_back(label);
         continue;
       }
       Move &move = result.emplace_back();
@@ -28,6 +39,9 @@ std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const 
       move.target[i] = t.target;
     }
   }
+  llvm::sort(offered);
+  offered.erase(llvm::unique(offered), offered.end());
+  result.reserve(result.size() + offered.size());
   for (LabelId label : offered)
     addSynchronized(c, label, result);
   applyPriority(result);
@@ -39,24 +53,18 @@ std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const 
 
 /// Every component with the label in its alphabet moves.
 void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::vector<Move> &moves) const {
-  std::vector<Configuration> targets{c};
-  llvm::SmallVector<uint32_t, 2> movers;
-  for (uint32_t i = 0; i < c.size() && !targets.empty(); ++i) {
-    const Lts &lts = *network.components[i].lts;
-    std::optional<Action> action = lts.alphabet().find(label);
-    if (!action)
-      continue;
-    movers.push_back(i);
-    std::vector<Configuration> extended;
-    for (const Configuration &partial : targets)
-      for (const Transition &t : lts.successors(c[i], *action)) {
-        extended.push_back(partial);
-        extended.back()[i] = t.target;
-      }
-    targets = std::move(extended);
-  }
-  for (Configuration &target : targets)
-    moves.push_back({label, label, movers, std::move(target)});
+  const auto &all = owners.at(label);
+  auto extend = [&](auto &self, size_t done, Configuration target) -> void {
+    if (done == all.size())
+      return moves.push_back({label, label, llvm::to_vector<2>(llvm::make_first_range(all)), std::move(target)});
+    auto [i, action] = all[done];
+    llvm::ArrayRef<Transition> row = network.components[i].lts->successors(c[i], action);
+    for (const Transition &t : row) {
+      target[i] = t.target;
+      self(self, done + 1, &t == &row.back() ? std::exchange(target, {}) : target);
+    }
+  };
+  extend(extend, 0, c);
 }
 
 /// What is low is not possible where something that is not low is.

@@ -9,8 +9,6 @@
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 
-#include <cassert>
-
 namespace tenon {
 
 constexpr llvm::StringLiteral And = "_and"; // Not the escape of any word: `and` needs none.

@@ -3,7 +3,6 @@
 #include "tenon/Lts/LabelSpelling.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;

@@ -53,8 +53,4 @@ std::set<Configuration> loopingConfigurations(const Network &network, const Lass
   return result;
 }
 
-bool canReplay(const Network &network, const Lasso &run) {
-  return !loopingConfigurations(network, run).empty();
-}
-
 } // namespace tenon

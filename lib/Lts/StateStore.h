@@ -74,7 +74,6 @@ public:
 
   StateTable<Words> &states() { return table; }
   size_t bytes() const { return table.bytes(); }
-  bool wantsGrowth() const { return table.wantsGrowth(); }
   bool beginGrowth(const Budget &budget) { return table.beginGrowth(budget); }
   bool growShare(unsigned worker, const Budget &budget) { return table.growShare(worker, budget); }
 
@@ -123,7 +122,6 @@ public:
 
   StateTable<1> &states() { return roots; }
   size_t bytes() const;
-  bool wantsGrowth() const;
   bool beginGrowth(const Budget &budget);
   bool growShare(unsigned worker, const Budget &budget);
 

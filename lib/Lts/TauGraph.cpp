@@ -4,6 +4,8 @@
 
 #include "Refinement.h"
 
+#include "tenon/Support/StrongComponents.h"
+
 #include <algorithm>
 #include <numeric>
 
@@ -22,61 +24,17 @@ TauGraph::TauGraph(const Lts &lts, bool contractSilentCycles)
   collectIncoming();
 }
 
-/// Tarjan's algorithm on silent transitions, with an explicit stack; components are numbered in the order in which they
-/// are completed, ERROR first.
+/// Silent transitions lead to the same or to a lower number, so ERROR is first.
 uint32_t TauGraph::numberSilentComponents(const Lts &lts) {
-  StateId states = lts.stateCount();
-  nodeOfState.assign(states + 1, None);
-  nodeOfState[states] = 0;
-  uint32_t components = 1;
-  struct Frame {
-    StateId state;
-    uint32_t edge;
-  };
-  std::vector<uint32_t> low(states, None), index(states, None);
-  std::vector<StateId> open;
-  std::vector<Frame> stack;
-  uint32_t visited = 0;
-  for (StateId root = 0; root < states; ++root) {
-    if (index[root] != None)
-      continue;
-    stack.push_back({root, 0});
-    while (!stack.empty()) {
-      StateId s = stack.back().state;
-      if (stack.back().edge == 0) {
-        index[s] = low[s] = visited++;
-        open.push_back(s);
-      }
-      llvm::ArrayRef<Transition> row = lts.successors(s);
-      bool descended = false;
-      while (stack.back().edge < row.size() && row[stack.back().edge].action == TauAction) {
-        StateId t = row[stack.back().edge++].target;
-        if (t == ErrorState || nodeOfState[t] != None)
-          continue;
-        if (index[t] == None) {
-          stack.push_back({t, 0});
-          descended = true;
-          break;
-        }
-        low[s] = std::min(low[s], index[t]);
-      }
-      if (descended)
-        continue;
-      if (low[s] == index[s]) {
-        StateId member;
-        do {
-          member = open.back();
-          open.pop_back();
-          nodeOfState[member] = components;
-        } while (member != s);
-        ++components;
-      }
-      stack.pop_back();
-      if (!stack.empty())
-        low[stack.back().state] = std::min(low[stack.back().state], low[s]);
-    }
-  }
-  return components;
+  Components found = findComponents(lts.stateCount(), [&](StateId s, size_t i) -> std::optional<uint32_t> {
+    llvm::ArrayRef<Transition> row = lts.successors(s);
+    if (i >= row.size() || row[i].action != TauAction)
+      return std::nullopt;
+    return row[i].target == ErrorState ? s : row[i].target;
+  });
+  nodeOfState.assign(lts.stateCount() + 1, 0);
+  std::ranges::transform(found.of, nodeOfState.begin(), [](uint32_t number) { return number + 1; });
+  return found.count() + 1;
 }
 
 void TauGraph::collectEdges(const Lts &lts, uint32_t nodes, bool contracted) {

@@ -7,7 +7,6 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Twine.h"
 
-#include <cassert>
 #include <unordered_map>
 
 namespace tenon {

@@ -39,12 +39,6 @@ ContextId TreeDag::besideTree(ContextId outer, TreeId sibling) {
   return place->second;
 }
 
-TreeId TreeDag::plug(ContextId context, TreeId tree) {
-  for (; context != Hole; context = frames[context].outer)
-    tree = frames[context].isSum ? sum(tree, frames[context].sibling) : forward(frames[context].letter, tree);
-  return tree;
-}
-
 uint64_t TreeDag::letterCount(TreeId tree) const {
   std::vector<uint64_t> count(tree + size_t(1));
   for (TreeId t = 1; t <= tree; ++t)
@@ -78,34 +72,6 @@ TreeId TreeDag::fromBranches(llvm::ArrayRef<std::pair<TreeLetter, TreeId>> branc
   TreeId result = forward(branches.front().first, branches.front().second);
   for (auto [letter, rest] : branches.drop_front())
     result = sum(result, forward(letter, rest));
-  return result;
-}
-
-std::string TreeDag::text(TreeId tree, Spelling spelling) const {
-  const Node &node = nodes[tree];
-  switch (node.kind) {
-  case Kind::Empty:
-    return "λ";
-  case Kind::Forward: {
-    std::string rest = text(node.first, spelling);
-    return spelling(node.letter).str() + "•" + (nodes[node.first].kind == Kind::Sum ? "(" + rest + ")" : rest);
-  }
-  case Kind::Sum:
-    return text(node.second, spelling) + " + " + text(node.first, spelling);
-  }
-  return "";
-}
-
-std::string TreeDag::contextText(ContextId context, Spelling spelling) const {
-  std::string result = "□";
-  for (bool isSum = false; context != Hole; context = frames[context].outer) {
-    const Frame &frame = frames[context];
-    if (frame.isSum)
-      result += " + " + text(frame.sibling, spelling);
-    else
-      result = spelling(frame.letter).str() + "•" + (isSum ? "(" + result + ")" : result);
-    isSum = frame.isSum;
-  }
   return result;
 }
 

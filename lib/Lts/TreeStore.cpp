@@ -69,10 +69,6 @@ size_t TreeStore::bytes() const {
   return total;
 }
 
-bool TreeStore::wantsGrowth() const {
-  return roots.wantsGrowth() || llvm::any_of(parts, [](const StateTable<1> &part) { return part.wantsGrowth(); });
-}
-
 bool TreeStore::beginGrowth(const Budget &budget) {
   rootsGrow = roots.wantsGrowth();
   bool good = !rootsGrow || roots.beginGrowth(budget);

@@ -164,10 +164,6 @@ std::optional<bool> decide(Term term, IntervalAnalysis &analysis) {
 
 } // namespace
 
-TermBounds tenon::intervalOf(Term term, llvm::ArrayRef<ProgramVariable> variables) {
-  return IntervalAnalysis(variables).of(term);
-}
-
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   IntervalAnalysis analysis(variables);
   llvm::DenseMap<Term, Term> results;

@@ -5,7 +5,6 @@
 #include "SequentialArithmetic.h"
 
 #include <algorithm>
-#include <numeric>
 
 namespace tenon::seq {
 

@@ -3,6 +3,8 @@
 #include "Numbers.h"
 #include "TermOps.h"
 
+#include "tenon/Program/LinearForm.h"
+
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -35,14 +37,6 @@ Rational inSort(const Sort &sort, Rational value) {
   return sort.kind == SortKind::Bits ? Rational(moduloPowerOfTwo(value.numerator, sort.width)) : value;
 }
 
-Rational sum(const Rational &a, const Rational &b) {
-  return {a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator};
-}
-
-Rational product(const Rational &a, const Rational &b) {
-  return {a.numerator * b.numerator, a.denominator * b.denominator};
-}
-
 /// With divisor zero: 0, and the dividend as the remainder.
 Rational quotient(const Sort &sort, const Rational &a, const Rational &b) {
   if (b.numerator == 0)
@@ -65,11 +59,11 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
   case TermOp::Add: {
     Rational result = a;
     for (const Rational *operand : operands.drop_front())
-      result = sum(result, *operand);
+      result = result + *operand;
     return result;
   }
   case TermOp::Multiply:
-    return product(a, *operands[1]);
+    return a * *operands[1];
   case TermOp::Negate:
     return {-a.numerator, a.denominator};
   case TermOp::Divide:

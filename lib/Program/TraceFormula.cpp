@@ -14,25 +14,23 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 TraceFormula::TraceFormula(const ProgramSystem &programSystem, VariableId firstOfNames)
-    : system(programSystem), terms(*programSystem.terms), nextName(firstOfNames), firstName(firstOfNames),
+    : system(programSystem), terms(*programSystem.terms), nextName(firstOfNames),
       history(programSystem.variables.size()) {
   size_t count = system.variables.size();
   current.assign(count, nullptr);
-  Frame &initial = frames.emplace_back();
+  required.emplace_back();
   std::vector<Term> conditions;
   // An initializer may speak of any variable: those that are arbitrary come first.
   for (VariableId id = 0; id < count; ++id)
     if (!system.variables[id].initial) {
       Term value = choose(id, system.variables[id].sort);
       conditions.push_back(withinRange(terms, system.variables[id], value));
-      assign(initial, id, value);
+      assign(id, value);
     }
   for (VariableId id = 0; id < count; ++id)
     if (Term value = system.variables[id].initial)
-      assign(initial, id, at(value, 0));
-  initial.condition = terms.andOf(conditions);
-  initial.choiceCount = chosen.size();
-  initial.definitionCount = defined.size();
+      assign(id, at(value, 0));
+  required.back() = terms.andOf(conditions);
 }
 
 Term TraceFormula::freshName(const Sort &sort) {
@@ -41,24 +39,23 @@ Term TraceFormula::freshName(const Sort &sort) {
 
 Term TraceFormula::choose(VariableId variable, const Sort &sort) {
   Term name = freshName(sort);
-  chosen.push_back({name, variable, frames.size() - 1});
+  chosen.push_back({name, variable, required.size() - 1});
   return name;
 }
 
-void TraceFormula::assign(Frame &frame, VariableId variable, Term value) {
+void TraceFormula::assign(VariableId variable, Term value) {
   if (value->op() != TermOp::Constant && value->op() != TermOp::Variable) {
     Term name = freshName(value->sort());
-    defined.push_back({name, value, variable, frames.size() - 1});
+    defined.push_back({name, value, variable, required.size() - 1});
     value = name;
   }
-  frame.values.emplace_back(variable, value);
   current[variable] = value;
-  history[variable].emplace_back(frames.size() - 1, value);
+  history[variable].emplace_back(required.size() - 1, value);
 }
 
 void TraceFormula::push(const SystemStep &step) {
   std::vector<Term> before = current;
-  Frame &frame = frames.emplace_back();
+  required.emplace_back();
   std::vector<Term> names, conditions{nullptr};
   for (const StepInput &input : step.inputs) {
     names.push_back(choose(step.updates.empty() ? FirstInput : step.updates.front().variable, input.name->sort()));
@@ -69,22 +66,8 @@ void TraceFormula::push(const SystemStep &step) {
   };
   conditions.front() = translate(step.guard);
   for (const SystemStep::Update &update : step.updates)
-    assign(frame, update.variable, translate(update.value));
-  frame.condition = terms.andOf(conditions);
-  frame.choiceCount = chosen.size();
-  frame.definitionCount = defined.size();
-}
-
-void TraceFormula::pop() {
-  assert(length() > 0 && "nothing to pop");
-  for (auto [variable, value] : reverse(frames.back().values)) {
-    history[variable].pop_back();
-    current[variable] = history[variable].back().second;
-  }
-  frames.pop_back();
-  chosen.resize(frames.back().choiceCount);
-  defined.resize(frames.back().definitionCount);
-  nextName = firstName + static_cast<VariableId>(chosen.size() + defined.size());
+    assign(update.variable, translate(update.value));
+  required.back() = terms.andOf(conditions);
 }
 
 Term TraceFormula::valueOf(VariableId variable, size_t step) const {
@@ -98,9 +81,7 @@ Term TraceFormula::at(Term term, size_t step) const {
 }
 
 Term TraceFormula::formula() const {
-  std::vector<Term> parts;
-  for (const Frame &frame : frames)
-    parts.push_back(frame.condition);
+  std::vector<Term> parts = required;
   for (const Definition &definition : defined)
     parts.push_back(terms.equal(definition.name, definition.value));
   return terms.andOf(parts);

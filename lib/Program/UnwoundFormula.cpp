@@ -28,7 +28,6 @@ public:
   std::vector<Cut> cuts;
   std::vector<Term> assumptions, choices;
   Budget::Limit limit = Budget::Limit::None;
-  std::vector<size_t> definitionOfName; ///< By number of the variable; SIZE_MAX: none.
 
 private:
   using Time = uint32_t;
@@ -153,7 +152,6 @@ void UnwoundFormula::Builder::run() {
 }
 
 Term UnwoundFormula::Builder::fresh(const Sort &sort) {
-  definitionOfName.push_back(SIZE_MAX);
   return terms.variable(nextVariable++, sort);
 }
 
@@ -411,11 +409,6 @@ llvm::ArrayRef<Term> UnwoundFormula::choices() const {
 Budget::Limit UnwoundFormula::limit() const {
   return builder->limit;
 }
-std::optional<size_t> UnwoundFormula::definitionOf(VariableId variable) const {
-  if (variable >= builder->definitionOfName.size() || builder->definitionOfName[variable] == SIZE_MAX)
-    return std::nullopt;
-  return builder->definitionOfName[variable];
-}
 Term UnwoundFormula::valueOf(const Definition &definition, const Substitution &mutants) const {
   return builder->valueOf(definition, mutants);
 }
@@ -573,7 +566,6 @@ Term UnwoundFormula::Builder::define(ExprId root, Definition::Form form, Term ou
   if (form == Definition::Form::Value && !hasName(root))
     return value;
   Term name = fresh(value->sort());
-  definitionOfName.back() = definitions.size();
   definitions.push_back({name, value, unit, root, form, outer, occurrence, start});
   return name;
 }

@@ -2,7 +2,6 @@
 
 #include "tenon/Repair/AssumeGuaranteeRepair.h"
 
-#include "ConstraintCleanup.h"
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"
 
@@ -42,15 +41,16 @@ constexpr size_t MaxWeakestQueries = 20'000;
 class AgrLoop : public Teacher {
 public:
   AgrLoop(const ProgramSystem &programSystem, uint32_t blamed, const AgrOptions &agrOptions, const Budget &limits)
-      : system(programSystem), component(blamed), options(agrOptions), budget(limits), context(*programSystem.terms),
-        alphabet(std::make_shared<TraceAlphabet>()), search(programSystem, blamed, agrOptions.check, limits),
-        repair(programSystem.components[blamed]), blocker(programSystem, blamed, options, repair, context, limits),
+      : system(programSystem), component(blamed), options(agrOptions), budget(limits),
+        alphabet(std::make_shared<TraceAlphabet>()),
+        search(programSystem, blamed, agrOptions.check, limits, agrOptions.maxWork),
+        repair(programSystem.components[blamed]), blocker(programSystem, blamed, options, repair, limits),
         automaton(repair.program(), *alphabet) {}
 
   AgrResult run();
   AgrResult repairOnly(ArrayRef<SystemStep> run);
   /// The weakest assumption is so large that it was given up.
-  bool isWeakestTooLarge() const { return isGivenUp; }
+  bool isWeakestTooLarge() const { return isGivenUp || (isStopped && result.isWeakest && search.isSpent()); }
   std::optional<bool> isMember(ArrayRef<Letter> word) override;
 
 private:
@@ -82,8 +82,6 @@ private:
   }
   bool repairTrace(ArrayRef<SystemStep> run, ArrayRef<Letter> word, bool inEquivalenceQuery);
   bool repairNext(bool inEquivalenceQuery);
-  bool cleanUp();
-  void nameGates();
   bool isRecurring(const RepairStep &step);
   Word withoutGates(ArrayRef<Letter> word, ArrayRef<uint32_t> transitions) const;
   bool remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep &step);
@@ -96,19 +94,16 @@ private:
   uint32_t component;
   AgrOptions options;
   const Budget &budget;
-  SmtContext context;
   std::shared_ptr<TraceAlphabet> alphabet;
   ErrorSearch search;
   ComponentRepair repair;
   TraceBlocker blocker;
   TraceAutomaton automaton; ///< Of what has been repaired so far.
   AgrResult result;
-  std::vector<PlaceKey> keys;             ///< Of the repairs in the result.
   size_t knownLetters = 0;                ///< That the learner has.
   std::vector<std::pair<Word, bool>> log; ///< What the learner has been told of T(M2).
   size_t asked = 0;                       ///< Of the weakest assumption.
   bool isStopped = false, isGivenUp = false;
-  bool isClean = false; ///< cleanUp() has been here.
 };
 
 } // namespace
@@ -137,6 +132,9 @@ void AgrLoop::choosesGoal() {
 
 std::optional<bool> AgrLoop::isMember(ArrayRef<Letter> word) {
   for (;;) {
+    search.spend(word.size());
+    if (!isStopped && search.isSpent())
+      stop(AgrResult::Outcome::Unknown, "learning takes too long");
     if (isStopped)
       return std::nullopt;
     bool isOurs = automaton.accepts(word);
@@ -253,11 +251,6 @@ AgrLoop::Next AgrLoop::confirm(Learner &learner, Dfa candidate) {
     repair.trim();
     automaton = TraceAutomaton(repair.program(), *alphabet);
   }
-  if (cleanUp()) {
-    automaton = TraceAutomaton(repair.program(), *alphabet);
-    adapt(learner);
-    return Next::Learn;
-  }
   if (!hasDeadPart(automaton)) {
     result.assumption = std::move(candidate);
     return Next::Done;
@@ -277,9 +270,6 @@ AgrLoop::Next AgrLoop::confirm(Learner &learner, Dfa candidate) {
 /// Learns, and repairs on the way.
 AgrLoop::Next AgrLoop::loop() {
   std::vector<Letter> letters;
-  knownLetters = 0;
-  log.clear();
-  isStopped = false;
   for (; knownLetters < alphabet->size(); ++knownLetters)
     letters.push_back(static_cast<Letter>(knownLetters));
   std::unique_ptr<Learner> learner = makeLearner(options.learner, *this, std::move(letters));
@@ -296,27 +286,12 @@ AgrLoop::Next AgrLoop::loop() {
 AgrResult AgrLoop::run() {
   choosesGoal();
   Next next = loop();
-  if (next != Next::Done && result.outcome == AgrResult::Outcome::Unknown && blocker.lastResort() &&
-      budget.exceeded() == Budget::Limit::None) {
-    const auto &[poor, placed] = *blocker.lastResort();
-    repair = poor;
-    automaton = TraceAutomaton(repair.program(), *alphabet);
-    result.repairs = {placed.step};
-    keys = {placed.key};
-    options.maxRepairs = 1;
-    std::string reason = std::exchange(result.reason, {});
-    next = loop();
-    if (next != Next::Done)
-      result.reason = reason;
-  }
   result.alphabet = alphabet;
   if (next == Next::Done) {
-    result.reason.clear();
     result.outcome = result.repairs.empty()                                       ? AgrResult::Outcome::Verified
                      : isTrivial(system, repair.program(), options.check, budget) ? AgrResult::Outcome::Trivial
                                                                                   : AgrResult::Outcome::Repaired;
   }
-  nameGates();
   result.component.emplace(std::move(repair));
   return std::move(result);
 }
@@ -334,42 +309,6 @@ bool AgrLoop::hasConstraints(ArrayRef<SystemStep> run) const {
     const Program &program = mover == component ? repair.program() : system.components[mover];
     return program.transitions[position].action.kind == ActionKind::Constraint;
   });
-}
-
-/// Once, when all constraints are there.
-bool AgrLoop::cleanUp() {
-  if (std::exchange(isClean, true) || options.place != Placement::Early || !repair.onlyConstraints() ||
-      result.repairs.empty())
-    return false;
-  ConstraintCleanup cleanup(system, component, repair, blocker.allPlaces(), options.check, context, budget);
-  bool isChanged = cleanup.run();
-  for (const auto &[from, to] : cleanup.moved())
-    for (auto [key, step] : zip(keys, result.repairs))
-      if (key == from) {
-        key = to;
-        step.location = system.components[component].locations[to.location].name;
-      }
-  return isChanged;
-}
-
-/// Which steps each constraint has come from: what is there in the end is said of the last of them.
-void AgrLoop::nameGates() {
-  std::vector<ComponentRepair::Gate> gates = repair.gates();
-  std::vector<bool> isNamed(gates.size());
-  for (size_t i = keys.size(); i-- > 0;) {
-    RepairStep &step = result.repairs[i];
-    if (step.constraint.empty() || step.isReplaced)
-      continue;
-    auto found =
-        find_if(gates, [&](const ComponentRepair::Gate &gate) { return blocker.allPlaces().isAt(gate, keys[i]); });
-    auto number = static_cast<size_t>(found - gates.begin());
-    step.isReplaced = found == gates.end() || isNamed[number];
-    if (step.isReplaced)
-      continue;
-    isNamed[number] = true;
-    step.gate = number;
-    step.constraint = blocker.printed(found->condition);
-  }
 }
 
 bool AgrLoop::remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep &step) {
@@ -393,9 +332,9 @@ bool AgrLoop::isRecurring(const RepairStep &step) {
   constexpr size_t MaxAtOnePlace = 8;
   std::vector<std::string> constraints;
   for (const RepairStep &done : result.repairs)
-    if (!done.constraint.empty() && !done.isReplaced && done.location == step.location)
+    if (!done.constraint.empty() && done.location == step.location)
       constraints.push_back(done.constraint);
-  if (step.constraint.empty() || step.isCommon || constraints.size() < MaxAtOnePlace)
+  if (step.constraint.empty() || constraints.size() < MaxAtOnePlace)
     return false;
   stop(AgrResult::Outcome::Unknown, "the constraints at " + step.location +
                                         " do not converge: " + join(ArrayRef(constraints).take_front(3), "; ") +
@@ -431,21 +370,15 @@ bool AgrLoop::repairTrace(ArrayRef<SystemStep> foundRun, ArrayRef<Letter> word, 
   std::optional<std::vector<uint32_t>> transitions = runOn(automaton, word);
   assert(transitions && "the trace is one of the component");
   std::vector<SystemStep> run = transferred(foundRun, component, repair.program(), *transitions);
-  PlacedStep placed;
-  RepairStep &step = placed.step;
+  RepairStep step;
   step.inEquivalenceQuery = inEquivalenceQuery;
   step.trace = describeWord(withoutGates(word, *transitions), *alphabet, system, repair.program());
-  TraceBlocker::Outcome blocked =
-      hasConstraints(run) ? blocker.block(run, placed, result.repairs) : TraceBlocker::Outcome::Impossible;
-  if (blocked == TraceBlocker::Outcome::Blind)
-    stop(AgrResult::Outcome::Unknown, blocker.reason());
-  if (isStopped || (blocked == TraceBlocker::Outcome::Impossible && !remove(run, word, step)))
+  bool isBlocked = hasConstraints(run) && blocker.block(run, step);
+  if (isBlocked ? isRecurring(step) : !remove(run, word, step))
     return false;
-  if (isRecurring(step))
-    return false;
-  bool isOneOfMany = !step.isCommon && blocker.isRecurring();
+  bool isOneOfMany =
+      isBlocked && any_of(result.repairs, [&](const RepairStep &done) { return done.location == step.location; });
   result.repairs.push_back(std::move(step));
-  keys.push_back(std::move(placed.key));
   automaton = TraceAutomaton(repair.program(), *alphabet);
   return !isOneOfMany || repairNext(inEquivalenceQuery);
 }
@@ -462,7 +395,6 @@ bool AgrLoop::repairNext(bool inEquivalenceQuery) {
 AgrResult AgrLoop::repairOnly(ArrayRef<SystemStep> run) {
   if (repairTrace(run, wordOf(run, component, repair.program(), *alphabet), false))
     result.outcome = AgrResult::Outcome::Repaired;
-  nameGates();
   result.component.emplace(std::move(repair));
   return std::move(result);
 }
@@ -485,7 +417,7 @@ AgrResult repairComponent(const ProgramSystem &system, uint32_t component, const
   }();
   if (result.outcome != AgrResult::Outcome::Trivial || options.place == Placement::End)
     return result;
-  // Places were compared by a sample of runs.
+  // An early constraint may block more than the error trace needs.
   chosen.place = Placement::End;
   AgrResult other = AgrLoop(system, component, chosen, budget).run();
   return other.outcome == AgrResult::Outcome::Repaired ? std::move(other) : std::move(result);

@@ -2,8 +2,6 @@
 
 #include "BehaviorSample.h"
 
-#include "llvm/ADT/Hashing.h"
-
 using namespace llvm;
 
 namespace tenon::seq {

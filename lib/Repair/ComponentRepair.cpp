@@ -67,41 +67,18 @@ std::vector<ComponentRepair::Gate> ComponentRepair::gates() const {
       Location location = transition.from;
       bool isAtEnd = originalAccepting[origin[location]] && !current.locations[location].accepting;
       bool isBranch = current.from(location).size() > 1;
-      result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.guard, isAtEnd,
-                        location == current.initial, isBranch,
+      result.push_back({static_cast<uint32_t>(position), origin[location], transition.action.guard, isAtEnd, isBranch,
                         std::vector<ProgramTransition>(current.from(transition.to))});
     }
   return result;
 }
 
-void ComponentRepair::replaceCondition(size_t gate, Term other) {
-  current.transitions[gates()[gate].transition].action.guard = other;
-  inserted.push_back(other);
-}
-
-/// What stands behind the gate, which nothing else leads to, begins in front of it again.
-void ComponentRepair::dropGate(size_t gate) {
-  Gate dropped = gates()[gate];
-  auto entry = current.transitions.begin() + dropped.transition;
-  Location location = entry->from, behind = entry->to;
-  current.transitions.erase(entry);
-  if (!dropped.isBranch) {
-    current.locations[location].accepting = current.locations[behind].accepting;
-    current.locations[location].end = current.locations[behind].end;
-  }
-  auto isMoved = [&](Location other) { return other != ErrorLocation && other > behind; };
-  auto renumbered = [&](Location other) { return other == behind ? location : other; };
-  auto shifted = [&](Location other) { return isMoved(other) ? other - 1 : other; };
-  for (ProgramTransition &transition : current.transitions) {
-    transition.from = shifted(renumbered(transition.from));
-    transition.to = shifted(renumbered(transition.to));
-  }
-  current.initial = shifted(renumbered(current.initial));
-  current.locations.erase(current.locations.begin() + behind);
-  origin.erase(origin.begin() + behind);
-  --full;
-  last.clear();
-  sortTransitions();
+std::string printWithin(const Program &component, Term condition, ArrayRef<ProgramVariable> variables) {
+  return printTerm(condition, [&](VariableId id) {
+    StringRef name = variables[id].name;
+    name.consume_front(component.name + ".");
+    return name.str();
+  });
 }
 
 std::vector<uint32_t> ComponentRepair::lastInserted() const {

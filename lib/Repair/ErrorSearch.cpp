@@ -2,9 +2,9 @@
 
 #include "ErrorSearch.h"
 
-#include "tenon/Repair/Abduction.h"
-
 #include "llvm/ADT/STLExtras.h"
+
+#include <set>
 
 using namespace llvm;
 
@@ -12,34 +12,32 @@ namespace tenon {
 
 /// The shortest row of steps to a violation, whatever the data; of these the first. Nullopt if there is none, or none
 /// has been found among so many places.
-std::optional<std::vector<SystemStep>> ErrorSearch::shortestWay(bool &isComplete) const {
+std::optional<std::vector<SystemStep>> ErrorSearch::shortestWay(bool &isComplete) {
   const size_t placeLimit = trial.variables.empty() ? 2'000'000 : 200'000;
   struct Arrival {
-    uint32_t parent, position;
+    const Place *place;
+    size_t parent, position;
   };
-  PlaceTable places(trial.components.size() + (trial.monitor ? 1 : 0));
-  places.add(initialPlace(trial));
-  std::vector<Arrival> arrivals{{0, 0}};
-  PlaceStepList next;
+  std::set<Place> places{initialPlace(trial)};
+  std::vector<Arrival> arrivals{{&*places.begin(), 0, 0}};
   isComplete = true;
-  for (uint32_t i = 0; i < arrivals.size(); ++i) {
-    if (steps.isViolation(places[i])) {
+  for (size_t i = 0; i < arrivals.size(); ++i) {
+    if (isViolation(trial, *arrivals[i].place)) {
       std::vector<SystemStep> way;
-      for (; i != 0; i = arrivals[i].parent) {
-        PlaceRow before = places[arrivals[i].parent];
-        way.push_back(std::move(stepsFrom(trial, Place(before.begin(), before.end()))[arrivals[i].position]));
-      }
+      for (; i != 0; i = arrivals[i].parent)
+        way.push_back(std::move(stepsFrom(trial, *arrivals[arrivals[i].parent].place)[arrivals[i].position]));
       std::reverse(way.begin(), way.end());
       return way;
     }
-    if (arrivals.size() > placeLimit || (i % 1024 == 1023 && budget.exceeded() != Budget::Limit::None)) {
+    if (arrivals.size() > placeLimit || isSpent() || (i % 1024 == 1023 && budget.exceeded() != Budget::Limit::None)) {
       isComplete = false;
       return std::nullopt;
     }
-    steps.from(places[i], next);
-    for (uint32_t position = 0; position < next.size(); ++position)
-      if (places.add(next.target(position)).second)
-        arrivals.push_back({i, position});
+    std::vector<SystemStep> next = stepsFrom(trial, *arrivals[i].place);
+    spend(next.size() + trial.components.size());
+    for (auto [position, step] : enumerate(next))
+      if (auto [entry, isNew] = places.insert(std::move(step.target)); isNew)
+        arrivals.push_back({&*entry, i, position});
   }
   return std::nullopt;
 }
@@ -47,14 +45,15 @@ std::optional<std::vector<SystemStep>> ErrorSearch::shortestWay(bool &isComplete
 SearchAnswer ErrorSearch::check(const Program &program) {
   SearchAnswer result;
   trial.components[component] = program;
-  steps.replace(component);
+  constexpr uint64_t SetupWork = 20;
+  spend(SetupWork);
   bool isComplete = true;
   std::optional<std::vector<SystemStep>> way = shortestWay(isComplete);
   if (!way && isComplete) {
     result.verdict = Verdict::Holds;
     return result;
   }
-  if (trial.variables.empty()) {
+  if (trial.variables.empty() || (!way && isSpent())) {
     if (way) {
       result.verdict = Verdict::Violated;
       result.run = std::move(*way);
@@ -113,17 +112,6 @@ std::vector<SystemStep> transferred(ArrayRef<SystemStep> run, uint32_t component
     step.target[component] = hasFailed ? ErrorLocation : location;
   }
   return result;
-}
-
-std::vector<SystemStep> wayToViolation(const ProgramSystem &system, const Budget &budget) {
-  std::vector<SystemStep> run = ErrorSearch(system, 0, {}, budget).check(system.components.front()).run;
-  // What the monitor finds out by itself comes behind that step.
-  auto isMonitors = [&](const SystemStep &step) { return step.movers.front().first == system.components.size(); };
-  while (!run.empty() && isMonitors(run.back()))
-    run.pop_back();
-  if (!run.empty())
-    run.pop_back();
-  return run;
 }
 
 } // namespace tenon

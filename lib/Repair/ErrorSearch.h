@@ -3,8 +3,6 @@
 #ifndef TENON_LIB_REPAIR_ERRORSEARCH_H
 #define TENON_LIB_REPAIR_ERRORSEARCH_H
 
-#include "PlaceSteps.h"
-
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Repair/TraceLanguage.h"
 
@@ -20,27 +18,26 @@ struct SearchAnswer {
 /// Looks for violations of a system in which one component changes.
 class ErrorSearch {
 public:
-  ErrorSearch(const ProgramSystem &system, uint32_t component, ProgramCheckOptions options, const Budget &budget)
-      : trial(system), component(component), options(options), budget(budget), steps(trial) {}
-  ErrorSearch(const ErrorSearch &) = delete;
+  ErrorSearch(const ProgramSystem &system, uint32_t component, ProgramCheckOptions options, const Budget &budget,
+              uint64_t maxWork = UINT64_MAX)
+      : trial(system), component(component), options(options), budget(budget), workLeft(maxWork) {}
 
   /// With `program` as the component. Data is looked at only where locations alone lead to a violation.
   SearchAnswer check(const Program &program);
   /// The system that was checked last.
   const ProgramSystem &system() const { return trial; }
+  void spend(uint64_t work) { workLeft -= std::min(work, workLeft); }
+  bool isSpent() const { return workLeft == 0; }
 
 private:
-  std::optional<std::vector<SystemStep>> shortestWay(bool &isComplete) const;
+  std::optional<std::vector<SystemStep>> shortestWay(bool &isComplete);
 
   ProgramSystem trial;
   uint32_t component;
   ProgramCheckOptions options;
   const Budget &budget;
-  PlaceSteps steps; ///< Of `trial`.
+  uint64_t workLeft;
 };
-
-/// A shortest run to a violation without its last step, which alone has to go. Empty if there is none.
-std::vector<SystemStep> wayToViolation(const ProgramSystem &system, const Budget &budget);
 
 /// Transitions of the program along which it does the word, to an accepting location if there is such a run; the first
 /// in the order of the transitions. Nullopt if it cannot do the word.

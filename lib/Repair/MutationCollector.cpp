@@ -270,9 +270,6 @@ void MutationCollector::constants(const Site &site) {
   add(bits - 1);
   add(0);
   add(-bits);
-  if (options.level >= 3 && options.constants)
-    for (int64_t other : *options.constants)
-      add(static_cast<uint64_t>(other));
   for (int64_t other : others)
     replaceConstant(site, other);
 }
@@ -459,7 +456,7 @@ void MutationCollector::prepareTemplates() {
     // Comparisons, and other truth values that are no && or ||.
     bool isConnective = node.op == Op::And || node.op == Op::Or || node.op == Op::Not || node.op == Op::Constant;
     if (!node.type.isTruth() || isConnective || node.unit == None || !isPure(site.id) ||
-        program.functions[site.function].isLibrary || (site.function == program.entry && !options.isComponent))
+        program.functions[site.function].isLibrary || site.function == program.entry)
       continue;
     // A call of what is to stay apart is no repair.
     bool calls = hasCalls(site.id);
@@ -523,8 +520,6 @@ void MutationCollector::templates(const Site &site) {
 void MutationCollector::unknownConstant(const Site &site) {
   if (at(site.id).type.isTruth() || !canBeWritten(site))
     return;
-  if (options.constants)
-    return constants(site);
   Expr node = at(site.id);
   node.op = Op::Unknown;
   node.constant = unknowns;

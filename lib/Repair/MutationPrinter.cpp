@@ -214,10 +214,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
     return node.mark.range.Start == second.source.range.Start ? +AnyLevel : levelOf(node.operands[1], text);
   }
   case Op::Convert:
-    // A cast; in components also calls, powers and literals.
-    return text.ends_with(")") && !text.starts_with("(") ? PrimaryLevel
-           : node.operands.empty()                       ? PrimaryLevel
-                                                         : UnaryLevel;
+    return UnaryLevel;
   default:
     return infoOf(node.op).level;
   }

@@ -6,7 +6,6 @@
 #include "tenon/Repair/MutationText.h"
 
 #include "llvm/ADT/DenseMap.h"
-#include "llvm/ADT/DenseSet.h"
 
 #include <string>
 
@@ -41,7 +40,6 @@ private:
   const Expr &at(ExprId id) const { return program.exprs[id]; }
   const Mutation *mutationAt(ExprId id) const;
   ExprId written(ExprId id) const;
-  bool isSpelledOut(ExprId id) const;
   Splice hole(ExprId id, const SourceSpan &container, unsigned least) const;
   Text print(ExprId id) const;
   Text own(ExprId id) const;

@@ -6,6 +6,8 @@
 #include "MutantValidator.h"
 #include "PatchEnumerator.h"
 
+#include "tenon/Edit/ModelEdits.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -239,6 +241,24 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
     result.verdict = Verdict::None;
 }
 
+/// Programs share the order of edits with models.
+static EditKind editKindOf(Mutation::Kind kind) {
+  switch (kind) {
+  case Mutation::Kind::Operator:
+  case Mutation::Kind::Affirm:
+    return EditKind::Operator;
+  case Mutation::Kind::Constant:
+  case Mutation::Kind::Unknown:
+    return EditKind::Number;
+  case Mutation::Kind::Conjunct:
+    return EditKind::Narrow;
+  case Mutation::Kind::Disjunct:
+    return EditKind::Widen;
+  default:
+    return EditKind::Operand;
+  }
+}
+
 MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                       const std::function<void(const ProgramRepair &)> &onRepair) {
   Budget::Clock::time_point start = Budget::Clock::now();
@@ -253,13 +273,14 @@ MutationRepairResult repairByMutation(Program &program, const MutationRepairOpti
   result.limit = mutants.formula.limit();
   if (result.limit == Budget::Limit::None)
     Search(program, options, budget, mutants, result).run(onRepair);
-  llvm::stable_sort(result.repairs, [](const ProgramRepair &a, const ProgramRepair &b) {
-    if (a.patch.size() != b.patch.size())
-      return a.patch.size() < b.patch.size();
-    if (a.written.cut.empty() != b.written.cut.empty())
-      return a.written.cut.empty();
-    return a.sameRuns != b.sameRuns ? a.sameRuns > b.sameRuns : a.patch < b.patch;
-  });
+  auto rank = [&](const ProgramRepair &repair) {
+    EditKind rarest = EditKind::Operator;
+    for (size_t mutation : repair.patch)
+      rarest = std::max(rarest, editKindOf(result.mutations[mutation].kind));
+    return std::tuple(repair.patch.size(), !repair.written.cut.empty(), repair.runs - repair.sameRuns, rarest,
+                      repair.patch);
+  };
+  llvm::stable_sort(result.repairs, [&](const ProgramRepair &a, const ProgramRepair &b) { return rank(a) < rank(b); });
   result.statistics.seconds = std::chrono::duration<double>(Budget::Clock::now() - start).count();
   return result;
 }

@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Abduction.h"
 #include "tenon/Repair/ComponentRepair.h"
+#include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -33,7 +34,6 @@ private:
   };
   uint32_t numberOf(const Place &place);
   std::vector<bool> leadingToViolation() const;
-  std::vector<uint32_t> stronglyConnected() const;
   /// Edges of a shortest path that has at least one edge; nullopt if there is none.
   std::optional<std::vector<uint32_t>> path(uint32_t from, function_ref<bool(uint32_t)> isTarget) const;
   bool isPumpable(const std::vector<uint32_t> &cycle, const std::vector<uint32_t> &behind) const;
@@ -106,45 +106,6 @@ std::vector<bool> UnconstrainedGraph::leadingToViolation() const {
   return leads;
 }
 
-/// For each place the number of its strongly connected component (Tarjan).
-std::vector<uint32_t> UnconstrainedGraph::stronglyConnected() const {
-  constexpr uint32_t None = ~uint32_t(0);
-  std::vector<uint32_t> index(places.size(), None), low(places.size()), part(places.size(), None), stack;
-  std::vector<std::pair<uint32_t, size_t>> calls; // Places, and how many of their edges have been looked at.
-  uint32_t count = 0, parts = 0;
-  for (uint32_t root = 0; root < places.size(); ++root) {
-    if (index[root] == None)
-      calls.emplace_back(root, 0);
-    while (!calls.empty()) {
-      auto &[place, next] = calls.back();
-      if (next == 0) {
-        index[place] = low[place] = count++;
-        stack.push_back(place);
-      } else {
-        uint32_t before = edges[outgoing[place][next - 1]].to;
-        if (part[before] == None)
-          low[place] = std::min(low[place], low[before]);
-      }
-      if (next < outgoing[place].size()) {
-        uint32_t to = edges[outgoing[place][next++]].to;
-        if (index[to] == None)
-          calls.emplace_back(to, 0);
-        continue;
-      }
-      if (low[place] == index[place]) {
-        for (uint32_t member = None; member != place;) {
-          member = stack.back();
-          stack.pop_back();
-          part[member] = parts;
-        }
-        ++parts;
-      }
-      calls.pop_back();
-    }
-  }
-  return part;
-}
-
 std::optional<std::vector<uint32_t>> UnconstrainedGraph::path(uint32_t from,
                                                               function_ref<bool(uint32_t)> isTarget) const {
   std::vector<uint32_t> order{from};
@@ -201,7 +162,10 @@ std::vector<std::string> UnconstrainedGraph::describe(const std::vector<uint32_t
 
 std::optional<PumpableCycle> UnconstrainedGraph::findCycle() {
   std::vector<bool> leads = leadingToViolation();
-  std::vector<uint32_t> part = stronglyConnected();
+  auto successor = [&](uint32_t place, size_t i) {
+    return i < outgoing[place].size() ? std::optional(edges[outgoing[place][i]].to) : std::nullopt;
+  };
+  std::vector<uint32_t> part = findComponents(static_cast<uint32_t>(places.size()), successor).of;
   auto isBad = [&](uint32_t place) { return isViolation(system, places[place]); };
   // Places are numbered breadth first, so the first edge that is on a cycle is nearest to the start.
   for (const Edge &edge : edges) {

@@ -10,6 +10,29 @@ using namespace llvm;
 
 namespace tenon {
 
+namespace {
+
+/// The values of one quantity in each of a row of regions.
+struct QuantityRow {
+  using Number = llvm::DynamicAPInt;
+
+  Term quantity = nullptr; ///< A variable, or a sum or difference of two: of sort Int, or a word.
+  std::vector<std::optional<Number>> lows, highs; ///< None: without bound.
+
+  /// How the row goes on: a bound that moves, moves for ever.
+  std::optional<Number> low() const;
+  std::optional<Number> high() const;
+  /// By how much all values move from region to region, if the last ones are alike.
+  std::optional<Number> stride() const;
+
+  /// `low <= quantity && quantity <= high`; what is not bounded is true.
+  Term within(TermContext &terms, const std::optional<Number> &low, const std::optional<Number> &high) const;
+  /// That its distance from where the row begins is one of those that recur; null if none do.
+  Term recurring(TermContext &terms) const;
+};
+
+} // namespace
+
 using Number = QuantityRow::Number;
 
 //===----------------------------------------------------------------------===//
@@ -29,20 +52,12 @@ template <typename Less> static bool isMoving(ArrayRef<std::optional<Number>> nu
          all_of(numbers.drop_back(), [&](const auto &before) { return before && less(*numbers.back(), *before); });
 }
 
-bool QuantityRow::isFalling() const {
-  return isMoving(lows, std::less<>());
-}
-
-bool QuantityRow::isRising() const {
-  return isMoving(highs, std::greater<>());
-}
-
 std::optional<Number> QuantityRow::low() const {
-  return isFalling() ? std::nullopt : extreme(lows, std::less<>());
+  return isMoving(lows, std::less<>()) ? std::nullopt : extreme(lows, std::less<>());
 }
 
 std::optional<Number> QuantityRow::high() const {
-  return isRising() ? std::nullopt : extreme(highs, std::greater<>());
+  return isMoving(highs, std::greater<>()) ? std::nullopt : extreme(highs, std::greater<>());
 }
 
 std::optional<Number> QuantityRow::stride() const {
@@ -172,7 +187,7 @@ std::optional<Number> BoundSearch::extreme(Term quantity, bool isUpper) {
   return reached;
 }
 
-std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term> regions, const Budget &budget) {
+static std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term> regions, const Budget &budget) {
   constexpr size_t MaxVariables = 4;
   TermContext &terms = context.terms();
   std::vector<Term> variables;
@@ -205,6 +220,22 @@ std::vector<QuantityRow> quantityRows(SmtContext &context, ArrayRef<Term> region
     return all_of(row.lows, isNone) && all_of(row.highs, isNone);
   });
   return rows;
+}
+
+std::vector<Term> continuationsOf(ArrayRef<Term> regions, SmtContext &context, const Budget &budget) {
+  TermContext &terms = context.terms();
+  std::vector<QuantityRow> rows = quantityRows(context, regions, budget);
+  std::vector<Term> bounds, guesses;
+  for (const QuantityRow &row : rows)
+    bounds.push_back(row.within(terms, row.low(), row.high()));
+  Term hull = terms.andOf(bounds);
+  for (const QuantityRow &row : rows)
+    if (Term remainder = row.recurring(terms))
+      guesses.push_back(terms.andOf({hull, remainder}));
+  guesses.push_back(hull);
+  copy_if(bounds, std::back_inserter(guesses), [&](Term bound) { return bound != hull; });
+  erase(guesses, terms.boolean(true));
+  return guesses;
 }
 
 } // namespace tenon

@@ -1,6 +1,6 @@
 //===- RepairQuestion.cpp - What a repair is asked for, in words ----------===//
 
-#include "tenon/Repair/RepairGoals.h"
+#include "tenon/Repair/RepairSearch.h"
 
 #include "llvm/ADT/StringSwitch.h"
 
@@ -17,13 +17,15 @@ std::string RepairQuestion::aim() const {
   case Goal::Kind::Simulates:
     return "simulates " + property;
   default:
-    return property;
+    return property.empty() ? "safety" : property;
   }
 }
 
 std::string RepairQuestion::statement() const {
   if (kind == Goal::Kind::DeadlockFree)
     return system + " has no deadlock";
+  if (kind == Goal::Kind::Satisfies && (property.empty() || property == DefaultProgress))
+    return system + (property.empty() ? " never comes to ERROR" : " makes progress");
   return system + (kind == Goal::Kind::Satisfies ? " satisfies " : " ") + aim();
 }
 

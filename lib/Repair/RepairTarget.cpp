@@ -2,9 +2,11 @@
 
 #include "RepairTarget.h"
 
-#include "CompositionEdits.h"
+#include "ErrorSearch.h"
+#include "TraceBlocking.h"
 
 #include "tenon/Check/MonitorConstraints.h"
+#include "tenon/Repair/RepairSearch.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
@@ -63,45 +65,51 @@ Error LoadedModel::failure() const {
 // Systems
 //===----------------------------------------------------------------------===//
 
-StringRef definitionName(StringRef componentName) {
+/// The definition that a component of a network stems from: `P` for `a:b.P(2)`.
+static StringRef definitionName(StringRef componentName) {
   StringRef name = componentName.take_until([](char c) { return c == '('; });
   return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
 }
 
 bool isAboutSafety(const RepairQuestion &question, const Model &model) {
-  return question.kind == Goal::Kind::Satisfies && !model.findAssertion(question.property) &&
-         none_of(model.progressTests,
-                 [&](const ProgressTest &test) { return isInFamily(test.name, question.property); });
+  return question.kind == Goal::Kind::Satisfies && question.property != DefaultProgress &&
+         !model.findAssertion(question.property) && none_of(model.progressTests, [&](const ProgressTest &test) {
+           return isInFamily(test.name, question.property);
+         });
 }
 
-std::string obstacleTo(const RepairQuestion &question, const Model &model) {
+Error checkNames(const RepairQuestion &question, const Model &model) {
   const SystemModel *system = model.findSystem(question.system);
-  if (!system || isAboutSafety(question, model))
-    return {};
-  std::string reason = whyInfinite(*system);
-  return reason.empty() ? reason : "such a repair needs all states of the system: " + reason;
+  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
+    return problem("there is no system '" + question.system + "'");
+  if (!isAboutSafety(question, model) || question.property.empty())
+    return Error::success();
+  if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
+    return problem("there is no property '" + question.property + "'");
+  const ProcessModel *process = model.findProcess(question.property);
+  const CompositeModel *composite = model.findComposite(question.property);
+  if (process ? !process->modifiers.property : composite && !composite->modifiers.property)
+    return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
+  return Error::success();
 }
 
 namespace {
 
 class TargetFinder {
 public:
-  TargetFinder(LoadedModel &loadedModel, const RepairQuestion &asked, const RepairSettings &repairSettings)
-      : loaded(loadedModel), model(loadedModel.theModel()), question(asked), settings(repairSettings) {}
+  TargetFinder(LoadedModel &loadedModel, RepairQuestion asked, const RepairSettings &repairSettings)
+      : loaded(loadedModel), model(loadedModel.theModel()), question(std::move(asked)), settings(repairSettings) {}
 
   Expected<RepairTarget> run();
-  Expected<std::vector<std::string>> definitions();
 
 private:
-  Error lower();
   Error addComponents(const SystemModel &system);
   Error addNetwork();
   void addCopy(uint32_t position, StringRef name, StringRef definition, const ComponentModel *component, Program own);
-  Error missing(StringRef what, StringRef name) const { return problem("there is no " + what + " '" + name + "'"); }
 
   LoadedModel &loaded;
   const Model &model;
-  const RepairQuestion &question;
+  RepairQuestion question;
   const RepairSettings &settings;
   RepairTarget target;
   std::vector<std::string> known; ///< Names of what could be repaired.
@@ -113,6 +121,14 @@ void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definiti
                            Program own) {
   if (!is_contained(known, definition))
     known.push_back(definition.str());
+  const ProcessModel *process = model.findProcess(definition);
+  if (loaded.definitionOf(definition) && !(process && process->modifiers.property) &&
+      !is_contained(target.editable, definition))
+    target.editable.push_back(definition.str());
+  if (question.component.empty() && !target.editable.empty())
+    question.component = definition;
+  if (component && component->extended.isValid())
+    target.extended = definition;
   if (definition != question.component && name != question.component)
     return;
   target.definition = definition.str();
@@ -123,7 +139,8 @@ void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definiti
 
 Error TargetFinder::addComponents(const SystemModel &composite) {
   std::optional<ProgramSystem> system = lowerSystem(composite, loaded.lowering());
-  if (!system || !addMonitor(*system, composite, question.property, nullptr, loaded.lowering()))
+  if (!system ||
+      (!question.property.empty() && !addMonitor(*system, composite, question.property, nullptr, loaded.lowering())))
     return loaded.failure();
   if (model.findObserver(question.property) &&
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
@@ -141,23 +158,21 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
   return Error::success();
 }
 
-/// A system without data, or with little enough: its components as programs without variables.
+/// A system without data: its components as programs without variables.
 Error TargetFinder::addNetwork() {
   std::optional<DefinitionRef> definition = model.findDefinition(question.system);
   std::optional<Network> network =
       definition ? loaded.lowering().network(*definition) : loaded.lowering().defaultNetwork();
-  bool isMonitored = isAboutSafety(question, model);
+  bool isMonitored = !question.property.empty();
   LtsRef property = network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
   if (!network || (isMonitored && !property))
     return loaded.failure();
-  if (network->priority && isMonitored)
-    return problem("'" + question.system + "' has priority, which repairs do not know");
+  if (network->priority)
+    return problem("'" + question.system + "' has priority, which only --method=best and restriction know");
   ProgramSystem &system = target.system;
   system.terms = std::make_shared<TermContext>();
   system.labels = model.labels;
   DenseSet<LabelId> hidden;
-  bool isComposition = any_of(compositesIn(question.system, loaded.definitions()),
-                              [&](const auto *composite) { return composite->name.name == question.component; });
   for (auto [position, component] : enumerate(network->components)) {
     system.components.push_back(programOf(*component.lts, component.name));
     for (LabelId label : component.lts->alphabet().labels())
@@ -169,8 +184,6 @@ Error TargetFinder::addNetwork() {
       own = loaded.lowering().process(*process, {});
     // With other arguments its states are others.
     bool isAlike = own && own->stateCount() == component.lts->stateCount();
-    if (isComposition)
-      name = question.component;
     addCopy(static_cast<uint32_t>(position), component.name, name, nullptr,
             isAlike ? programOf(*own, name.str()) : Program());
   }
@@ -181,49 +194,16 @@ Error TargetFinder::addNetwork() {
   return Error::success();
 }
 
-/// Finds the components on the way.
-Error TargetFinder::lower() {
-  const SystemModel *system = model.findSystem(question.system);
-  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
-    return missing("system", question.system);
-  for (const SystemLeaf &leaf : system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>())
-    if (leaf.component && leaf.component->extended.isValid()) {
-      loaded.lowering().theDiagnostics().error(leaf.component->extended,
-                                               "'" + question.system +
-                                                   "' cannot be repaired: repairs do not know this construct of '" +
-                                                   leaf.definition + "'");
-      return loaded.failure();
-    }
-  if (!isAboutSafety(question, model)) {
-    std::string obstacle = obstacleTo(question, model);
-    return obstacle.empty() ? addNetwork() : problem(obstacle);
-  }
-  if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
-    return missing("property", question.property);
-  const ProcessModel *process = model.findProcess(question.property);
-  const CompositeModel *composite = model.findComposite(question.property);
-  if (process ? !process->modifiers.property : composite && !composite->modifiers.property)
-    return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
-  return system ? addComponents(*system) : addNetwork();
-}
-
-Expected<std::vector<std::string>> TargetFinder::definitions() {
-  if (Error error = lower())
-    return error;
-  return std::move(known);
-}
-
 Expected<RepairTarget> TargetFinder::run() {
-  if (Error error = lower())
+  const SystemModel *system = model.findSystem(question.system);
+  if (Error error = system ? addComponents(*system) : addNetwork())
     return error;
   target.system.reading = settings.reading;
-  target.question = question;
-  if (model.given.contains(target.definition))
-    return problem("'" + target.definition + "' is `given`, so repairs leave it alone");
-  if (!target.copies.empty())
+  if (is_contained(target.editable, target.definition))
     return std::move(target);
-  if (question.component.empty())
-    return problem("--component says which component is to be repaired: " + join(known, ", "));
+  if (!target.copies.empty() || question.component.empty())
+    return problem("'" + (target.copies.empty() ? join(known, "', '") : target.definition) +
+                   "' cannot be repaired: it is given, a property, or not defined in this file");
   bool isDefined = model.findDefinition(question.component) || model.findComponent(question.component);
   if (isDefined)
     return problem("'" + question.component + "' is no component of '" + question.system + "', which has " +
@@ -234,12 +214,49 @@ Expected<RepairTarget> TargetFinder::run() {
 }
 
 Expected<RepairTarget> targetOf(LoadedModel &loaded, const RepairQuestion &question, const RepairSettings &settings) {
-  return TargetFinder(loaded, question, settings).run();
+  return loaded.isGood() ? TargetFinder(loaded, question, settings).run() : loaded.failure();
 }
 
-Expected<std::vector<std::string>> definitionsIn(LoadedModel &loaded, const RepairQuestion &question,
-                                                 const RepairSettings &settings) {
-  return TargetFinder(loaded, question, settings).definitions();
+std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQuestion &question,
+                                           const RepairSettings &settings, const Budget &budget) {
+  constexpr size_t MaxTraces = 6, MaxConditions = 12;
+  const SystemModel *data = loaded.theModel().findSystem(question.system);
+  std::optional<RepairTarget> target = data && isAboutSafety(question, loaded.theModel())
+                                           ? expectedToStdOptional(targetOf(loaded, question, settings))
+                                           : std::nullopt;
+  // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
+  if (!target || (!target->extended.empty() && whyInfinite(*data).empty()))
+    return {};
+  const ProgramSystem &system = target->system;
+  uint32_t position = target->copies.front();
+  AgrOptions options;
+  options.check.maxSets = 300;
+  ComponentRepair repair(system.components[position]);
+  TraceBlocker blocker(system, position, options, repair, budget);
+  std::vector<Term> found;
+  for (size_t i = 0; i < MaxTraces; ++i) {
+    SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
+    if (RepairStep step; !blocker.block(answer.run, step))
+      break;
+    append_range(found, blocker.considered);
+  }
+  // What stands in the end is about all of these traces, and so comes first.
+  for (const ComponentRepair::Gate &gate : repair.gates())
+    found.insert(found.begin(), gate.condition);
+  // One trace has one value of a counter, where a person would write a bound.
+  for (Term term : std::exchange(found, {})) {
+    if (Term equal = system.terms->notOf(term);
+        equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
+      for (unsigned side : {0, 1})
+        found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
+    found.push_back(term);
+  }
+  std::vector<std::string> conditions;
+  for (Term term : found)
+    if (std::string text = printWithin(repair.program(), term, system.variables);
+        conditions.size() < MaxConditions && !is_contained(conditions, text))
+      conditions.push_back(std::move(text));
+  return conditions;
 }
 
 //===----------------------------------------------------------------------===//

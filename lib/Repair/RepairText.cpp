@@ -3,9 +3,6 @@
 #include "RepairText.h"
 
 #include "AssumptionText.h"
-#include "ConditionEdits.h"
-#include "ErrorSearch.h"
-#include "SourceCuts.h"
 
 #include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
@@ -14,15 +11,10 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-//===----------------------------------------------------------------------===//
-// States that do not accept, and actions that are left out
-//===----------------------------------------------------------------------===//
 
 /// `reject` in front of the local processes that do not accept any more; nullopt if the repair is something else.
 static std::optional<std::vector<SourceEdit>> rejectMarks(const Program &original, const ComponentRepair &repair,
@@ -51,10 +43,6 @@ static std::optional<std::vector<SourceEdit>> rejectMarks(const Program &origina
     return std::nullopt;
   return edits;
 }
-
-//===----------------------------------------------------------------------===//
-// Anew
-//===----------------------------------------------------------------------===//
 
 static Expected<std::string> processText(const RepairTarget &target, size_t copy, const ComponentRepair &repair,
                                          const Budget &budget) {
@@ -104,188 +92,39 @@ static SourceEdit replacement(const ast::Definition &definition, StringRef buffe
           std::move(text)};
 }
 
-//===----------------------------------------------------------------------===//
-// Conditions
-//===----------------------------------------------------------------------===//
-
-/// What is learned of a text that is repaired already. Nullopt at a limit.
-static std::optional<AssumptionReport> learnedFrom(const RepairTarget &target, size_t copy,
-                                                   const RepairSettings &settings, const Budget &budget) {
-  AgrOptions options;
-  options.goal = settings.goal;
-  options.learner = settings.learner;
-  AgrResult learned = repairComponent(target.system, target.copies[copy], options, budget);
-  if (learned.outcome != AgrResult::Outcome::Verified)
-    return std::nullopt;
-  return reportAssumption(target, copy, learned);
-}
-
-/// The text with edits that replace constraints: its rows of actions are not those of the repair.
-static RepairedText withStronger(const LoadedModel &loaded, const RepairTarget &target, size_t copy,
-                                 RepairEdits written, const RepairSettings &settings, const Budget &budget) {
-  bool isReplaced = any_of(written.edits, [](const SourceEdit &edit) { return edit.length > 0; });
-  RepairedText result{applyEdits(loaded.text(), std::move(written.edits)), "", std::nullopt,
-                      std::move(written.statements)};
-  result.goesOtherWays = isReplaced;
-  if (!isReplaced)
-    return result;
-  LoadedModel changed(result.text, "", settings, budget);
-  if (!changed.isGood())
-    return result;
-  Expected<RepairTarget> found = targetOf(changed, target.question, settings);
-  if (found)
-    result.assumption = learnedFrom(*found, copy, settings, budget);
-  else
-    consumeError(found.takeError());
-  return result;
-}
-
-namespace {
-
-/// Looks for conditions of the text that can say what the constraints of a repair say.
-class ConditionSearch {
-public:
-  ConditionSearch(LoadedModel &loaded, const RepairTarget &target, size_t copy, const ComponentRepair &repair,
-                  const ComponentText &source, const RepairSettings &settings, SmtContext &context,
-                  const Budget &budget)
-      : loaded(loaded), target(target), copy(copy), repair(repair), source(source), settings(settings),
-        context(context), budget(budget), instead(repair.gates().size()) {}
-
-  std::optional<RepairedText> run();
-
-private:
-  std::optional<RepairedText> tried() const;
-
-  LoadedModel &loaded;
-  const RepairTarget &target;
-  size_t copy;
-  const ComponentRepair &repair;
-  const ComponentText &source;
-  const RepairSettings &settings;
-  SmtContext &context;
-  const Budget &budget;
-  std::vector<std::optional<StatementEdit>> instead;
-};
-
-} // namespace
-
-/// With the edits that have been chosen, if that is a repair.
-std::optional<RepairedText> ConditionSearch::tried() const {
-  std::optional<RepairEdits> written = source.edits(repair, target.system.variables, context, budget, instead);
-  if (!written)
-    return std::nullopt;
-  RepairedText result{applyEdits(loaded.text(), std::move(written->edits)), "", std::nullopt,
-                      std::move(written->statements)};
-  LoadedModel changed(result.text, "", settings, budget);
-  if (!changed.isGood())
-    return std::nullopt;
-  Expected<RepairTarget> found = targetOf(changed, target.question, settings);
-  if (!found) {
-    consumeError(found.takeError());
-    return std::nullopt;
-  }
-  uint32_t position = found->copies[copy];
-  const Program &program = found->system.components[position];
-  ProgramCheckOptions look;
-  look.maxSets = 300;
-  if (ErrorSearch(found->system, position, look, budget).check(program).verdict != Verdict::Holds ||
-      isTrivial(found->system, program, look, budget))
-    return std::nullopt;
-  result.assumption = learnedFrom(*found, copy, settings, budget);
-  if (!result.assumption)
-    return std::nullopt;
-  return result;
-}
-
-std::optional<RepairedText> ConditionSearch::run() {
-  const Program &original = target.system.components[target.copies[copy]];
-  std::optional<RepairedText> best;
-  for (auto [number, gate] : enumerate(repair.gates()))
-    for (StatementEdit &edit : conditionEdits(original, *target.models[copy]->body, loaded.text(), gate,
-                                              target.system.variables, context, budget)) {
-      instead[number] = std::move(edit);
-      if (std::optional<RepairedText> found = tried()) {
-        best = std::move(found);
-        break;
-      }
-      instead[number].reset();
-    }
-  return best;
-}
-
-//===----------------------------------------------------------------------===//
-// The text
-//===----------------------------------------------------------------------===//
-
-Expected<RepairedText> writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy,
-                                   const ComponentRepair &repair, const RepairSettings &settings,
-                                   const Budget &budget) {
+Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, const ComponentRepair &repair,
+                  RepairedText &written) {
   StringRef text = loaded.text();
-  const ast::Definition *definition = loaded.definitionOf(target.definition);
-  if (!definition)
-    return problem("'" + target.definition + "' is not defined in this file, which is the one that is repaired");
+  const ast::Definition &definition = *loaded.definitionOf(target.definition);
   const Program &original = target.system.components[target.copies[copy]];
-  if (const ComponentModel *model = target.models[copy]) {
-    ComponentText source(original, *model, text);
-    SmtContext context(*target.system.terms);
-    if (!model->isAutomaton && settings.place == Placement::Early && repair.onlyConstraints())
-      if (std::optional<RepairedText> other =
-              ConditionSearch(loaded, target, copy, repair, source, settings, context, budget).run())
-        return std::move(*other);
-    for (bool isBesideElse : {true, false})
-      if (std::optional<RepairEdits> edits =
-              source.edits(repair, target.system.variables, context, budget, {}, isBesideElse)) {
-        RepairedText written = withStronger(loaded, target, copy, std::move(*edits), settings, budget);
-        if (!isBesideElse || !written.goesOtherWays || written.assumption)
-          return written;
-      }
-    const auto &component = cast<ast::ComponentDefinition>(*definition);
-    if (model->isAutomaton && repair.gates().empty())
-      if (std::optional<std::vector<SourceEdit>> edits = rejectMarks(original, repair, component, text))
-        return RepairedText{applyEdits(text, std::move(*edits)), "", std::nullopt, {}};
-  }
-  if (repair.gates().empty())
-    if (std::optional<std::string> cut = cutLike(loaded, target, copy, repair, settings, budget))
-      return RepairedText{std::move(*cut), "", std::nullopt, {}};
-  bool isComponent = target.models[copy] != nullptr;
-  if (hasParameters(*definition))
-    return problem("'" + target.definition + "' has parameters, which it would not have if it were written anew, and " +
-                   "its text has no place for this repair");
-  Expected<std::string> anew =
-      isComponent ? componentText(target, copy, repair) : processText(target, copy, repair, budget);
-  if (!anew)
-    return anew.takeError();
-  std::string note =
-      target.definition +
-      (isComponent ? " is now written as an automaton" : " is now written with a local process for each state") +
-      ": its text has no place for this repair";
-  return RepairedText{
-      applyEdits(text, {replacement(*definition, text, std::move(*anew))}), std::move(note), std::nullopt, {}};
-}
+  auto say = [&](const std::string &change) {
+    if (!is_contained(written.changes, change))
+      written.changes.push_back(change);
+  };
+  for (const ComponentRepair::Gate &gate : repair.gates())
+    say("`" + printWithin(original, gate.condition, target.system.variables) + "` is assumed at " +
+        original.locations[gate.origin].name);
+  if (!repair.onlyConstraints())
+    say("the traces that lead to the violation are removed");
+  for (auto [location, origin] : zip(repair.program().locations, repair.origins()))
+    written.rejects |= !location.accepting && original.locations[origin].accepting;
 
-std::string withComment(StringRef text, size_t offset, StringRef comment) {
-  StringRef before = text.take_front(offset);
-  StringRef line = before.substr(before.rfind('\n') + 1);
-  std::string inserted;
-  if (line.trim().empty())
-    for (StringRef part : split(comment, '\n'))
-      inserted += "// " + part.str() + "\n" + line.str();
-  else
-    inserted = "/* " + comment.str() + " */ ";
-  return applyEdits(text, {{offset, 0, std::move(inserted)}});
-}
-
-std::string withLineEndsOf(StringRef original, std::string text) {
-  bool isUniform = original.contains('\n') && original.count('\n') == original.count("\r\n");
-  if (!isUniform)
-    return text;
-  std::string result;
-  for (char c : text) {
-    if (c == '\n' && !StringRef(result).ends_with("\r"))
-      result += '\r';
-    result += c;
+  const ComponentModel *model = target.models[copy];
+  auto edits = model ? ComponentText(original, *model, text).edits(repair, target.system.variables) : std::nullopt;
+  if (!edits && model && model->isAutomaton && repair.gates().empty())
+    edits = rejectMarks(original, repair, cast<ast::ComponentDefinition>(definition), text);
+  if (!edits) {
+    if (hasParameters(definition))
+      return problem("'" + target.definition + "' has parameters, which it would not have if it were written anew");
+    Expected<std::string> anew =
+        model ? componentText(target, copy, repair) : processText(target, copy, repair, loaded.lowering().theBudget());
+    if (!anew)
+      return anew.takeError();
+    say("the text has no place for this repair, and is written anew with a local process for each state");
+    edits = {replacement(definition, text, std::move(*anew))};
   }
-  return result;
+  written.text = applyEdits(text, std::move(*edits));
+  return Error::success();
 }
 
 } // namespace tenon

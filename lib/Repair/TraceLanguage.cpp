@@ -5,8 +5,6 @@
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"
 
-#include <map>
-
 using namespace llvm;
 
 namespace tenon {
@@ -179,47 +177,6 @@ bool acceptsSomething(const TraceAutomaton &automaton) {
     if (isReached[state] && any_of(edges, [&](const TraceAutomaton::Edge &edge) { return isLive[edge.to]; }))
       return true;
   return false;
-}
-
-size_t minimalSize(const TraceAutomaton &automaton, size_t letterCount) {
-  // Subsets, the empty one included, then Moore's refinement.
-  std::map<std::vector<uint32_t>, uint32_t> numberOf;
-  std::vector<std::vector<uint32_t>> subsets, next;
-  auto numberFor = [&](std::vector<uint32_t> subset) {
-    sort(subset);
-    subset.erase(std::unique(subset.begin(), subset.end()), subset.end());
-    auto [entry, isNew] = numberOf.try_emplace(subset, static_cast<uint32_t>(subsets.size()));
-    if (isNew)
-      subsets.push_back(subset);
-    return entry->second;
-  };
-  numberFor({automaton.initial});
-  for (size_t i = 0; i < subsets.size(); ++i) {
-    std::vector<std::vector<uint32_t>> targets(letterCount);
-    for (uint32_t state : subsets[i])
-      for (const TraceAutomaton::Edge &edge : automaton.edges[state])
-        targets[edge.letter].push_back(edge.to);
-    next.emplace_back();
-    for (std::vector<uint32_t> &target : targets)
-      next.back().push_back(numberFor(std::move(target)));
-  }
-  std::vector<uint32_t> block(subsets.size());
-  for (size_t i = 0; i < subsets.size(); ++i)
-    block[i] = any_of(subsets[i], [&](uint32_t state) { return automaton.accepting[state]; });
-  for (size_t count = 0;;) {
-    std::map<std::vector<uint32_t>, uint32_t> rows;
-    std::vector<uint32_t> refined;
-    for (size_t i = 0; i < subsets.size(); ++i) {
-      std::vector<uint32_t> row{block[i]};
-      for (uint32_t target : next[i])
-        row.push_back(block[target]);
-      refined.push_back(rows.try_emplace(row, static_cast<uint32_t>(rows.size())).first->second);
-    }
-    if (rows.size() == count)
-      return count;
-    count = rows.size();
-    block = std::move(refined);
-  }
 }
 
 //===----------------------------------------------------------------------===//

@@ -39,7 +39,7 @@ class Analyzer {
 
 public:
   Analyzer(const SemaOptions &options, DiagnosticEngine &diagnostics)
-      : options(options), diagnostics(diagnostics), model(std::make_unique<Model>()),
+      : options(options), diagnostics(diagnostics), model(std::make_unique<Model>(options.labels)),
         evaluator(*model->labels, diagnostics, options.language) {}
 
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);

@@ -17,11 +17,9 @@ class ComponentElaborator final : public AutomatonElaborator, public DataNames {
 public:
   ComponentElaborator(Analyzer &analyzer, const ast::ComponentDefinition &definition, ComponentModel &result)
       : AutomatonElaborator(analyzer, definition.name), definition(definition), component(result),
-        diagnostics(analyzer.diagnostics), typer(*this, analyzer.diagnostics, analyzer.options.meanings) {}
+        diagnostics(analyzer.diagnostics), typer(*this, analyzer.diagnostics) {}
 
   void run();
-  /// Whether a variable of the component has this name.
-  bool hasVariable(llvm::StringRef name) const { return findSymbol(name) != nullptr; }
 
   // DataNames
   DataExprRef name(const ast::Identifier &name) override;

@@ -416,14 +416,7 @@ std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, 
   return isReversed ? std::pair(other, one) : std::pair(one, other);
 }
 
-DataExprRef DataTyper::type(const ast::Expr &e, const DataType *expected) {
-  DataExprRef result = typed(e, expected);
-  if (meanings && result)
-    (*meanings)[&e] = result;
-  return result;
-}
-
-DataExprRef DataTyper::typed(const ast::Expr &expr, const DataType *expected) {
+DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
   switch (expr.kind()) {
   case ast::Expr::Kind::Integer:
     return integer(cast<ast::IntegerExpr>(expr));

@@ -3,7 +3,6 @@
 #ifndef TENON_LIB_SEMA_DATATYPER_H
 #define TENON_LIB_SEMA_DATATYPER_H
 
-#include "tenon/Sema/ComponentSites.h"
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Syntax/AstExpr.h"
 
@@ -32,9 +31,7 @@ public:
 /// error, which they have reported; null arguments were reported by who made them.
 class DataTyper {
 public:
-  /// `meanings`, if not null, takes what each expression has become before it was converted.
-  DataTyper(DataNames &names, DiagnosticEngine &diagnostics, ExpressionMeanings *meanings = nullptr)
-      : names(names), diagnostics(diagnostics), meanings(meanings) {}
+  DataTyper(DataNames &names, DiagnosticEngine &diagnostics) : names(names), diagnostics(diagnostics) {}
 
   /// With the type that it has by itself; a number without a point is an int. Members of sets and lists in
   /// braces have none by themselves, and take the one that is `expected`.
@@ -69,7 +66,6 @@ public:
   DataExprRef conditional(DataExprRef condition, DataExprRef whenTrue, DataExprRef whenFalse, llvm::SMRange range);
 
 private:
-  DataExprRef typed(const ast::Expr &e, const DataType *expected);
   bool lacksType(const ast::Expr &e);
   std::pair<DataExprRef, DataExprRef> typeBoth(const ast::Expr &first, const ast::Expr &second,
                                                const DataType *expected);
@@ -101,7 +97,6 @@ private:
 
   DataNames &names;
   DiagnosticEngine &diagnostics;
-  ExpressionMeanings *meanings;
 };
 
 /// The number that a literal of any length (decimal, octal, hexadecimal) denotes.

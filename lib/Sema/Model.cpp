@@ -2,8 +2,6 @@
 
 #include "tenon/Sema/Model.h"
 
-#include "llvm/ADT/StringExtras.h"
-
 namespace tenon {
 
 Value Value::ofLabel(LabelId label, const LabelTable &table) {

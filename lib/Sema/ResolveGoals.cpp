@@ -21,14 +21,10 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
     return false;
   }
   SmallVector<StringRef, 16> candidates;
-  for (const auto &entry : processes)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : composites)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : imports)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : componentDefinitions)
-    candidates.push_back(entry.getKey());
+  append_range(candidates, processes.keys());
+  append_range(candidates, composites.keys());
+  append_range(candidates, imports.keys());
+  append_range(candidates, componentDefinitions.keys());
   diagnostics.error(name.range, "no process named '" + name.name + "'" + suggestion(name.name, candidates));
   return false;
 }
@@ -67,12 +63,9 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
   for (const auto &entry : processes)
     if (entry.second->modifiers.property)
       candidates.push_back(entry.getKey());
-  for (const auto &entry : observerDefinitions)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : formulas)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : progressNames)
-    candidates.push_back(entry.getKey());
+  append_range(candidates, observerDefinitions.keys());
+  append_range(candidates, formulas.keys());
+  append_range(candidates, progressNames.keys());
   diagnostics.error(name.range, "no property, assertion or progress test named '" + name.name + "'" +
                                     suggestion(name.name, candidates));
   return false;

@@ -103,8 +103,7 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
       declaration = import->second->name.range;
     } else {
       SmallVector<StringRef, 16> candidates;
-      for (const auto &entry : processes)
-        candidates.push_back(entry.getKey());
+      append_range(candidates, processes.keys());
       Diagnostic &error = diagnostics.error(call.name.range, "no process named '" + call.name.name + "'" +
                                                                  suggestion(call.name.name, candidates));
       if (auto local = localGroups.find(call.name.name); local != localGroups.end())
@@ -302,14 +301,10 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
     return false;
   }
   SmallVector<StringRef, 16> candidates;
-  for (const auto &entry : processes)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : composites)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : imports)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : componentDefinitions)
-    candidates.push_back(entry.getKey());
+  append_range(candidates, processes.keys());
+  append_range(candidates, composites.keys());
+  append_range(candidates, imports.keys());
+  append_range(candidates, componentDefinitions.keys());
   diagnostics.error(instance.name.range, "no process named '" + name + "'" + suggestion(name, candidates));
   return false;
 }

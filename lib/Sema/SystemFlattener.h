@@ -52,10 +52,6 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
 /// Reports the calls that no other component of the system offers; false if there are some.
 bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics);
 
-/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
-/// and LabelOperation::scope.
-std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
-
 /// `c.1` as the source writes it: `c[1]`.
 std::string sourceName(llvm::StringRef label);
 

@@ -83,4 +83,16 @@ std::string compactSet(ArrayRef<std::string> labels) {
   return compact(std::vector<StringRef>(labels.begin(), labels.end()));
 }
 
+std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels) {
+  constexpr size_t Line = 100;
+  std::vector<std::string> names;
+  for (LabelId label : actions)
+    names.push_back(labels.text(label).split('#').first.str());
+  llvm::sort(names, [](llvm::StringRef a, llvm::StringRef b) { return compareLabels(a, b) < 0; });
+  names.erase(llvm::unique(names), names.end());
+  for (size_t shown = names.size();; shown /= 2)
+    if (std::string text = compactSet(llvm::ArrayRef(names).take_front(shown)); text.size() <= Line || shown == 1)
+      return shown == names.size() ? text : text + " and " + std::to_string(names.size() - shown) + " more";
+}
+
 } // namespace tenon

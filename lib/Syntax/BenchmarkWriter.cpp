@@ -8,7 +8,6 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -126,7 +125,12 @@ void Writer::collectChannels() {
     for (const Line &line : system[number].lines)
       for (const Half &half : line.letter.halves) {
         directions[number].insert({half.channel.str(), half.direction});
-        (half.direction == Half::None ? events : channels).try_emplace(half.channel.str());
+        std::string name = half.channel.str();
+        if ((half.direction == Half::None ? events : channels).try_emplace(name).second && events.contains(name) &&
+            channels.contains(name))
+          diagnostics.error(
+              {llvm::SMLoc::getFromPointer(half.channel.begin()), llvm::SMLoc::getFromPointer(half.channel.end())},
+              "'" + name + "' is used with a direction and without one");
       }
   for (const Line &line : system[Property].lines)
     for (const Half &half : line.letter.halves)
@@ -335,9 +339,6 @@ static std::string laidOut(llvm::StringRef text) {
 std::optional<std::string> Writer::write() {
   unsigned errors = diagnostics.errorCount();
   collectNames();
-  for (const auto &event : events)
-    if (channels.contains(event.first))
-      diagnostics.error(llvm::SMRange(), "'" + event.first + "' is used with a direction and without one");
   if (diagnostics.errorCount() > errors)
     return std::nullopt;
   writeDeclarations();

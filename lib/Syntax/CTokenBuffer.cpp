@@ -6,7 +6,6 @@
 #include "CForeignWords.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 

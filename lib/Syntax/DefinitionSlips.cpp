@@ -98,7 +98,8 @@ bool SyntaxErrorReporter::strayToken() {
       return true;
     }
     if (isUpper(at + 1) && (text(at) == "component" || text(at) == "struct")) {
-      error(at + 2, "expected `{` after `" + text(at, at + 2) + "`, found " + quoted(at + 2));
+      error(at + 2, "expected `{` after `" + text(at, at + 2) + "`, found " + quoted(at + 2))
+          .note("the braces hold its variables, and are needed even without any: `{ }`");
       return true;
     }
     if (isUpper(at + 1)) {

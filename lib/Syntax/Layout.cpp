@@ -190,10 +190,6 @@ void Renderer::finish() {
   flushHeld();
 }
 
-void Renderer::finishInline() {
-  os << code;
-}
-
 /// The later lines of a comment move with its first line.
 void Renderer::comment(const PlacedComment &comment, bool endsLine) {
   SmallVector<StringRef, 8> lines;

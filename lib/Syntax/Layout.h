@@ -138,8 +138,6 @@ public:
   void verbatim(llvm::StringRef text, const Gap &gap);
   /// Ends the last line.
   void finish();
-  /// Ends the last line of a piece that stands alone, without a line end.
-  void finishInline();
 
 private:
   struct Scope {

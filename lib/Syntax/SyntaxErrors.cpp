@@ -173,6 +173,9 @@ bool SyntaxErrorReporter::dropLocalProcess() {
 
 size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   begin += type(begin) == T::Given;
+  // The name of a component that lacks its braces does not begin a process.
+  if (text(begin) == "component")
+    i = std::max(i, begin + 2);
   bool goal = isGoalStart(tokens, begin);
   if (hasStatements(type(begin))) {
     bool isClosed;

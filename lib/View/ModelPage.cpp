@@ -7,7 +7,6 @@
 
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Repair/ComponentMutation.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Path.h"
@@ -32,7 +31,6 @@ private:
   std::optional<size_t> automatonOf(StringRef source);
   void writeRepairs(json::OStream &json) const;
   void writeRepair(const Goal &goal, json::OStream &json) const;
-  void writeMutations(const RepairQuestion &question, json::OStream &json) const;
   StringRef text() const {
     const SourceMgr &sources = frontend.sourceManager();
     return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
@@ -112,22 +110,16 @@ static CheckResult failedRepair(const RepairQuestion &question, Error error) {
   return result;
 }
 
-void ModelPageWriter::writeMutations(const RepairQuestion &question, json::OStream &json) const {
-  Expected<ComponentMutationResult> answer =
-      repairByMutation(text(), file, question, options.repair, options.mutation, lowering.theBudget());
-  if (!answer)
-    return writeJson(failedRepair(question, answer.takeError()), json);
-  writeJson(reportOf(*answer, options.mutation, lowering.theBudget()), json);
-}
-
 /// Each goal is about the file as it is.
 void ModelPageWriter::writeRepair(const Goal &goal, json::OStream &json) const {
   RepairQuestion question{goal.system.text.str(), goal.subject.text.str(), goal.property.text.str()};
-  if (goal.method == "mutation")
-    return writeMutations(question, json);
+  if (goal.method == "mutation") {
+    Expected<MutationReport> report =
+        reportMutations(text(), file, question, options.repair, options.mutation, lowering.theBudget());
+    return report ? writeJson(*report, json) : writeJson(failedRepair(question, report.takeError()), json);
+  }
   RepairSettings settings = options.repair;
   settings.method = findRepairMethod(goal.method).value_or(RepairMethod::Best);
-  settings.mayMutate = goal.method.empty(); // As `tenon repair` does.
   Expected<CheckResult> result = repairSource(text(), file, question, settings, lowering.theBudget());
   writeJson(result ? *result : failedRepair(question, result.takeError()), json);
 }

@@ -1,7 +1,7 @@
 // A condition with a call in it, changed as a whole: the call is still behind the same guard.
 // RUN: tenon repair %s --no-mutate main --level 3 --max-size 1 | FileCheck %s
 // CHECK: +  if (m == 2 && leap(y)) return 29;
-// CHECK: 1 repair; all with at most 1 change are here
+// CHECK: 1 repair; there are no others with at most 1 change
 // A condition that is negated, as well:
 // RUN: tenon repair %s --no-mutate main --level 3 --max-size 1 --localization=off --replay=off | FileCheck %s
 int leap(int y) { if (y == 4) return 1; return 0; }

@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Bench.h"
+#include "MinimalAutomata.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/Power.h"

@@ -7,6 +7,7 @@
 #ifndef TENON_TEST_RANDOMPROGRAMS_H
 #define TENON_TEST_RANDOMPROGRAMS_H
 
+#include "NaiveMoves.h"
 #include "RandomSystems.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Program/Replay.h"

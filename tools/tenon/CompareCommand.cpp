@@ -2,8 +2,10 @@
 
 #include "Session.h"
 
+#include "tenon/Behavior/Behavior.h"
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
@@ -34,6 +36,11 @@ struct Side {
   LoadedFile *file = nullptr;
   std::string name;
   std::string title; ///< What it is called in the report.
+
+  bool isInfinite() const {
+    const SystemModel *data = file->model().findSystem(name);
+    return data && !whyInfinite(*data).empty();
+  }
 };
 
 } // namespace
@@ -48,10 +55,11 @@ static bool takesDefinitions(StringRef path, ArrayRef<std::string> files) {
 /// All files are read, so that the mistakes in each are told. False if there are some.
 static bool load(const Session &session, ArrayRef<std::string> paths, std::deque<LoadedFile> &files) {
   bool isGood = true;
+  auto labels = std::make_shared<LabelTable>();
   for (const std::string &path : paths) {
     LoadedFile &file = files.emplace_back();
     file.path = path;
-    const Model *model = session.load(file.frontend, path, takesDefinitions(path, paths));
+    const Model *model = session.load(file.frontend, path, takesDefinitions(path, paths), labels);
     isGood &= model != nullptr;
     if (!model)
       continue;
@@ -134,6 +142,28 @@ static CheckResult describe(const ComparisonResult &comparison, Equivalence rela
   return result;
 }
 
+/// What has become worse from the version in one file to that in another.
+static std::vector<std::string> costsOf(const Side &old, const Side &now, const Budget &budget) {
+  if (old.file == now.file || budget.exceeded() != Budget::Limit::None)
+    return {};
+  std::vector<Rational> numbers = numbersOf(old.name, *old.file->lowering);
+  append_range(numbers, numbersOf(now.name, *now.file->lowering));
+  std::vector<Behavior> behaviors;
+  for (const Side *side : {&old, &now}) {
+    std::unique_ptr<StateSpace> space =
+        spaceOf(side->name, *side->file->lowering, {.property = "", .numbers = numbers});
+    if (!space)
+      return {};
+    behaviors.push_back(behaviorOf(*space, side->isInfinite() ? ThoroughWork / 100 : ThoroughWork, budget));
+  }
+  BehaviorChange change = compare(behaviors[0], behaviors[1]);
+  change.abandoned.clear(); // How a system is divided into processes is no part of an equivalence.
+  std::vector<std::string> costs = change.describe(*old.file->model().labels);
+  if (!change.isCertain)
+    costs.emplace_back("only some runs were searched for what can no longer happen");
+  return costs;
+}
+
 /// The report, and the exit code.
 static ExitCode write(const Session &session, ArrayRef<std::string> paths, CheckResult result) {
   FileReport report{join(paths, " "), {std::move(result)}};
@@ -168,6 +198,12 @@ ExitCode runCompare(Session &session) {
     return result ? write(session, paths, std::move(*result)) : ExitCode::BadInput;
   }
   session.outcome().ask(CheckKind::Equivalence, left.title, right.title, equivalenceName(options.relation));
+  // There will be no verdict on unbounded data, but its runs can be compared.
+  if (left.isInfinite() || right.isInfinite())
+    for (const std::string &cost : costsOf(left, right, session.budget())) {
+      errs() << "tenon: warning: " << cost << '\n';
+      session.outcome().keep(PlacedDiagnostic{"warning", cost});
+    }
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = *side->file->lowering;
@@ -179,7 +215,11 @@ ExitCode runCompare(Session &session) {
   Expected<ComparisonResult> comparison = compareLts(*systems[0], *systems[1], options.relation, session.budget());
   if (!comparison)
     return session.fail(comparison.takeError(), ExitCode::Undecided);
-  return write(session, paths, describe(*comparison, options.relation, left, right));
+  CheckResult result = describe(*comparison, options.relation, left, right);
+  // Systems with the same traces may still differ in their deadlocks.
+  if (!comparison->equivalent || options.relation == Equivalence::Trace)
+    result.notes = costsOf(left, right, session.budget());
+  return write(session, paths, std::move(result));
 }
 
 } // namespace tenon::driver

@@ -3,7 +3,6 @@
 #include "Session.h"
 
 #include "tenon/Support/Output.h"
-#include "tenon/Syntax/Parser.h"
 #include "tenon/Syntax/Printer.h"
 
 #include "llvm/Support/MemoryBuffer.h"

@@ -287,8 +287,11 @@ ChoiceOption<Placement> place("place", cl::desc("Where a constraint goes"), cl::
                               cl::values(clEnumValN(Placement::Early, "early", "where its variables have their values"),
                                          clEnumValN(Placement::End, "end", "at the end of the error trace")),
                               cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> allowTrivial("allow-trivial", cl::desc("Take a repair with no behavior left, too"),
+cl::opt<bool> allowTrivial("allow-trivial", cl::desc("Take the best repair even if it costs too much"),
                            cl::sub(repairCommand), cl::cat(category));
+cl::opt<unsigned> alternatives("alternatives", cl::desc("Show up to so many repairs, the best first (1; view: 3)"),
+                               cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand),
+                               cl::cat(category));
 cl::opt<bool> diff("diff",
                    cl::desc("Print one unified diff: of the repaired source, or of the first repair by mutation"),
                    cl::sub(repairCommand), cl::cat(category));
@@ -558,6 +561,8 @@ static void readRepairOptions(Options &options) {
   options.isMutation = repairMethod == RepairChoice::Mutation;
   options.place = place;
   options.allowTrivial = allowTrivial;
+  if (alternatives.getNumOccurrences())
+    options.alternatives = alternatives;
   options.diff = diff;
   options.emitSource = emitSource;
   if (options.command == Command::Repair)
@@ -582,6 +587,8 @@ static bool checkNumbers() {
     return usageError("--timeout, --max-memory and --jobs take positive numbers");
   if (unwind == 0 || maxStates == 0)
     return usageError(maxStates == 0 ? "--max-states takes a positive number" : "--unwind takes a positive number");
+  if (alternatives == 0)
+    return usageError("--alternatives is at least 1");
   if (allRepairs && maxSize.getNumOccurrences())
     return usageError("--all and --max-size exclude each other");
   return maxSize == 0 ? usageError("--max-size is at least 1") : true;

@@ -11,8 +11,6 @@
 #include "tenon/Lts/Simulation.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Repair/RepairGoals.h"
-#include "tenon/Sema/Sema.h"
-#include "tenon/Support/Budget.h"
 
 #include <algorithm>
 #include <map>
@@ -87,6 +85,7 @@ struct Options {
   std::optional<RepairMethod> repairMethod; ///< None: the goal's, or the best.
   bool isMutation = false;                  ///< Repair, of components: by mutation.
   Placement place = Placement::Early;
+  std::optional<unsigned> alternatives;
   bool allowTrivial = false, diff = false;
   std::string emitSource;
 

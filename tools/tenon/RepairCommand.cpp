@@ -4,19 +4,16 @@
 #include "Session.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Edit/SourceEdit.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
-#include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-
-#include <deque>
 
 using namespace llvm;
 
@@ -110,6 +107,8 @@ static RepairSettings settingsOf(const Session &session) {
   RepairSettings settings;
   settings.place = options.place;
   settings.allowTrivial = options.allowTrivial;
+  settings.alternatives = options.alternatives.value_or(1);
+  settings.needsAssumption = !options.emitAssumption.empty();
   settings.learner = options.learning.learner;
   settings.reading = options.reading;
   settings.engine = options.engine;
@@ -126,24 +125,24 @@ static RepairSettings settingsOf(const Session &session) {
 static ExitCode runMutations(Session &session, Frontend &frontend, const Model &model, StringRef text,
                              ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
-  std::deque<ComponentMutationResult> results;
   std::vector<MutationReport> reports;
   for (const RepairTask &task : tasks) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), "mutation");
-    Expected<ComponentMutationResult> answer = repairByMutation(
-        text, options.arguments[0], task.question, settingsOf(session), mutationOptions(options), session.budget());
+    Expected<MutationReport> answer = reportMutations(text, options.arguments[0], task.question, settingsOf(session),
+                                                      mutationOptions(options), session.budget());
     if (!answer)
       return session.fail(answer.takeError());
-    const ComponentMutationResult &result = results.emplace_back(std::move(*answer));
-    reports.push_back(reportOf(result, mutationOptions(options), session.budget()));
+    MutationReport &report = reports.emplace_back(std::move(*answer));
     CheckResult asWritten;
     asWritten.kind = CheckKind::Repair;
     asWritten.system = task.question.system;
     asWritten.property = task.question.property;
     asWritten.verdict = Verdict::Holds;
     session.review(frontend, model, task.question.kind, asWritten,
-                   reports.back().result.verdict == seq::MutationRepairResult::Verdict::Correct);
-    reports.back().vacuity = asWritten.reason;
+                   report.verdict == Verdict::Holds && report.repairs.empty() && !task.isDefault);
+    report.isVacuous = asWritten.vacuous;
+    if (report.isVacuous)
+      report.summary = asWritten.reason;
   }
   session.printDiagnostics(frontend);
   return writeMutations(session, reports);
@@ -155,7 +154,14 @@ ExitCode runRepair(Session &session) {
   const Model *model = session.load(frontend, options.arguments[0]);
   if (!model)
     return ExitCode::BadInput;
-  Expected<std::vector<RepairTask>> tasks = repairTasks(*model, options);
+  RepairSettings settings = settingsOf(session);
+  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
+  Expected<std::vector<RepairTask>> tasks = repairTasks(lowering, settings, options);
+  if (frontend.diagnosticEngine().hasErrors()) {
+    consumeError(tasks.takeError());
+    session.printDiagnostics(frontend);
+    return ExitCode::BadInput;
+  }
   if (!tasks)
     return session.fail(tasks.takeError());
   const SourceMgr &sources = frontend.sourceManager();
@@ -186,23 +192,36 @@ ExitCode runRepair(Session &session) {
     return session.fail(problem("--method=restriction is for processes; a component with data gets constraints, by "
                                 "the other methods"));
   FileReport report{options.arguments[0], {}};
-  RepairSettings settings = settingsOf(session);
-  for (const RepairTask &task : *tasks) {
+  auto repair = [&](const RepairTask &task) -> Expected<CheckResult> {
     settings.method = options.repairMethod.value_or(task.method.value_or(RepairMethod::Best));
-    settings.mayMutate = !options.repairMethod && !task.method;
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
                           repairMethodName(settings.method));
     double begin = session.seconds();
     Expected<CheckResult> result = repairSource(text, options.arguments[0], task.question, settings, session.budget());
     if (!result)
-      return session.fail(result.takeError());
+      return result;
     result->seconds = session.seconds() - begin;
     if (!result->repair->source.empty())
       text = result->repair->source;
-    session.review(frontend, *model, task.question.kind, *result, text == before);
+    else if (text != before && result->verdict == Verdict::Holds)
+      result->reason = "nothing to repair after the other changes";
+    session.review(frontend, *model, task.question.kind, *result, text == before && !task.isDefault);
+    return result;
+  };
+  size_t lastRepaired = 0;
+  for (const RepairTask &task : *tasks) {
+    Expected<CheckResult> result = repair(task);
+    if (!result)
+      return session.fail(result.takeError());
+    if (!result->repair->source.empty())
+      lastRepaired = report.results.size();
     session.outcome().keep(FileReport{report.file, {*result}});
     report.results.push_back(std::move(*result));
   }
+  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
+  for (auto [task, result] : zip(ArrayRef(*tasks).take_front(lastRepaired), report.results))
+    if (Error error = result.verdict == Verdict::Violated ? repair(task).moveInto(result) : Error::success())
+      return session.fail(std::move(error));
   session.printDiagnostics(frontend);
   return writeRepairs(session, report, before, text);
 }

@@ -19,24 +19,17 @@ seq::MutationRepairOptions mutationOptions(const Options &options) {
   result.bound = options.unwind;
   result.checkBounds = options.checkBounds;
   result.maxSize = options.maxSize;
-  result.maxRepairs = options.first ? 1 : 0;
+  result.maxRepairs = options.first ? 1 : options.alternatives.value_or(0);
   result.localization = options.localization;
   result.replay = options.replay;
   result.explain = options.explain;
   return result;
 }
 
-static ExitCode exitCodeOf(const seq::MutationRepairResult &result) {
-  switch (result.verdict) {
-  case seq::MutationRepairResult::Verdict::Correct:
-  case seq::MutationRepairResult::Verdict::Repaired:
-    return ExitCode::Success;
-  case seq::MutationRepairResult::Verdict::None:
+static ExitCode exitCodeOf(const MutationReport &report) {
+  if (report.isVacuous || report.verdict == Verdict::Violated)
     return ExitCode::Failure;
-  case seq::MutationRepairResult::Verdict::Unknown:
-    return ExitCode::Undecided;
-  }
-  return ExitCode::Undecided;
+  return report.verdict == Verdict::Holds ? ExitCode::Success : ExitCode::Undecided;
 }
 
 /// As of other repairs: what there is to say, then the diff, which alone is the output that a file gets.
@@ -46,14 +39,14 @@ static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> r
     writeTextOfFirst(report, {options.quiet, options.verbose}, outs());
   outs().flush();
   // A file that was asked for is there, also where there is nothing to repair.
-  bool isFine = all_of(reports, [](const MutationReport &r) { return exitCodeOf(r.result) == ExitCode::Success; });
-  bool isRepaired = any_of(reports, [](const MutationReport &r) { return !r.result.repairs.empty(); });
+  bool isFine = all_of(reports, [](const MutationReport &r) { return r.verdict == Verdict::Holds; });
+  bool isRepaired = any_of(reports, [](const MutationReport &r) { return !r.repairs.empty(); });
   if (!isRepaired && !(isFine && options.output != "-"))
     return Error::success();
   return session.outcome().write([&](raw_ostream &os) {
     for (const MutationReport &report : reports)
-      if (!report.result.repairs.empty())
-        os << diffOf(report, 0);
+      if (!report.repairs.empty())
+        os << report.repairs.front().diff;
     return Error::success();
   });
 }
@@ -77,8 +70,8 @@ static Error writeFirstAsSource(const Options &options, ArrayRef<MutationReport>
     return Error::success();
   std::vector<std::string> texts;
   for (const MutationReport &report : reports)
-    if (!report.result.repairs.empty())
-      texts.push_back(textsOf(report, 0).front());
+    if (!report.repairs.empty())
+      texts.push_back(report.repairs.front().source);
   if (!all_equal(texts))
     return problem("--emit-source: the goals have different repairs; --component, --system and --property choose one");
   if (!texts.empty())
@@ -92,8 +85,7 @@ ExitCode writeMutations(const Session &session, ArrayRef<MutationReport> reports
   // What cannot be repaired counts before what is not known.
   ExitCode all = ExitCode::Success;
   for (const MutationReport &report : reports)
-    if (ExitCode code = report.vacuity.empty() ? exitCodeOf(report.result) : ExitCode::Failure;
-        all == ExitCode::Success || code == ExitCode::Failure)
+    if (ExitCode code = exitCodeOf(report); all == ExitCode::Success || code == ExitCode::Failure)
       all = code;
   auto report = [&] { return isOneDiff ? writeFirstAsDiff(session, reports) : writeAll(session, reports); };
   return writeWithFiles(session, all, report, [&] { return writeFirstAsSource(options, reports, all); });

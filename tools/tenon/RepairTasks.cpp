@@ -3,6 +3,7 @@
 #include "RepairTasks.h"
 #include "Session.h"
 
+#include "tenon/Repair/RepairSearch.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -136,45 +137,29 @@ static std::vector<RepairTask> goalsFor(const Model &model, const Options &optio
   return tasks;
 }
 
-static bool isAnyViolated(const Model &model) {
-  return any_of(model.goals, [](const Goal &goal) { return goal.expectation == Goal::Expectation::Violated; });
-}
-
-/// What a goal asks of its system. Goals about the repair of another component ask that, too.
-static std::optional<RepairQuestion> questionOf(const Goal &goal, const Options &options) {
-  if (goal.kind == Goal::Kind::Interface)
-    return std::nullopt;
-  bool isRepair = goal.kind == Goal::Kind::Repair;
-  return RepairQuestion{(isRepair ? goal.system : goal.subject).text.str(), options.component, goal.property.text.str(),
-                        isRepair ? Goal::Kind::Satisfies : goal.kind};
-}
-
-/// Without a goal that fits: what the others ask that expect that it is violated. If none does, what they ask of
-/// properties, or of anything.
-static std::vector<RepairTask> tasksFromChecks(const Model &model, const Options &options) {
-  std::vector<RepairTask> tasks;
-  auto add = [&](auto isWanted) {
-    if (!tasks.empty())
-      return;
-    for (const Goal &goal : model.goals) {
-      std::optional<RepairQuestion> question = questionOf(goal, options);
-      if (!question || !isWanted(goal) || !fits(options.system, question->system) ||
-          !(fits(options.property, question->property) || fits(options.property, question->aim())))
-        continue;
-      bool isNew =
-          none_of(tasks, [&](const RepairTask &other) { return other.question.statement() == question->statement(); });
-      if (isNew)
-        tasks.push_back({std::move(*question), std::nullopt, false});
-    }
-  };
-  add([](const Goal &goal) { return goal.expectation == Goal::Expectation::Violated; });
-  if (isAnyViolated(model) && options.system.empty() && options.property.empty())
-    return tasks;
-  add([&](const Goal &goal) {
-    bool isRelation = goal.kind == Goal::Kind::Satisfies || goal.kind == Goal::Kind::Repair;
-    return isRelation && (model.findDefinition(goal.property.text) || model.findObserver(goal.property.text));
+static bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
+  return any_of(model.goals, [&](const Goal &goal) {
+    bool isRepair = goal.kind == Goal::Kind::Repair;
+    return goal.expectation == Goal::Expectation::Violated && goal.property.text == question.property &&
+           (isRepair ? goal.system : goal.subject).text == question.system && (isRepair || goal.kind == question.kind);
   });
-  add([](const Goal &) { return true; });
+}
+
+/// What the file asks besides `known`, each once, as far as it fits --system and --property.
+static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const Options &options,
+                                         ArrayRef<RepairTask> known) {
+  std::vector<RepairTask> tasks;
+  for (RepairQuestion &question : questionsOf(lowering, settings)) {
+    auto isSame = [&](const RepairTask &other) {
+      return other.question.kind == question.kind && other.question.statement() == question.statement();
+    };
+    question.component = options.component;
+    if (fits(options.system, question.system) &&
+        (fits(options.property, question.property) || fits(options.property, question.aim())) &&
+        none_of(known, isSame) && none_of(tasks, isSame))
+      tasks.push_back(
+          {question, std::nullopt, !known.empty() && known.front().isMutation, lowering.theModel().goals.empty()});
+  }
   return tasks;
 }
 
@@ -194,31 +179,48 @@ static Expected<std::vector<RepairTask>> completed(const Model &model, const Opt
                  "': --property NAME says what it is to satisfy" + listed(properties));
 }
 
-Expected<std::vector<RepairTask>> repairTasks(const Model &model, const Options &options) {
+Expected<std::vector<RepairTask>> repairTasks(Lowering &lowering, const RepairSettings &settings,
+                                              const Options &options) {
+  const Model &model = lowering.theModel();
   if (Error wrong = checkNames(model, options))
     return wrong;
   std::vector<RepairTask> tasks = goalsFor(model, options);
-  if (!tasks.empty())
-    return tasks;
+  bool hasRepairGoals = !tasks.empty(), isNamed = !options.system.empty() || !options.property.empty();
   if (!options.system.empty() && !options.property.empty())
-    return std::vector<RepairTask>{{questionAbout(options.system, options, options.property), std::nullopt, false}};
-  tasks = tasksFromChecks(model, options);
-  if (tasks.empty() && !(options.system.empty() && options.property.empty()))
+    return hasRepairGoals ? tasks : completed(model, options);
+  // The only property of a file without goals is meant rather than its default checks.
+  if (model.goals.empty() && !options.system.empty() && propertiesOf(model).size() == 1)
     return completed(model, options);
-  if (tasks.empty() && isAnyViolated(model))
-    return problem("what is violated in this file is nothing that a component could be repaired for");
-  if (tasks.empty())
-    return problem("the file has no goal that says what to repair: --component NAME --system NAME --property NAME do");
-  if (tasks.size() == 1 || options.component.empty())
-    return tasks;
-  std::vector<RepairTask> about;
-  copy_if(tasks, std::back_inserter(about),
-          [&](const RepairTask &task) { return consistsOf(model, task.question.system, options.component); });
+  std::vector<RepairTask> checks = checksFor(lowering, settings, options, tasks);
+  auto isInterface = [](const RepairTask &task) { return task.question.kind == Goal::Kind::Interface; };
+  if (!hasRepairGoals && isNamed && all_of(checks, isInterface))
+    return completed(model, options);
+  auto isElsewhere = [&](const RepairTask &task) {
+    return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, options.component);
+  };
   // A name of a place in the system is looked up there.
-  if (about.empty() && model.findDefinition(options.component))
+  if (!options.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
+    erase_if(checks, isElsewhere);
+  else if (checks.size() > 1 && model.findDefinition(options.component))
     return problem("'" + options.component + "' is in no system of the file's goals: --system NAME --property NAME " +
                    "say which are meant");
-  return about.empty() ? tasks : about;
+  // A file that says what to repair has its reasons for the other violations that it expects.
+  auto isOpen = [&](const RepairTask &task) {
+    if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
+      return !hasRepairGoals;
+    std::optional<CheckResult> answer = answerOf(task.question, lowering, settings);
+    return answer && answer->verdict != Verdict::Holds;
+  };
+  copy_if(checks, std::back_inserter(tasks),
+          [&](const RepairTask &task) { return !isInterface(task) && isOpen(task); });
+  if (!tasks.empty())
+    return tasks;
+  if (all_of(checks, isInterface))
+    return problem("the file has no goal that says what to repair: --component NAME --system NAME --property NAME do");
+  if (any_of(make_filter_range(checks, isInterface), isOpen))
+    return problem("what is violated in this file is nothing that a component could be repaired for");
+  erase_if(checks, isInterface);
+  return checks;
 }
 
 } // namespace tenon::driver

@@ -14,11 +14,13 @@ struct RepairTask {
   RepairQuestion question;
   std::optional<RepairMethod> method;
   bool isMutation = false;
+  bool isDefault = false; ///< It is a default check of a file without goals.
 };
 
-/// The goals of the file that fit --component, --system and --property, or what these say where no goal fits. An error
-/// if they name what is not there, or do not say enough.
-llvm::Expected<std::vector<RepairTask>> repairTasks(const Model &model, const Options &options);
+/// The `repair` goals and the violated checks that fit --component, --system and --property, or what these say where no
+/// goal fits. An error if they name what is not there, or do not say enough.
+llvm::Expected<std::vector<RepairTask>> repairTasks(Lowering &lowering, const RepairSettings &settings,
+                                                    const Options &options);
 
 } // namespace tenon::driver
 

@@ -97,8 +97,9 @@ double Session::seconds() const {
   return std::chrono::duration<double>(Budget::Clock::now() - start).count();
 }
 
-const Model *Session::load(Frontend &frontend, StringRef file, bool isModel) const {
+const Model *Session::load(Frontend &frontend, StringRef file, bool isModel, std::shared_ptr<LabelTable> labels) const {
   SemaOptions sema;
+  sema.labels = std::move(labels);
   sema.language = language();
   if (isModel)
     sema.overrides = settings.definitions;

@@ -13,8 +13,6 @@
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"
 
-#include <chrono>
-
 namespace tenon::driver {
 
 /// Options, budget and clock of one run of the tool.
@@ -32,8 +30,9 @@ public:
   void cancel() { limits.cancel(); }
 
   /// Parses and analyzes one file into `frontend`; null, with the diagnostics printed, if that fails.
-  /// The values of -D are for the model; a file beside it goes without.
-  const Model *load(Frontend &frontend, llvm::StringRef file, bool isModel = true) const;
+  /// The values of -D are for the model; a file beside it goes without. `labels` is as in SemaOptions.
+  const Model *load(Frontend &frontend, llvm::StringRef file, bool isModel = true,
+                    std::shared_ptr<LabelTable> labels = nullptr) const;
   /// Parses and analyzes files that are one C program; null, if that fails. Prints the diagnostics, whatever they are.
   const seq::Program *load(CFrontend &frontend, llvm::ArrayRef<std::string> files) const;
   /// Reviews a result that no Checker has given (Check/Review.h). Unless it is about the model as written, there are

@@ -39,6 +39,7 @@ static ModelPageOptions optionsOf(const Session &session) {
   page.check.runners = {interfaceGoals(options.interface),
                         dataRuleRunner({.reading = options.reading, .jobs = rules.jobs, .certify = rules.certify}),
                         ruleRunner(rules)};
+  page.repair.alternatives = options.alternatives.value_or(3);
   page.repair.reading = options.reading;
   page.repair.engine = options.engine;
   page.repair.sema.language = session.language();

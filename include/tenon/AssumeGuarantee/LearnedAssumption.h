@@ -28,10 +28,8 @@ struct LearningOptions {
 ///
 /// Ends with an answer or at a limit of the budget: there are finitely many alphabets, and for each the conjectures
 /// grow towards the weakest assumption. Membership queries simulate the system along the word. Deterministic.
-AssumptionResult learnAssumption(const AssumptionProblem &problem, const LearningOptions &options,
-                                 const Budget &budget);
-
-/// The same where `covered` is the composition of several systems, none of which has ERROR: premise 2 is proved by the
+///
+/// Where `covered` is the composition of several systems, none of which has ERROR, premise 2 is proved by the
 /// rule in turn, with the conjecture as the property, down to the last of them.
 AssumptionResult learnAssumption(const Lts &checked, llvm::ArrayRef<LtsRef> covered, const Alphabet &interface,
                                  const LearningOptions &options, const Budget &budget);

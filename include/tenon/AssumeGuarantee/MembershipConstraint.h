@@ -49,9 +49,6 @@ struct MembershipConstraint {
   friend bool operator==(const MembershipConstraint &, const MembershipConstraint &) = default;
 };
 
-/// As the paper writes it, with sides counted from 1: `-(<send>,1) \/ (+(<send,send>,2) /\ -(<send,send>,1))`.
-std::string describe(const MembershipConstraint &constraint, const Alphabet &letters);
-
 /// The languages that counterexamples are compared with: L(M_i↓αg_i) for each side, and what the property allows. The
 /// letters are all actions that assumptions speak of; αg_i are those among them that side i has.
 ///

@@ -21,7 +21,8 @@ namespace tenon {
 constexpr size_t MaxCertifiedConfigurations = 20000;
 
 /// Whether no reachable state of the network has the outcome (Deadlock or Error). Nullopt when the budget ends.
-std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget);
+std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget,
+                                   uint64_t maxMoves = UINT64_MAX);
 
 /// What was found for one of the requirements of a search.
 struct ProgressClaim {

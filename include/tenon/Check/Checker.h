@@ -29,6 +29,7 @@ struct CheckOptions {
   bool each = false;
   /// Re-check every verdict with the independent interpreter.
   bool certify = false;
+  uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
   /// Temporal formulas: fair choice, every enabled transition with positive probability; or else every infinite run.
   bool fair = true;
   /// Systems with data: when a property's constraints are taken.

@@ -38,8 +38,6 @@ public:
   bool isComplete() const;
   /// A term over variables of the view and values of labels, with the names of the source.
   std::string text(Term term) const;
-  /// Elements of arrays that were cut, as elements again.
-  Term original(Term term) const;
   /// Which of `visible` a label of the program belongs to; those behind them are `ch.undefined`.
   LabelId systemLabel(uint32_t label) const;
   bool isUndefined(uint32_t label) const;

@@ -136,6 +136,12 @@ struct RepairReport {
   std::vector<std::string> costs;
   std::vector<std::string> remarks; ///< Repaired: what else there is to say of how it was done.
   std::vector<std::string> cycle;   ///< `diverges`: the steps that error traces repeat.
+  struct Alternative {
+    std::string source, diff;
+    std::vector<std::string> changes, costs; ///< In words.
+  };
+  std::vector<Alternative> alternatives; ///< The best first, which is the repair itself.
+  std::vector<std::string> details;      ///< Methods and counts, for --verbose.
 };
 
 /// The answer to one goal.

@@ -4,40 +4,51 @@
 #define TENON_EMIT_MUTATIONREPORT_H
 
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/ComponentMutation.h"
+#include "tenon/Repair/MutationText.h"
+#include "tenon/Repair/RepairGoals.h"
 
 namespace tenon {
 
 /// What was found for a program, or for a component.
 struct MutationReport {
-  const seq::Program &program;
-  const seq::MutationRepairResult &result;
-  llvm::ArrayRef<seq::SourceFile> files;
-  size_t maxSize = 0;     ///< That was asked for; 0: any.
-  bool first = false;     ///< Only one repair was.
-  std::string limit = {}; ///< Where a budget ended the search: what it says.
-  unsigned bound = 0;     ///< Of loops.
-  // Of a component:
-  std::string system = {}, property = {}, component = {};
-  std::string statement = {};             ///< What the component is repaired for: `Protocol satisfies Encrypts`.
-  llvm::ArrayRef<std::string> texts = {}; ///< The file with each repair: not the mutations alone.
-  size_t trivial = 0;                     ///< Candidates that leave too little.
-  std::string vacuity = {};               ///< Why nothing was checked, if the goal is vacuous.
+  struct Repair {
+    size_t size = 0, sameRuns = 0, runs = 0;
+    std::string cut;
+    std::string source; ///< Of the first file.
+    std::string diff;   ///< Of all files.
+    std::vector<std::string> places, costs;
+  };
+  struct Refuted {
+    std::string changes;
+    std::vector<std::string> places;
+  };
+  std::vector<Repair> repairs;
+  std::vector<Refuted> refuted;
+  std::vector<seq::SourceFile> files;
+  Verdict verdict = Verdict::Unknown; ///< Holds: as it is, or with the repairs.
+  std::string summary;                ///< It follows the number of repairs, if there are any.
+  bool isComplete = false, isVacuous = false;
+  size_t finishedSize = 0;
+  seq::MutationStatistics statistics;
+  std::string system;
+  std::string property, component; ///< Empty for a program.
+  size_t trivial = 0;              ///< Candidates that cost too much.
 
   bool isComponent() const { return !component.empty(); }
 };
 
-/// What there is to say of a program; refers to all of its arguments but the last two.
+/// What there is to say of a program. It refers to the texts of the files.
 MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
                         llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
                         const Budget &budget);
-/// What there is to say of a component; refers to `result`, which was found with these options.
-MutationReport reportOf(const ComponentMutationResult &result, const seq::MutationRepairOptions &options,
-                        const Budget &budget);
+/// What searchMutations finds in a model. It refers to the text.
+llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
+                                               const RepairQuestion &question, const RepairSettings &settings,
+                                               const seq::MutationRepairOptions &options, const Budget &budget);
 
 /// Each repair as a unified diff, in their order, then what is known of others. Statistics only if verbose.
 void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-/// The same where the first repair is chosen, whose diffOf() stands elsewhere: nothing of the others but their number.
+/// The same where the first repair is chosen, whose diff stands elsewhere: nothing of the others but their number.
 void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
 
 /// The JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds`: of the run.
@@ -46,11 +57,6 @@ void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiag
 
 /// One of the results of that object, to be within another.
 void writeJson(const MutationReport &report, llvm::json::OStream &json);
-
-/// The text of each file with one of the repairs.
-std::vector<std::string> textsOf(const MutationReport &report, size_t repair);
-/// One of the repairs as a unified diff of all files.
-std::string diffOf(const MutationReport &report, size_t repair);
 
 } // namespace tenon
 

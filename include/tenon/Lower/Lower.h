@@ -92,6 +92,10 @@ public:
   /// would be if nothing watched it.
   Lowering withoutProperties(DiagnosticEngine &ownDiagnostics, const Budget &ownBudget) const;
 
+  /// Takes over the transition systems of another version of the model with the same table of labels, except those of
+  /// the `changed` definitions.
+  void reuse(const Lowering &other, const llvm::StringSet<> &changed);
+
   Budget::Limit limit() const { return limitReached; }
   /// A sentence about limit().
   std::string describeLimit() const;

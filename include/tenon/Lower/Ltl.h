@@ -129,9 +129,6 @@ public:
   bool isEventually(LtlId id) const { return nodes[id].kind == Kind::Until && nodes[id].operands[0] == trueId; }
   bool isAlways(LtlId id) const { return nodes[id].kind == Kind::WeakUntil && nodes[id].operands[1] == falseId; }
 
-  /// The formula in terms of the model.
-  TemporalFormulaRef toTemporalFormula(LtlId id) const;
-
 private:
   using Operands = llvm::SmallVector<LtlId, 8>;
 
@@ -164,9 +161,6 @@ private:
   bool testingContradictions = false;
   LtlId trueId = 0, falseId = 0;
 };
-
-/// A formula in FSP's syntax; labels and fluents by their names (`phil.0.eat`, `EATING.0`).
-std::string formulaText(const Model &model, const TemporalFormula &formula);
 
 } // namespace tenon
 

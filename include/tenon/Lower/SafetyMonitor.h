@@ -11,6 +11,9 @@
 
 namespace tenon {
 
+/// Appends the labels of a formula and of its fluents.
+void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels);
+
 /// Whether a formula is syntactically safe: its simplified negation normal form has neither U nor <>. Every run that
 /// violates it then has a finite prefix all of whose continuations do. Labels outside `occurring`, if it is given, are
 /// known never to occur.

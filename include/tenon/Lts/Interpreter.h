@@ -29,11 +29,11 @@ public:
   };
 
   /// The network must outlive the interpreter. An observer is not looked at.
-  explicit Interpreter(const Network &network) : network(network) {}
+  explicit Interpreter(const Network &network);
 
   Configuration initial() const { return Configuration(network.components.size(), Lts::initial()); }
   /// Every move, those into ERROR included; priority is respected. None from ERROR. Time: the labels that components
-  /// offer, times the components, plus the moves.
+  /// offer, times those who have them, plus the moves.
   std::vector<Move> moves(const Configuration &c) const;
   ReplayOutcome outcome(const Configuration &c) const;
 
@@ -43,6 +43,8 @@ private:
   bool isTermination(const Configuration &c) const;
 
   const Network &network;
+  /// For each label, who has it in the alphabet, and as which action.
+  llvm::DenseMap<LabelId, llvm::SmallVector<std::pair<uint32_t, Action>, 2>> owners;
 };
 
 /// The configurations in which a run's prefix can end and from where its cycle leads back to the same configuration.

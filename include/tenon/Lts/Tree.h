@@ -61,8 +61,6 @@ public:
   ContextId besideTree(ContextId outer, TreeId sibling);
   /// The innermost frame. Not for the hole.
   const Frame &frame(ContextId context) const { return frames[context]; }
-  /// c[t]. O(depth of the hole), new trees for the frames.
-  TreeId plug(ContextId context, TreeId tree);
 
   /// Number of letters in the tree, written out; saturates.
   uint64_t letterCount(TreeId tree) const;
@@ -70,11 +68,6 @@ public:
   std::vector<std::pair<TreeLetter, TreeId>> branches(TreeId tree) const;
   /// The smallest tree with these branches and no sum with λ.
   TreeId fromBranches(llvm::ArrayRef<std::pair<TreeLetter, TreeId>> branches);
-
-  using Spelling = llvm::function_ref<llvm::StringRef(TreeLetter)>;
-  /// As in the paper, letter by letter: `a•(b•λ + c•λ)`.
-  std::string text(TreeId tree, Spelling spelling) const;
-  std::string contextText(ContextId context, Spelling spelling) const;
 
 private:
   std::vector<Node> nodes;

@@ -57,11 +57,6 @@ public:
 std::unique_ptr<TreeRecognizer> recognizer(const TreeDfa &automaton, bool complement = false);
 /// The intersection of two.
 std::unique_ptr<TreeRecognizer> intersection(TreeRecognizer &left, TreeRecognizer &right);
-/// The recognizer with its reachable states written out, numbered in the order of discovery. Fails at a limit.
-llvm::Expected<TreeDfa> explicitAutomaton(TreeRecognizer &source, uint32_t letters, const Budget &budget);
-/// The unique smallest automaton with the same language, states numbered in the order in which a search from λ finds
-/// them: equal languages give equal automata. Moore's refinement, O(n² (n + letters)).
-TreeDfa minimized(const TreeDfa &automaton);
 
 /// The tree language T(M) of an LTS as a nondeterministic automaton (Lemma 1): its states are those of the LTS, all of
 /// them initial, each crosses with itself only, and a forward transition undoes a transition of the LTS. A tree has a

@@ -18,9 +18,6 @@ struct TermBounds {
   std::optional<Rational> low, high;
 };
 
-/// What the values of a term of sort Int or Bits are between, by the ranges of the variables.
-TermBounds intervalOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
-
 /// `term` with comparisons decided that intervals decide. Equal for all values within the ranges.
 Term simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 

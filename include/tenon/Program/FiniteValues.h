@@ -23,7 +23,6 @@ public:
   explicit RowLayout(llvm::ArrayRef<ProgramVariable> variables);
   size_t offset(VariableId id) const { return offsets[id]; }
   size_t size(VariableId id) const { return offsets[id + 1] - offsets[id]; }
-  size_t rowSize() const { return offsets.back(); }
   DataValue valueOf(VariableId id, ValueRow row) const;
 
 private:

@@ -55,12 +55,6 @@ ReplayedRun replayRun(const ProgramSystem &system, std::vector<DataValue> initia
 llvm::Expected<ConcreteState> replayMove(const ProgramSystem &system, const ConcreteState &state,
                                          const ConcreteMove &move);
 
-/// All moves that are possible in a state. `valuesOf` lists the values of a type that the environment is to try.
-/// For explicit exploration of small systems: tries all combinations of transitions.
-std::vector<ConcreteMove>
-possibleMoves(const ProgramSystem &system, const ConcreteState &state,
-              llvm::function_ref<std::vector<DataValue>(const ProgramVariable &type)> valuesOf);
-
 /// Whether the values have the sorts and ranges of the variables, and those of the initializers where there are some.
 bool isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataValue> values);
 

@@ -21,8 +21,7 @@ public:
   TraceFormula(const ProgramSystem &system, VariableId firstName);
 
   void push(const SystemStep &step);
-  void pop();
-  size_t length() const { return frames.size() - 1; }
+  size_t length() const { return required.size() - 1; }
 
   /// What a variable is after a step, in names.
   Term valueOf(VariableId variable, size_t step) const;
@@ -47,28 +46,22 @@ public:
   llvm::ArrayRef<Definition> definitions() const { return defined; }
 
   /// What the step requires of the choices and names up to it: its guard, and the domains of its choices.
-  Term condition(size_t step) const { return frames[step].condition; }
+  Term condition(size_t step) const { return required[step]; }
   /// All conditions and definitions.
   Term formula() const;
 
   static VariableId firstFree(const ProgramSystem &system) { return static_cast<VariableId>(system.variables.size()); }
 
 private:
-  struct Frame {
-    Term condition = nullptr;
-    size_t choiceCount = 0, definitionCount = 0;
-    std::vector<std::pair<VariableId, Term>> values; ///< Those that changed.
-  };
   Term freshName(const Sort &sort);
   Term choose(VariableId variable, const Sort &sort);
-  void assign(Frame &frame, VariableId variable, Term value);
+  void assign(VariableId variable, Term value);
 
   const ProgramSystem &system;
   TermContext &terms;
   VariableId nextName;
-  VariableId firstName;
   std::vector<Term> current;
-  std::vector<Frame> frames;
+  std::vector<Term> required;                                ///< The condition of each step.
   std::vector<std::vector<std::pair<size_t, Term>>> history; ///< Of each variable: its values and since when.
   std::vector<Choice> chosen;
   std::vector<Definition> defined;

@@ -104,8 +104,6 @@ public:
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.
   Budget::Limit limit() const;
 
-  /// Position of the definition that the variable of a term names, or none: an input, a choice, an unknown.
-  std::optional<size_t> definitionOf(VariableId variable) const;
   /// What a definition says in a mutant. Op::Unknown number k is `unknown(k, type)`.
   Term valueOf(const Definition &definition, const Substitution &mutants) const;
   /// The variable that stands for Op::Unknown number k.

@@ -40,8 +40,7 @@ struct AgrOptions {
   std::function<bool(Location)> hasPlaceFor;
   /// The same of a constraint in front of these actions of the original component, which begin at one location.
   std::function<bool(llvm::ArrayRef<ProgramTransition>)> hasPlaceBefore;
-  /// Others have the same definition and change with it: what they can do against it now says nothing.
-  bool isOneOfSeveral = false;
+  uint64_t maxWork = UINT64_MAX; ///< For each goal of learning, in about the time that one step of the system takes.
   unsigned maxRepairs = 200;
   LearnerKind learner = LearnerKind::ObservationTable;
   ProgramCheckOptions check;
@@ -51,14 +50,8 @@ struct AgrOptions {
 struct RepairStep {
   bool inEquivalenceQuery = false; ///< Otherwise in a membership query.
   std::string trace;               ///< The component's part of the error trace, as source.
-  /// By abduction; empty: syntactic. Where several steps have become one condition, or a condition became shorter: what
-  /// it is in the end, of the last of them.
-  std::string constraint;
-  std::string location;       ///< Where the constraint stands, or where the trace ended: an original location.
-  bool isCommon = false;      ///< The constraint stands for many, which recurred there.
-  bool isReplaced = false;    ///< By one that is common to it and others, or that makes it superfluous.
-  std::string written;        ///< What the text says of it, if anything: StatementEdit::statement.
-  std::optional<size_t> gate; ///< Which of the component's gates() is its constraint, if one is.
+  std::string constraint;          ///< By abduction; empty: syntactic.
+  std::string location;            ///< Where the constraint stands, or where the trace ended: an original location.
 };
 
 struct AgrResult {

@@ -58,16 +58,11 @@ public:
     Location origin;     ///< Where it stands, in the original.
     Term condition;
     bool isAtEnd;                           ///< A location that accepted does not accept any more.
-    bool fromStart;                         ///< What begins there has to pass as well.
     bool isBranch;                          ///< There are other ways from the location, which do not pass.
     std::vector<ProgramTransition> guarded; ///< What is behind it.
   };
   /// Those that are still there, in the order of their transitions.
   std::vector<Gate> gates() const;
-  /// Says something else in place of the condition of one of the gates, by its number.
-  void replaceCondition(size_t gate, Term other);
-  /// Takes one of the gates away, by its number. Those behind it move up by one.
-  void dropGate(size_t gate);
   /// Whether no trace was removed.
   bool onlyConstraints() const { return constraintsOnly; }
 
@@ -92,6 +87,9 @@ private:
   uint64_t full;
   bool constraintsOnly = true;
 };
+
+/// A condition, with the names that the component itself has for the variables of its system.
+std::string printWithin(const Program &component, Term condition, llvm::ArrayRef<ProgramVariable> variables);
 
 /// A cycle on which error traces without constraints can be pumped.
 struct PumpableCycle {

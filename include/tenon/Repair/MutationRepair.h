@@ -55,13 +55,12 @@ struct MutationRepairOptions {
   MutationOptions mutations;
   unsigned bound = 5;
   bool checkBounds = false;
-  size_t maxSize = 2;            ///< Largest patch; 0: no limit.
-  size_t maxRepairs = 0;         ///< The search ends after so many; 0: all.
-  bool localization = true;      ///< false: only the refuted candidate itself is blocked.
-  bool replay = true;            ///< Known counterexamples are run on a candidate before the solver is asked.
-  bool explain = false;          ///< Keep the must location set of each refuted candidate.
-  uint64_t effort = 0;           ///< Of Z3 for one candidate; 0: the usual.
-  size_t maxCandidates = 20'000; ///< Of a process of FSP: so many are read and checked.
+  size_t maxSize = 2;       ///< Largest patch; 0: no limit.
+  size_t maxRepairs = 0;    ///< The search ends after so many; 0: all.
+  bool localization = true; ///< false: only the refuted candidate itself is blocked.
+  bool replay = true;       ///< Known counterexamples are run on a candidate before the solver is asked.
+  bool explain = false;     ///< Keep the must location set of each refuted candidate.
+  uint64_t effort = 0;      ///< Of Z3 for one candidate; 0: the usual.
   /// nullopt: the repair cannot be written, and is none.
   std::function<std::optional<WrittenRepair>(llvm::ArrayRef<Mutation>, const ProgramRepair &)> write = {};
 };
@@ -94,7 +93,8 @@ struct MutationRepairResult {
   };
   Verdict verdict = Verdict::Unknown;
   std::vector<Mutation> mutations;
-  std::vector<ProgramRepair> repairs;  ///< By size; last those with loops that can go on; then by sameRuns.
+  std::vector<ProgramRepair>
+      repairs; ///< By size; last those with loops that can go on; then by sameRuns; then by kind.
   std::vector<Refutation> refutations; ///< With `explain`.
   /// All minimal repairs up to this size are there.
   size_t finishedSize = 0;

@@ -78,9 +78,6 @@ Program programOf(const Dfa &dfa, const TraceAlphabet &alphabet, const Program &
 /// The program that can do the word and nothing else, and accepts at its end only (Definition 7).
 Program programOf(llvm::ArrayRef<Letter> word, const TraceAlphabet &alphabet, const Program &like);
 
-/// The states of the minimal complete automaton for T(program). Exponential at worst.
-size_t minimalSize(const TraceAutomaton &automaton, size_t letterCount);
-
 /// The word that a run has done in a component.
 Word wordOf(llvm::ArrayRef<SystemStep> run, uint32_t component, const Program &program, TraceAlphabet &alphabet);
 

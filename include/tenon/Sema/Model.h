@@ -371,7 +371,8 @@ struct DefinitionRef {
 /// A whole model: one or several files.
 class Model {
 public:
-  Model() : labels(std::make_shared<LabelTable>()) {}
+  explicit Model(std::shared_ptr<LabelTable> table = nullptr)
+      : labels(table ? std::move(table) : std::make_shared<LabelTable>()) {}
 
   std::shared_ptr<LabelTable> labels;
   std::vector<ProcessModel> processes;

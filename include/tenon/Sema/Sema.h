@@ -3,7 +3,6 @@
 #ifndef TENON_SEMA_SEMA_H
 #define TENON_SEMA_SEMA_H
 
-#include "tenon/Sema/ComponentSites.h"
 #include "tenon/Sema/Evaluator.h"
 #include "tenon/Sema/Model.h"
 #include "tenon/Support/Diagnostics.h"
@@ -34,10 +33,10 @@ struct SemaOptions {
   std::map<std::string, std::string> overrides;
   /// Reads the contents of a file named in an `import`; an error message otherwise.
   std::function<llvm::ErrorOr<std::string>(llvm::StringRef path)> readFile;
-  /// Not null: takes what each expression of a component means.
-  ExpressionMeanings *meanings = nullptr;
   /// Not null: takes what names of values denote, also where the model has errors.
   NamedValues *values = nullptr;
+  /// Not null: the table of another version of the model, so that both number their labels alike.
+  std::shared_ptr<LabelTable> labels;
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

@@ -70,6 +70,10 @@ struct SystemModel {
 /// diagnostics.
 std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model &model, Evaluator &evaluator);
 
+/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
+/// and LabelOperation::scope.
+std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
+
 /// Resolves the constraints of a property or observer against a system. Problems (no such component or variable, an
 /// ambiguous name, types) are reported with their places in the property, and for the goals of the file have been by
 /// Sema. Null after a problem. O(size of the observer with its index values expanded).

@@ -3,6 +3,8 @@
 #ifndef TENON_SUPPORT_LABELSETS_H
 #define TENON_SUPPORT_LABELSETS_H
 
+#include "tenon/Support/LabelTable.h"
+
 #include "llvm/ADT/ArrayRef.h"
 
 #include <string>
@@ -11,6 +13,9 @@ namespace tenon {
 
 /// `{get, put}.{[2..9], eos}`: common parts once, consecutive indices as ranges. The labels are in label order.
 std::string compactSet(llvm::ArrayRef<std::string> labels);
+
+/// `p[1..2].enter`, shortened if it would fill more than a line.
+std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels);
 
 } // namespace tenon
 

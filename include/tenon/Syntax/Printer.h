@@ -14,15 +14,6 @@ namespace tenon {
 /// their own or at the end of a line as before). Printing what was printed gives the same text.
 void printSource(const ast::SourceFile &file, const llvm::SourceMgr &sources, llvm::raw_ostream &os);
 
-/// Prints one definition, without comments.
-void printDefinition(const ast::Definition &definition, llvm::raw_ostream &os);
-
-/// Prints an expression as it would stand in a source file.
-void printExpr(const ast::Expr &expr, llvm::raw_ostream &os);
-
-/// Prints a label element as it would stand in a source file.
-void printLabel(const ast::LabelElement &label, llvm::raw_ostream &os);
-
 } // namespace tenon
 
 #endif // TENON_SYNTAX_PRINTER_H

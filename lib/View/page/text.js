@@ -48,7 +48,7 @@ function diffTable(diff) {
       own ? (other && kind !== "" ? lineParts(own.text, other.text) : own.text) : "")];
   const rows = diffRows(diff).map(({ left, right, kind }) => kind === "gap"
     ? make("tr", { class: "gap" }, make("td", { colspan: 4 }, "⋯"))
-    : make("tr", {}, side(left, right, kind === "same" ? "" : "removed"), side(right, left, kind === "same" ? "" : "added")));
+    : make("tr", { class: kind === "same" ? kind : "" }, side(left, right, kind === "same" ? "" : "removed"), side(right, left, kind === "same" ? "" : "added")));
   return make("div", { class: "diff", tabindex: 0, role: "group", "aria-label": "Before and after, side by side" },
     make("table", {}, make("colgroup", {}, ["number", "text", "number", "text"].map((name) => make("col", { class: name }))),
       make("thead", {}, make("tr", {}, make("th", { colspan: 2, scope: "colgroup" }, "Before"), make("th", { colspan: 2, scope: "colgroup" }, "After"))),
@@ -58,7 +58,7 @@ function diffTable(diff) {
 /** How a repair has ended, in a sign and in words; what costs something is never plainly good. */
 function repairOutcome(repair) {
   const isDone = repair.repaired ? Boolean(repair.repaired.diff) : Boolean((repair.repairs || []).length);
-  if (isDone && (repair.repaired?.costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
+  if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
   if (isDone) return { kind: "holds", sign: "✓", text: "repaired" };
   if (repair.verdict === "holds") return { kind: "holds", sign: "✓", text: "nothing to repair" };
   return { kind: repair.verdict, sign: verdictSigns[repair.verdict], text: repair.verdict === "violated" ? "no repair" : "no repair known" };
@@ -78,17 +78,19 @@ function costsBlock(costs) {
 
 /** A repair, as its result describes it. */
 function repairSection(repair, number) {
-  const { repaired } = repair, outcome = repairOutcome(repair), costs = repaired?.costs || [];
+  const { repaired } = repair, outcome = repairOutcome(repair);
   const who = repaired ? repaired.component : repair.component || repair.system;
-  const diffs = repaired ? (repaired.diff ? [{ diff: repaired.diff, title: "" }] : [])
-    : (repair.repairs || []).map((one, i) => ({ diff: one.diff, title: `Repair ${i + 1}: ${count(one.size, "change")}, ${one.same_runs} of ${count(one.runs, "passing run")} as before` }));
+  const alternatives = repaired?.alternatives || [], isChoice = alternatives.length > 1;
+  const diffs = repaired ? alternatives.map((one, i) => ({ ...one, title: isChoice ? `Alternative ${i + 1}${i ? "" : ", the best"}` : "" }))
+    : (repair.repairs || []).map((one, i) => ({ ...one, title: `Repair ${i + 1}: ${count(one.size, "change")}, ${one.same_runs} of ${count(one.runs, "passing run")} as before` }));
   return make("section", { class: "repair", id: `repair-${number}` },
     make("h2", {}, `Repair of ${who}`, repair.property ? ` for ${repair.property}` : "", make("span", { class: `badge ${outcome.kind}` }, `${outcome.sign} ${outcome.text}`)),
-    costs.length ? costsBlock(costs) : null,
-    repair.reason ? make("p", {}, sentence(repair.reason), (repaired?.remarks || []).map((remark) => [" ", withCode(sentence(remark))])) : null,
+    repair.reason ? make("p", {}, sentence(repair.reason)) : null,
     repaired && repaired.steps.length ? make("details", {}, make("summary", {}, `How it was found: ${count(repaired.steps.length, "step")}`),
       make("ol", {}, repaired.steps.map((step) => make("li", {}, make("code", {}, step.trace), step.constraint ? [": inserted ", make("code", {}, step.constraint)] : ": this run was removed", ` ${step.location}`)))) : null,
-    diffs.map(({ diff, title }) => [title ? make("h3", {}, title) : null, diffTable(diff)]));
+    make("div", { class: isChoice ? "alternatives" : "" }, diffs.map(({ diff, title, changes = [], costs = [] }) => make("div", {},
+      title ? make("h3", {}, title) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
+      costs.length ? costsBlock(costs) : null, diffTable(diff)))));
 }
 
 function sentence(text) {

@@ -17,7 +17,7 @@ component Client {
   }
 }
 
-component Server { int key; } = Wait,
+given component Server { int key; } = Wait,
   Wait = (enc?key -> Code),
   Code = (key := 2*key -> Reply),
   Reply = (getEnc!key -> Wait).
@@ -116,6 +116,7 @@ expect(lenses(client, URI)[3][1] == "repair: ✓ repaired", lenses(client, URI))
 offered = actions(client, URI, line + 1)
 expect(len(offered) == 1 and offered[0]["isPreferred"] and
        apply_edits(PASSWORD, offered[0]["edit"]["changes"][URI]) == repaired, offered)
+expect("the system can deadlock" in offered[0]["title"], offered)
 
 # What is repaired holds. An edit ends what is known, and what was offered.
 client.replace(URI, repaired)
@@ -190,13 +191,14 @@ client.finish()
 
 # A client that cannot resolve actions gets a command, which applies the repair.
 client = Client(capabilities={"workspace": {"applyEdit": True}}, options={"messages": False})
-client.open(URI, PASSWORD)
+client.open(URI, "A = (ask -> tell -> A).\nB = (tell -> ask -> B).\n||S = (A || B).\ncheck deadlockfree S;\n")
 execute(client, lenses(client, URI)[0])
-offered = actions(client, URI, line)
+offered = actions(client, URI, 3)
 expect(offered[0]["command"]["command"] == "tenon.repair", offered)
 client.call("workspace/executeCommand", {key: offered[0]["command"][key] for key in ("command", "arguments")},
             timeout=120)
 client.until(lambda: [q for q in client.questions if q["method"] == "workspace/applyEdit"])
+expect(len(actions(client, URI, 3)) in (2, 3), "the alternatives are quick fixes")
 expect(client.messages_of("window/showMessage") == [] and client.messages_of("$/progress") == [])
 client.finish()
 print("passed")

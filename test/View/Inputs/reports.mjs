@@ -112,7 +112,7 @@ try {
     await page.evaluate(`location.hash = "#repair/0"`);
     await page.until(`document.querySelector(".diff")`, "the repair");
     const added = await page.evaluate(`[...document.querySelectorAll(".diff .added")].map((cell) => cell.textContent).join("|")`);
-    expect(added.includes("assume(pw < 9223372036854775808);"), `the repair is shown: ${added}`);
+    expect(added.includes("9223372036854775808"), `the repair is shown: ${added}`);
   });
 
   // A deadlock; a whole automaton; search for what cannot go on; collapse.
@@ -151,13 +151,13 @@ try {
     expect(entries.includes("safety · CROSS · ALTERNATE · direct") && entries.includes("safety · CROSS · ALTERNATE · asym-learn"), `methods tell results apart: ${entries}`);
     const runs = await page.evaluate(`[...document.querySelectorAll('#links a[href^="#run/"]')].map((link) => link.title)`);
     expect(runs.length === 3 && new Set(runs).size === 3, `no counterexample has the name of another: ${runs}`);
-    expect((await page.evaluate(text("table.repairs"))).includes("check CROSS satisfies OFTEN; held before and does not any more."), "the overview says what the repair costs");
+    expect((await page.evaluate(text("table.repairs"))).includes("CROSS satisfies OFTEN, and it does not any more."), "the overview says what the repair costs");
     await page.evaluate(`location.hash = "#repair/0"`);
     await page.until(`document.querySelector(".diff")`, "the repair");
     expect((await page.evaluate(text("main h2 .badge"))).includes("at a cost"), "the badge says that it costs something");
     expect(!(await page.evaluate(`document.querySelector("main h2 .badge").classList.contains("holds")`)), "the badge is not the good one");
     const costs = await page.evaluate(text(".costs"));
-    expect(costs.includes("OFTEN; held before and does not any more") && costs.includes("Nothing does this any more: d.0.green"), `the costs are there: ${costs}`);
+    expect(costs.includes("OFTEN, and it does not any more") && costs.includes("This can no longer happen: d[0..1]"), `the costs are there: ${costs}`);
     expect(await page.evaluate(`Boolean(document.querySelector(".costs").compareDocumentPosition(document.querySelector(".diff")) & Node.DOCUMENT_POSITION_FOLLOWING)`), "they come before the change");
     await page.press("o");
     await Promise.all([page.press("r"), page.press("End")]);

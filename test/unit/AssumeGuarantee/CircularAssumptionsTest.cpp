@@ -20,6 +20,25 @@ using namespace tenon::test;
 
 namespace {
 
+/// As the paper writes it, with sides counted from 1: `-(<send>,1) \/ (+(<send,send>,2) /\ -(<send,send>,1))`.
+std::string constraintText(const MembershipConstraint &constraint, const Alphabet &letters) {
+  using Kind = MembershipConstraint::Kind;
+  std::string text;
+  if (constraint.kind == Kind::Contains || constraint.kind == Kind::Excludes) {
+    text = constraint.kind == Kind::Contains ? "+(<" : "-(<";
+    for (Action letter : constraint.word)
+      text += (text.size() == 3 ? "" : ",") + letters.text(letter).str();
+    return text + ">," + std::to_string(constraint.side + 1) + ")";
+  }
+  for (const MembershipConstraint &part : constraint.parts) {
+    bool isAtom = part.kind == Kind::Contains || part.kind == Kind::Excludes;
+    if (!text.empty())
+      text += constraint.kind == Kind::All ? " /\\ " : " \\/ ";
+    text += isAtom ? constraintText(part, letters) : "(" + constraintText(part, letters) + ")";
+  }
+  return text;
+}
+
 //===----------------------------------------------------------------------===//
 // The premises, from the definitions
 //===----------------------------------------------------------------------===//
@@ -281,11 +300,11 @@ struct InOut {
   std::string update(uint32_t side, std::initializer_list<const char *> labels) {
     ConstraintUpdate update = updateConstraints(side, word(labels), languages);
     return update.violation ? "violation of " + std::to_string(update.violation->size())
-                            : tenon::describe(*update.constraint, letters);
+                            : constraintText(*update.constraint, letters);
   }
   std::string updateLast(std::initializer_list<const char *> labels) {
     ConstraintUpdate update = updateConstraints(word(labels), languages);
-    return update.violation ? "violation" : tenon::describe(*update.constraint, letters);
+    return update.violation ? "violation" : constraintText(*update.constraint, letters);
   }
 };
 
@@ -300,7 +319,7 @@ TEST(UpdateConstraints, ExampleFour) {
   M added{M::Kind::All, 0, {}, {M::contains(1, twice), M::excludes(0, twice)}};
   ASSERT_TRUE(update.constraint);
   EXPECT_EQ(*update.constraint, (M{M::Kind::Any, 0, {}, {M::excludes(0, once), added}}));
-  EXPECT_EQ(tenon::describe(*update.constraint, example.letters),
+  EXPECT_EQ(constraintText(*update.constraint, example.letters),
             "-(<send>,1) \\/ (+(<send,send>,2) /\\ -(<send,send>,1))");
 }
 

@@ -1,5 +1,6 @@
 //===- SimulationRuleTest.cpp - Rule AG-NC against the direct check -------===//
 
+#include "MinimalAutomata.h"
 #include "RandomSystems.h"
 
 #include "tenon/AssumeGuarantee/LearnedTreeAssumption.h"

@@ -1,5 +1,6 @@
 //===- BuchiTest.cpp - Temporal formulas as automata ----------------------===//
 
+#include "FormulaText.h"
 #include "Lower/LoweredText.h"
 #include "RandomSystems.h"
 #include "RunsOfAutomata.h"
@@ -98,8 +99,8 @@ TEST(Buchi, SimplificationKeepsTheMeaning) {
     Sample sample(seed);
     StepAlphabet steps(sample.model, *sample.formula);
     LtlPool pool(steps);
-    TemporalFormulaRef simple = pool.toTemporalFormula(pool.normalize(*sample.formula));
-    TemporalFormulaRef negation = pool.toTemporalFormula(pool.normalize(*sample.formula, true));
+    TemporalFormulaRef simple = toTemporalFormula(pool, pool.normalize(*sample.formula));
+    TemporalFormulaRef negation = toTemporalFormula(pool, pool.normalize(*sample.formula, true));
     for (unsigned i = 0; i < 10; ++i) {
       LassoRun run = sample.run();
       bool expected = sample.holdsOn(run);

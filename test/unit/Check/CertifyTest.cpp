@@ -1,5 +1,7 @@
 //===- CertifyTest.cpp - The independent check of liveness verdicts -------===//
 
+#include "FormulaText.h"
+
 #include "tenon/Check/Certify.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Lower/Ltl.h"

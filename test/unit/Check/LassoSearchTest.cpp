@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Buchi.h"
 #include "tenon/Check/Lasso.h"
+#include "tenon/Lts/Interpreter.h"
 #include "tenon/Lts/Liveness.h"
 
 #include "NaivePaths.h"
@@ -133,7 +134,7 @@ void checkCounterexample(const Question &question, const Search &search, const L
     run.prefix.push_back(step.label);
   for (const Step &step : lasso.cycle)
     run.cycle.push_back(step.label);
-  EXPECT_TRUE(canReplay(question.network, lasso));
+  EXPECT_FALSE(loopingConfigurations(question.network, lasso).empty());
   EXPECT_TRUE(NaiveProduct(search).isLeast(lasso, choice)) << describe(question.model, run);
   EXPECT_FALSE(satisfies(question.model, *question.formula, run.prefix, run.cycle)) << describe(question.model, run);
 }

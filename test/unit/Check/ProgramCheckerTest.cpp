@@ -1,5 +1,6 @@
 //===- ProgramCheckerTest.cpp - Systems with data -------------------------===//
 
+#include "NaiveMoves.h"
 #include "RandomSystems.h"
 
 #include "tenon/Check/ProgramChecker.h"

@@ -12,6 +12,8 @@
 #include <gtest/gtest.h>
 
 #include "tenon/Program/FiniteStates.h"
+
+#include "llvm/ADT/StringExtras.h"
 #include <map>
 
 using namespace tenon;

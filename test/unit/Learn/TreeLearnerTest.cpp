@@ -1,5 +1,8 @@
 //===- TreeLearnerTest.cpp - The learner L^T ------------------------------===//
 
+#include "MinimalAutomata.h"
+#include "WrittenTrees.h"
+
 #include "tenon/Learn/TreeLearner.h"
 
 #include "RandomSystems.h"
@@ -14,7 +17,7 @@ class RecognizingTeacher : public TreeTeacher {
 public:
   RecognizingTeacher(TreeRecognizer &target, TreeDag &treeDag) : language(target), trees(treeDag) {}
   std::optional<bool> isMember(ContextId context, TreeId tree) override {
-    TreeId whole = trees.plug(context, tree);
+    TreeId whole = plug(trees, context, tree);
     asked.push_back(whole);
     return language.accepts(run(whole));
   }
@@ -52,7 +55,7 @@ Lts figure1() {
 std::vector<std::string> table(const TreeLearner &learner, const TreeDag &trees) {
   std::vector<std::string> lines;
   for (const TreeLearner::Row &row : learner.rows())
-    lines.push_back(trees.text(row.tree, spelling) + " " + row.bits);
+    lines.push_back(treeText(trees, row.tree, spelling) + " " + row.bits);
   return lines;
 }
 
@@ -73,7 +76,7 @@ TEST(TreeLearner, example1) {
   TreeId counterexample = trees.forward(0, trees.forward(1, TreeDag::Empty));
   EXPECT_TRUE(learner.refine(counterexample));
   ASSERT_EQ(learner.experiments().size(), 2U);
-  EXPECT_EQ(trees.contextText(learner.experiments()[1], spelling), "α•□");
+  EXPECT_EQ(contextText(trees, learner.experiments()[1], spelling), "α•□");
 
   // Figure 3. The rows of sums are named by either order; those of the figure are compared as a set.
   const TreeDfa *second = learner.conjecture();
@@ -85,9 +88,9 @@ TEST(TreeLearner, example1) {
   llvm::sort(expected);
   EXPECT_EQ(rows, expected);
   ASSERT_EQ(learner.accessTrees().size(), 3U);
-  EXPECT_EQ(trees.text(learner.accessTrees()[0], spelling), "λ");
-  EXPECT_EQ(trees.text(learner.accessTrees()[1], spelling), "α•λ");
-  EXPECT_EQ(trees.text(learner.accessTrees()[2], spelling), "α•α•λ");
+  EXPECT_EQ(treeText(trees, learner.accessTrees()[0], spelling), "λ");
+  EXPECT_EQ(treeText(trees, learner.accessTrees()[1], spelling), "α•λ");
+  EXPECT_EQ(treeText(trees, learner.accessTrees()[2], spelling), "α•α•λ");
   EXPECT_EQ(*second, (TreeDfa{2, {true, true, false}, {1, 1, 2, 2, 2, 2}, {0, 1, 1, 2, 2, 2}}));
   EXPECT_EQ(*second, minimized(*second)) << "the candidate query returns true";
   Budget budget;

@@ -1,5 +1,6 @@
 //===- FiniteProgramTest.cpp - Programs as transition systems -------------===//
 
+#include "NaiveMoves.h"
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 

@@ -1,6 +1,7 @@
 //===- ProgramLoweringTest.cpp - Source to programs -----------------------===//
 
 #include "LoweredText.h"
+#include "NaiveMoves.h"
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 

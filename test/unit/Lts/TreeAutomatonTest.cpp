@@ -1,6 +1,8 @@
 //===- TreeAutomatonTest.cpp - Trees and their automata -------------------===//
 
+#include "MinimalAutomata.h"
 #include "RandomSystems.h"
+#include "WrittenTrees.h"
 
 #include "tenon/Check/CertifySimulation.h"
 #include "tenon/Lts/TreeAutomaton.h"
@@ -20,7 +22,7 @@ TEST(Trees, areHashConsed) {
   TreeId a = trees.forward(0, TreeDag::Empty), b = trees.forward(1, TreeDag::Empty);
   EXPECT_EQ(trees.sum(a, b), trees.sum(b, a));
   EXPECT_EQ(trees.forward(2, trees.sum(b, a)), trees.forward(2, trees.sum(a, b)));
-  EXPECT_EQ(trees.text(trees.forward(2, trees.sum(a, b)), spelling), "c•(a•λ + b•λ)");
+  EXPECT_EQ(treeText(trees, trees.forward(2, trees.sum(a, b)), spelling), "c•(a•λ + b•λ)");
   // 2^60 leaves in 61 nodes.
   size_t before = trees.size();
   TreeId tree = a;
@@ -38,10 +40,10 @@ TEST(Trees, contexts) {
   TreeDag trees;
   TreeId a = trees.forward(0, TreeDag::Empty);
   ContextId context = trees.underLetter(trees.besideTree(TreeDag::Hole, a), 1);
-  EXPECT_EQ(trees.contextText(context, spelling), "b•□ + a•λ");
-  EXPECT_EQ(trees.plug(context, TreeDag::Empty), trees.sum(trees.forward(1, TreeDag::Empty), a));
+  EXPECT_EQ(contextText(trees, context, spelling), "b•□ + a•λ");
+  EXPECT_EQ(plug(trees, context, TreeDag::Empty), trees.sum(trees.forward(1, TreeDag::Empty), a));
   EXPECT_EQ(context, trees.underLetter(trees.besideTree(TreeDag::Hole, a), 1));
-  EXPECT_EQ(trees.plug(TreeDag::Hole, a), a);
+  EXPECT_EQ(plug(trees, TreeDag::Hole, a), a);
 }
 
 /// All trees of a few letters, without those that only differ in how they are summed.
@@ -124,8 +126,9 @@ TEST(TreeAutomata, languageOfAnLts) {
       tree.root = randomTree(random, tree.store, 4, 5);
       bool isMember = automaton.accepts(tree.store, tree.root);
       members += isMember;
-      EXPECT_EQ(isMember, canDoTree(lts, tree, replay)) << seed << ": " << tree.store.text(tree.root, spelling) << '\n'
-                                                        << describe(lts);
+      EXPECT_EQ(isMember, canDoTree(lts, tree, replay))
+          << seed << ": " << treeText(tree.store, tree.root, spelling) << '\n'
+          << describe(lts);
     }
     // The smallest tree of the language that another automaton accepts.
     TreeDfa other = randomAutomaton(random, 4, 3);

@@ -1,5 +1,6 @@
 //===- CleanTest.cpp - Cleaning changes no behavior -----------------------===//
 
+#include "NaiveMoves.h"
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 

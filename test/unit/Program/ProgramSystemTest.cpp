@@ -1,5 +1,6 @@
 //===- ProgramSystemTest.cpp - Steps of compositions ----------------------===//
 
+#include "NaiveMoves.h"
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 

@@ -6,6 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "MinimalAutomata.h"
+
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/AssumeGuaranteeRepair.h"
 #include "tenon/Sema/Frontend.h"

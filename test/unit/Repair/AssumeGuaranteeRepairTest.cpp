@@ -1,5 +1,6 @@
 //===- AssumeGuaranteeRepairTest.cpp - Verify or repair -------------------===//
 
+#include "MinimalAutomata.h"
 #include "ProgramBuilder.h"
 #include "RandomSystems.h"
 

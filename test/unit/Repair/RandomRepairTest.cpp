@@ -65,8 +65,8 @@ std::string patched(StringRef text, StringRef diff) {
 }
 
 RepairSettings settingsFor(uint64_t seed) {
-  static constexpr RepairMethod Methods[] = {RepairMethod::Best, RepairMethod::Approximate, RepairMethod::Aggressive,
-                                             RepairMethod::Best};
+  static constexpr RepairMethod Methods[] = {RepairMethod::Restriction, RepairMethod::Approximate,
+                                             RepairMethod::Aggressive, RepairMethod::Restriction};
   RepairSettings settings;
   settings.method = Methods[seed % 4];
   settings.place = seed % 3 == 0 ? Placement::End : Placement::Early;
@@ -226,7 +226,10 @@ TEST(RandomRepair, Processes) {
       LtsRef old = before.lts(name), now = after.lts(name);
       ASSERT_TRUE(old && now);
       EXPECT_TRUE(cantFail(refinesTraces(*now, *old, Budget())).equivalent) << name << "\n" << *repaired;
-      EXPECT_EQ(old->alphabet().size(), now->alphabet().size()) << name << "\n" << *repaired;
+      // The search may drop a label, and says so among the costs.
+      if (settingsFor(seed).method != RepairMethod::Restriction) {
+        EXPECT_EQ(old->alphabet().size(), now->alphabet().size()) << name << "\n" << *repaired;
+      }
       std::string text;
       raw_string_ostream os(text);
       ASSERT_FALSE(writeFsp(*now, name, os));

@@ -83,14 +83,11 @@ std::string repairedText(const std::string &text) {
   options.hasPlaceFor = [&](Location location) { return source.hasPlaceFor(location); };
   AgrResult result = repairComponent(*loaded.system, 0, options, Budget());
   EXPECT_EQ(result.outcome, AgrResult::Outcome::Repaired) << result.reason;
-  SmtContext context(*loaded.system->terms);
-  Budget budget;
-  std::optional<RepairEdits> written = source.edits(*result.component, loaded.system->variables, context, budget);
+  std::optional<std::vector<SourceEdit>> written = source.edits(*result.component, loaded.system->variables);
   EXPECT_TRUE(written);
   if (!written)
     return {};
-  EXPECT_EQ(written->statements, std::vector<std::string>{"[pw < 9223372036854775808]"});
-  return applyEdits(loaded.text(), written->edits);
+  return applyEdits(loaded.text(), *written);
 }
 
 } // namespace

@@ -284,25 +284,6 @@ TEST(Printer, OnlyCommentsAndNothing) {
 }
 
 //===----------------------------------------------------------------------===//
-// Pieces
-//===----------------------------------------------------------------------===//
-
-TEST(Printer, PrintsPieces) {
-  ParsedText parsed("P = (when (a+1 < b) x[i:0..3].{c,d} -> P)\\{y}.");
-  ASSERT_TRUE(parsed.ok()) << parsed.errors();
-  const auto &process = cast<ast::ProcessDefinition>(*parsed.file.definitions[0]);
-  const auto &option = *cast<ast::ChoiceBody>(process.locals[0].body)->alternatives[0];
-  std::string text;
-  raw_string_ostream os(text);
-  printExpr(*option.guard, os);
-  os << '\n';
-  printLabel(*option.actions[0]->label, os);
-  os << '\n';
-  printDefinition(process, os);
-  EXPECT_EQ(text, "(a+1 < b)\nx[i:0..3].{c, d}\nP = (when (a+1 < b) x[i:0..3].{c, d} -> P) \\ {y}.\n");
-}
-
-//===----------------------------------------------------------------------===//
 // Laws
 //===----------------------------------------------------------------------===//
 

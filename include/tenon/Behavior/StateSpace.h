@@ -1,0 +1,79 @@
+//===- tenon/Behavior/StateSpace.h - The states of any system, on demand --===//
+//
+// Processes, components with finite data and components with unbounded data look alike here, so that versions of a
+// system are compared, and counterexamples replayed, by one piece of code. Nothing is proved on these spaces.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_BEHAVIOR_STATESPACE_H
+#define TENON_BEHAVIOR_STATESPACE_H
+
+#include "tenon/Lower/Lower.h"
+
+#include "llvm/Support/Allocator.h"
+
+namespace tenon {
+
+/// A graph that is built as far as somebody looks. State 0 is the initial one, and ErrorState stands for a violation.
+class StateSpace {
+public:
+  virtual ~StateSpace() = default;
+
+  struct Edge {
+    LabelId label = LabelTable::Tau;  ///< With the values of a message.
+    LabelId action = LabelTable::Tau; ///< Without them.
+    StateId target = 0;
+  };
+  /// They stay valid as long as the space.
+  llvm::ArrayRef<Edge> edges(StateId state);
+  bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
+
+  /// How many places in the texts of components no state has been at so far.
+  virtual size_t unvisited() const { return 0; }
+
+  std::shared_ptr<LabelTable> labels;
+  llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
+  llvm::DenseSet<LabelId> blocked;            ///< A process has no step for it, or the observer never allows it.
+  bool isSampled = false;                     ///< Only some values of unbounded data were tried.
+  uint64_t work = 0;                          ///< So far, in about the time that an edge between processes takes.
+
+private:
+  virtual void expand(StateId state, std::vector<Edge> &found) = 0;
+  virtual bool mayRest(StateId state) = 0;
+
+  std::vector<std::optional<llvm::ArrayRef<Edge>>> known;
+  std::vector<Edge> scratch;
+  llvm::BumpPtrAllocator arena;
+};
+
+struct SpaceOptions {
+  llvm::StringRef property; ///< A property or observer that watches; may be empty.
+  bool showsHidden = false; ///< What the system itself hides keeps its name.
+  ConstraintReading reading = ConstraintReading::Urgent;
+  llvm::ArrayRef<Rational> numbers = {}; ///< Tried, with their neighbors, where a value can be one of very many.
+};
+
+/// The space of a definition, or of DEFAULT. Null after an error or at a limit, which `lowering` tells.
+std::unique_ptr<StateSpace> spaceOf(llvm::StringRef system, Lowering &lowering, const SpaceOptions &options);
+
+/// The numbers that a system with data and its property compute with, for SpaceOptions.
+std::vector<Rational> numbersOf(llvm::StringRef system, Lowering &lowering, llvm::StringRef property = {});
+
+/// A run to a violation or a deadlock, without its silent steps. Each step is the label or the action of an edge.
+struct BadRun {
+  bool isDeadlock = false;
+  std::vector<LabelId> steps;
+};
+
+/// One that so much more work finds: a shortest one among the nearest states, or else one of some long runs.
+std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
+
+/// Whether the space can follow the run of another until it ends as badly. False if that takes much work.
+bool goesAsBadly(StateSpace &space, const BadRun &run);
+
+/// Adds the states that silent steps lead to, up to a thousand, and sorts them.
+void closeSilently(StateSpace &space, std::vector<StateId> &states);
+
+} // namespace tenon
+
+#endif // TENON_BEHAVIOR_STATESPACE_H

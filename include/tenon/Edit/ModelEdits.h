@@ -1,0 +1,96 @@
+//===- tenon/Edit/ModelEdits.h - What a person would do to a model --------===//
+//
+// One space of edits for processes, components and compositions. A row of actions and a list of statements are the
+// same thing here, and so are the alternatives of a choice and the branches of a `select`.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_EDIT_MODELEDITS_H
+#define TENON_EDIT_MODELEDITS_H
+
+#include "tenon/Edit/SourceEdit.h"
+#include "tenon/Syntax/Ast.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace tenon {
+
+/// What an edit does. The commoner a slip, the earlier stands the edit that mends it.
+enum class EditKind {
+  Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
+  Exchange, ///< Two neighboring steps change places.
+  Number,   ///< One more or less.
+  Guard,    ///< A `when` where there was none.
+
+  LeaveOut, ///< An alternative or a branch.
+  Narrow,   ///< A guard gets one more part.
+  Insert,   ///< A step is put in.
+  Remove,   ///< A step is left out.
+
+  Operand, ///< Another name, constant or comparison, or a part of an expression less.
+  NextState,
+  Widen, ///< A guard gets another case, or a condition that chooses between two ways gets a part or a case.
+  Turns, ///< Alternatives take turns, one ends in STOP, or an event of what is given has to wait.
+
+  Alphabet, ///< A label more or less in an extension.
+  Reshape,  ///< Alternatives that begin alike are joined, or an operand of a composition changes.
+
+  Enclose, ///< A pair of steps goes around others, as `lock` and `unlock` do.
+  Move,    ///< A step goes further than its neighbor.
+  Replace, ///< Another step.
+
+  Offer,  ///< One more alternative.
+  Recast, ///< A composition gets another size, or loses a process for another.
+};
+
+/// How far an edit is from a slip of the pen. Two of the smallest are less than one of the largest.
+inline unsigned weightOf(EditKind kind) {
+  return kind <= EditKind::LeaveOut ? 2 : kind <= EditKind::Widen ? 3 : 5;
+}
+
+/// Whether such an edit only takes behavior away.
+inline bool restricts(EditKind kind) {
+  return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
+}
+
+/// An action that no model has. Put at a place, it shows whether a run gets there.
+constexpr llvm::StringLiteral ProbeAction = "probe_";
+
+struct ModelEdit {
+  EditKind kind = EditKind::Operator;
+  llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
+  std::vector<SourceEdit> changes;
+  std::string description; ///< `enter is put in before exit`
+  /// The edit cannot affect a run that stays possible with this change, which puts ProbeAction in.
+  std::optional<SourceEdit> probe;
+  /// How many more pairs of neighboring steps stand in the same order elsewhere in the system.
+  int familiarity = 0;
+  bool changesValues = false; ///< Something else is stored or sent.
+  bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
+
+  unsigned weight() const { return weightOf(isAbduced ? EditKind::Guard : kind); }
+};
+
+/// The material for the edits of a system. It all comes from the system, so that what else a file holds has no say.
+struct EditWords {
+  llvm::StringRef text;                        ///< Of the file.
+  std::vector<const ast::Definition *> system; ///< With its properties, constants, ranges and sets.
+  std::vector<const ast::Definition *> editable;
+  llvm::StringSet<> fixed; ///< Properties and what is given, which a composition has to keep as well.
+
+  llvm::StringMap<std::vector<std::string>>
+      labels; ///< Actions of the system, dotted, as each definition would name them.
+  llvm::StringMap<std::vector<std::string>> conditions; ///< From abduction, by definition.
+};
+
+/// All edits, by weight, by kind and then in the order of the text. Some give a text that does not compile. An
+/// `assert`, and an alternative that leads straight to ERROR, are tests and stay as they are.
+std::vector<ModelEdit> editsOf(const EditWords &words);
+
+/// The text of a node.
+inline llvm::StringRef spellingOf(llvm::SMRange range) {
+  return {range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer())};
+}
+
+} // namespace tenon
+
+#endif // TENON_EDIT_MODELEDITS_H

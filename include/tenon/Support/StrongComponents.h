@@ -1,0 +1,27 @@
+//===- tenon/Support/StrongComponents.h - The cycles of a graph -----------===//
+
+#ifndef TENON_SUPPORT_STRONGCOMPONENTS_H
+#define TENON_SUPPORT_STRONGCOMPONENTS_H
+
+#include "llvm/ADT/STLFunctionalExtras.h"
+
+#include <optional>
+#include <vector>
+
+namespace tenon {
+
+/// Strongly connected components of a graph of `count` nodes, numbered such that edges lead to the same or to a lower
+/// number. `trivial` components have one node and no cycle.
+struct Components {
+  std::vector<uint32_t> of;
+  std::vector<bool> trivial;
+  uint32_t count() const { return static_cast<uint32_t>(trivial.size()); }
+};
+
+/// `edge(node, i)` is the i-th successor of a node, or nullopt if it has no more. Tarjan's algorithm, without
+/// recursion.
+Components findComponents(uint32_t count, llvm::function_ref<std::optional<uint32_t>(uint32_t node, size_t i)> edge);
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_STRONGCOMPONENTS_H

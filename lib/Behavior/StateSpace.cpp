@@ -1,0 +1,439 @@
+//===- StateSpace.cpp - The states of any system, on demand ---------------===//
+
+#include "tenon/Behavior/StateSpace.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lts/Interpreter.h"
+#include "tenon/Program/FiniteStates.h"
+#include "tenon/Program/Replay.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
+
+#include <deque>
+#include <map>
+#include <random>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+ArrayRef<StateSpace::Edge> StateSpace::edges(StateId state) {
+  if (state >= known.size())
+    known.resize(state + size_t(1));
+  if (!known[state]) {
+    scratch.clear();
+    expand(state, scratch);
+    known[state] = ArrayRef(scratch).copy(arena);
+    work += scratch.size() + 1;
+  }
+  return *known[state];
+}
+
+namespace {
+
+/// The last number of a configuration is the state of the property, which only follows.
+class NetworkSpace final : public StateSpace {
+public:
+  NetworkSpace(Network source, LtsRef property, bool showsHidden)
+      : network(std::move(source)), property(std::move(property)), showsHidden(showsHidden) {
+    labels = network.table;
+    for (auto [number, component] : enumerate(network.components)) {
+      const Alphabet &alphabet = component.lts->alphabet();
+      std::vector<bool> isUsed(alphabet.size() + 1);
+      for (StateId state = 0; state < component.lts->stateCount(); ++state)
+        for (const Transition &transition : component.lts->successors(state))
+          isUsed[transition.action] = true;
+      for (Action action = 1; action <= alphabet.size(); ++action) {
+        if (!isUsed[action])
+          blocked.insert(alphabet.label(action));
+        users[alphabet.label(action)].emplace_back(number, action);
+        ++partners[alphabet.label(action)];
+      }
+      work += 4 * uint64_t(alphabet.size()) + component.lts->transitionCount();
+    }
+    numberOf(Configuration(network.components.size() + 1));
+  }
+
+private:
+  using User = std::pair<uint32_t, Action>;
+
+  StateId numberOf(const Configuration &c) {
+    if (isInError(c))
+      return ErrorState;
+    auto [entry, isNew] =
+        numbers.try_emplace({reinterpret_cast<const char *>(c.data()), c.size() * sizeof(StateId)}, keys.size());
+    if (isNew)
+      keys.push_back(entry->getKeyData());
+    return entry->second;
+  }
+
+  Configuration configurationOf(StateId state) const {
+    Configuration c(network.components.size() + 1);
+    std::memcpy(c.data(), keys[state], c.size() * sizeof(StateId));
+    return c;
+  }
+
+  void join(Configuration &c, LabelId label, ArrayRef<User> rest, std::vector<Edge> &found) {
+    size_t who = rest.empty() ? c.size() - 1 : rest.front().first;
+    StateId own = c[who];
+    if (!rest.empty()) {
+      for (const Transition &transition : network.components[who].lts->successors(own, rest.front().second)) {
+        c[who] = transition.target;
+        join(c, label, rest.drop_front(), found);
+      }
+    } else {
+      std::optional<Action> action =
+          property && label != LabelTable::Tau ? property->alphabet().find(label) : std::nullopt;
+      if (action && !isHidden(label))
+        for (const Transition &transition : property->successors(own, *action))
+          c[who] = transition.target;
+      found.push_back({label, label, numberOf(c)});
+    }
+    c[who] = own;
+  }
+
+  bool isHidden(LabelId label) const {
+    return label != LabelTable::Tau && network.hiding && network.hiding->hides(label);
+  }
+
+  void expand(StateId state, std::vector<Edge> &found) override {
+    Configuration c = configurationOf(state);
+    for (auto [number, component] : enumerate(network.components)) {
+      ArrayRef<Transition> row = component.lts->successors(c[number]);
+      work += row.size() / 8;
+      for (auto [i, transition] : enumerate(row)) {
+        LabelId label = component.lts->alphabet().label(transition.action);
+        User self(number, transition.action);
+        ArrayRef<User> all = label == LabelTable::Tau ? ArrayRef(self) : ArrayRef(users[label]);
+        if (all.front() == self && (i == 0 || row[i - 1].action != transition.action))
+          join(c, label, all, found);
+      }
+    }
+    auto isLow = [&](const Edge &edge) { return network.priority->isLow(edge.label, labels->text(edge.label)); };
+    if (network.priority && !all_of(found, isLow))
+      erase_if(found, isLow);
+    for (Edge &edge : found)
+      if (!showsHidden && isHidden(edge.label))
+        edge.label = edge.action = LabelTable::Tau;
+  }
+
+  bool mayRest(StateId state) override {
+    if (!interpreter)
+      interpreter.emplace(network);
+    return interpreter->outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
+  }
+
+  Network network;
+  std::optional<Interpreter> interpreter;
+  LtsRef property;
+  bool showsHidden;
+  DenseMap<LabelId, SmallVector<User, 2>> users;
+  StringMap<StateId, BumpPtrAllocator> numbers;
+  std::vector<const char *> keys;
+};
+
+/// State 0 chooses the initial values.
+class DataSpace final : public StateSpace {
+public:
+  DataSpace(ProgramSystem source, const SpaceOptions &options)
+      : system(std::move(source)), showsHidden(options.showsHidden) {
+    labels = system.labels;
+    for (const Rational &number : options.numbers)
+      for (int64_t step : {-1, 0, 1})
+        samples.emplace(number.numerator / number.denominator + step);
+    for (bool isAllowed : {false, true})
+      for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+        if (!isAllowed && t.action.label != LabelTable::Tau)
+          blocked.insert(t.action.label);
+        else if (t.to != ErrorLocation)
+          blocked.erase(t.action.label);
+    bool isClosed = all_of(system.variables, FiniteStates::domainOf);
+    for (const Program &component : system.components) {
+      for (LabelId label : concat<const LabelId>(component.channels, component.events))
+        ++partners[label];
+      work += 8 * EdgeWork * component.transitions.size();
+    }
+    for (const Program &component : system.components)
+      for (const ProgramTransition &t : component.transitions)
+        isClosed &= countValues(t.action.inputs) <= FewValues || count_if(system.components, [&](const Program &p) {
+                                                                   return binary_search(p.channels, t.action.label);
+                                                                 }) > 1;
+    if (isClosed && packed.emplace(system).initialCount() <= FewValues * FewValues)
+      return;
+    packed.reset();
+    for (const Program &component : system.components)
+      live.push_back(liveVariables(component, system.variables.size()));
+    for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+      for (VariableId id : t.action.variablesRead())
+        watched.insert(id);
+  }
+
+  size_t unvisited() const override {
+    size_t count = 0;
+    for (const Program &component : system.components)
+      count += component.locations.size();
+    return count - visited.size();
+  }
+
+private:
+  static constexpr uint64_t FewValues = 32, EdgeWork = 4;
+  using Values = std::vector<DataValue>;
+
+  Edge edgeOf(const ProgramAction &action, ArrayRef<DataValue> message, StateId target) {
+    work += packed ? EdgeWork : 8 * EdgeWork;
+    if (!showsHidden && binary_search(system.hidden, action.label))
+      return {LabelTable::Tau, LabelTable::Tau, target};
+    return {message.empty() ? action.label : valueLabel(*labels, action, message), action.label, target};
+  }
+
+  /// Where the environment has few choices, all are taken, on packed states.
+  void expandPacked(StateId state, std::vector<Edge> &found) {
+    auto numbered = [&](uint32_t own) { return isViolation(system, packed->place(own)) ? ErrorState : own + 1; };
+    if (state == 0)
+      return packed->initialStates([&](uint32_t first) {
+        found.emplace_back().target = numbered(first);
+        return true;
+      });
+    std::vector<int64_t> row = packed->row(state - 1);
+    uint64_t unlimited = UINT64_MAX;
+    packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
+      SmallVector<DataValue, 4> message;
+      for (Term value : next.message)
+        message.push_back(packed->evaluator().evaluate(value, row));
+      isSampled |= packed->hasOverflowed();
+      if (!isSampled)
+        found.push_back(edgeOf(next.action, message, numbered(next.state)));
+    });
+  }
+
+  /// Some rows of values of these types: all combinations of the samples while those are few.
+  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types) {
+    std::vector<Values> rows(1);
+    for (const ProgramVariable &type : types) {
+      Sort sort = type.sort.kind == SortKind::Array ? type.sort.elementSort() : type.sort;
+      std::set<Rational> own;
+      for (const Rational &number : samples)
+        own.insert(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
+                   : type.low                  ? std::max(*type.low, std::min(number, *type.high))
+                                               : system.terms->number(sort, number)->constant());
+      bool isMany = rows.size() > FewValues;
+      for (auto [r, row] : enumerate(std::exchange(rows, {})))
+        for (auto [i, number] : enumerate(own))
+          if (!isMany || i == r % own.size())
+            rows.emplace_back(row).push_back({type.sort, std::vector(std::max<size_t>(type.sort.length, 1), number)});
+      isSampled = true;
+    }
+    return rows;
+  }
+
+  bool matters(const Place &place, VariableId id) const {
+    uint32_t owner = system.variables[id].component;
+    return watched.contains(id) || (place[owner] != ErrorLocation && live[owner][place[owner]][id]);
+  }
+
+  StateId numberOf(ConcreteState state) {
+    if (isViolation(system, state.place))
+      return ErrorState;
+    std::vector<Rational> key;
+    for (VariableId id = 0; id < state.values.size(); ++id)
+      if (matters(state.place, id))
+        append_range(key, state.values[id].elements);
+    auto [entry, isNew] = places[state.place].states.try_emplace(std::move(key), states.size() + 1);
+    if (isNew)
+      states.push_back(std::move(state));
+    return entry->second;
+  }
+
+  void addInitialStates(std::vector<Edge> &found) {
+    ConcreteState first{initialPlace(system), {}};
+    std::vector<ProgramVariable> types;
+    std::vector<VariableId> open;
+    for (auto [id, variable] : enumerate(system.variables)) {
+      first.values.push_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
+      if (!variable.initial && matters(first.place, id))
+        types.push_back(system.variables[open.emplace_back(id)]);
+    }
+    for (const Values &row : samplesOf(types)) {
+      for (auto [id, value] : zip(open, row))
+        first.values[id] = value;
+      found.emplace_back().target = numberOf(first);
+    }
+  }
+
+  void expand(StateId state, std::vector<Edge> &found) override {
+    if (state > 0)
+      for (Place place = packed ? packed->place(state - 1) : states[state - 1].place;
+           uint32_t i : llvm::seq<uint32_t>(system.components.size()))
+        visited.insert({i, place[i]});
+    if (packed)
+      return expandPacked(state, found);
+    if (state == 0)
+      return addInitialStates(found);
+    const ConcreteState &now = states[state - 1];
+    auto &steps = places[now.place].steps;
+    for (const SystemStep &step : steps.empty() ? stepsFrom(system, now.place) : std::vector<SystemStep>())
+      steps.emplace_back(step, samplesOf(to_vector<1>(map_range(step.inputs, std::mem_fn(&StepInput::type)))));
+    for (const auto &[step, rows] : steps)
+      for (const Values &inputs : rows) {
+        auto valueOf = [&](Term term) {
+          return evaluate(term,
+                          [&](VariableId id) { return id < FirstInput ? now.values[id] : inputs[id - FirstInput]; });
+        };
+        if (valueOf(step.guard).scalar() == Rational())
+          continue;
+        ConcreteState next{step.target, now.values};
+        for (const SystemStep::Update &update : step.updates)
+          next.values[update.variable] = valueOf(update.value);
+        found.push_back(edgeOf(transitionAt(system, step.movers.front()).action,
+                               to_vector<2>(map_range(step.message, valueOf)), numberOf(std::move(next))));
+      }
+  }
+
+  /// A state may only seem stuck, because no sample gets through a guard.
+  bool mayRest(StateId state) override {
+    if (packed)
+      return isSampled || hasEnded(system, packed->place(state - 1));
+    const Place &place = states[state - 1].place;
+    return hasEnded(system, place) ||
+           any_of(places[place].steps, [](const auto &step) { return mentionsInputs(step.first.guard); });
+  }
+
+  struct AtPlace {
+    std::vector<std::pair<SystemStep, std::vector<Values>>> steps;
+    std::map<std::vector<Rational>, StateId> states;
+  };
+  ProgramSystem system;
+  bool showsHidden;
+  std::optional<FiniteStates> packed;
+  std::set<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
+  std::vector<std::vector<BitVector>> live;
+  DenseSet<VariableId> watched;
+  DenseSet<std::pair<uint32_t, Location>> visited;
+  std::map<Place, AtPlace> places;
+  std::deque<ConcreteState> states;
+};
+
+std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
+  std::optional<ProgramSystem> system = lowerSystem(model, lowering);
+  return system && (property.empty() || addMonitor(*system, model, property, nullptr, lowering)) ? std::move(system)
+                                                                                                 : std::nullopt;
+}
+
+} // namespace
+
+std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const SpaceOptions &options) {
+  if (const SystemModel *data = lowering.theModel().findSystem(system)) {
+    std::optional<ProgramSystem> programs = watchedSystem(*data, options.property, lowering);
+    if (!programs)
+      return nullptr;
+    programs->reading = options.reading;
+    return std::make_unique<DataSpace>(std::move(*programs), options);
+  }
+  std::optional<Network> network = lowering.networkNamed(system);
+  std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
+  return network ? std::make_unique<NetworkSpace>(std::move(*network), property ? lowering.lts(*property) : nullptr,
+                                                  options.showsHidden)
+                 : nullptr;
+}
+
+std::vector<Rational> numbersOf(StringRef system, Lowering &lowering, StringRef property) {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  std::optional<ProgramSystem> programs = data ? watchedSystem(*data, property, lowering) : std::nullopt;
+  SetVector<Term> terms;
+  for (size_t i = 0; programs && i < initialPlace(*programs).size(); ++i)
+    for (const ProgramTransition &transition : programAt(*programs, i).transitions)
+      for (Term term : transition.action.terms())
+        terms.insert(term);
+  std::vector<Rational> numbers;
+  for (size_t i = 0; i < terms.size(); ++i) {
+    terms.insert(terms[i]->operands().begin(), terms[i]->operands().end());
+    if (isConstant(terms[i]))
+      numbers.push_back(terms[i]->constant());
+  }
+  return numbers;
+}
+
+static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork) {
+  struct Visit {
+    StateId state, parent;
+    LabelId label;
+  };
+  std::vector<Visit> visits{{0, 0, LabelTable::Tau}};
+  std::vector<bool> isSeen{true};
+  auto runTo = [&](size_t last) {
+    BadRun run{isDeadlock, {}};
+    for (; last != 0; last = visits[last].parent)
+      if (visits[last].label != LabelTable::Tau)
+        run.steps.push_back(visits[last].label);
+    std::ranges::reverse(run.steps);
+    return run;
+  };
+  maxWork += space.work;
+  for (StateId next = 0; next < visits.size() && space.work <= maxWork; ++next) {
+    if (isDeadlock && space.isDeadlock(visits[next].state))
+      return runTo(next);
+    for (const StateSpace::Edge &edge : space.edges(visits[next].state)) {
+      if (edge.target == ErrorState ? isDeadlock : edge.target < isSeen.size() && isSeen[edge.target])
+        continue;
+      visits.push_back({edge.target, next, space.isSampled ? edge.label : edge.action});
+      if (edge.target == ErrorState)
+        return runTo(visits.size() - 1);
+      isSeen.resize(std::max<size_t>(isSeen.size(), edge.target + size_t(1)));
+      isSeen[edge.target] = true;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork) {
+  constexpr unsigned MaxSteps = 500;
+  uint64_t start = space.work;
+  if (auto run = nearestBadRun(space, isDeadlock, maxWork / 3); run || space.work <= start + maxWork / 3)
+    return run;
+  for (std::minstd_rand random; ++space.work < start + maxWork;) {
+    BadRun run{isDeadlock, {}};
+    StateId state = 0;
+    for (unsigned step = 0;
+         step < MaxSteps && state != ErrorState && !space.edges(state).empty() && ++space.work < start + maxWork;
+         ++step) {
+      const StateSpace::Edge &edge = space.edges(state)[random() % space.edges(state).size()];
+      if (edge.label != LabelTable::Tau)
+        run.steps.push_back(edge.label);
+      state = edge.target;
+    }
+    if (state == ErrorState ? !isDeadlock : isDeadlock && space.isDeadlock(state))
+      return run;
+  }
+  return std::nullopt;
+}
+
+void closeSilently(StateSpace &space, std::vector<StateId> &states) {
+  constexpr size_t MaxStates = 1000;
+  SmallDenseSet<uint64_t, 16> seen;
+  erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
+  for (size_t next = 0; next < states.size() && states.size() < MaxStates; ++next)
+    for (const StateSpace::Edge &edge : states[next] == ErrorState ? std::nullopt : space.edges(states[next]))
+      if (edge.label == LabelTable::Tau && seen.insert(edge.target).second)
+        states.push_back(edge.target);
+  llvm::sort(states);
+}
+
+bool goesAsBadly(StateSpace &space, const BadRun &run) {
+  std::vector<StateId> states{0};
+  for (size_t done = 0; !states.empty(); ++done) {
+    closeSilently(space, states);
+    for (StateId state : std::exchange(states, {})) {
+      if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
+        return true;
+      for (const StateSpace::Edge &edge :
+           state == ErrorState || done == run.steps.size() ? std::nullopt : space.edges(state))
+        if (edge.label == run.steps[done] || edge.action == run.steps[done])
+          states.push_back(edge.target);
+    }
+  }
+  return false;
+}
+
+} // namespace tenon

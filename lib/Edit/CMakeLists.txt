@@ -1,0 +1,1 @@
+tenon_add_library(Edit OPTIMIZE g DEPENDS Support Syntax)

@@ -1,0 +1,257 @@
+//===- Outline.cpp - The parts of a definition that can be edited ---------===//
+
+#include "Outline.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isErrorBody(const ast::ProcessBody *body) {
+  const auto *reference = dyn_cast_or_null<ast::ReferenceBody>(body);
+  return reference && reference->target.name == "ERROR";
+}
+
+Outline::Outline(const ast::Definition &definition) : definition(definition) {
+  Scope scope;
+  auto begin = [&](const auto &own) {
+    for (const ast::Parameter &parameter : own.parameters) {
+      add(parameter.defaultValue, {});
+      scope.variables.push_back({parameter.name.name, {}});
+    }
+  };
+  if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition)) {
+    begin(*process);
+    locals = process->locals;
+    extension = process->extension;
+  } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
+    begin(*component);
+    locals = component->locals;
+    extension = component->extension;
+    ArrayRef<const ast::Statement *> items = component->items;
+    auto isHead = [](const ast::Statement *item) {
+      return isa<ast::FunctionStatement>(item) ||
+             (isa<ast::DeclareStatement>(item) && !spellingOf(item->range).contains('('));
+    };
+    for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
+      add(*items.front(), scope, unused);
+    addRow(items, scope);
+  } else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition)) {
+    begin(*composite);
+    for (Expression &parameter : expressions)
+      parameter.isSize = true;
+    add(composite->body, scope);
+  } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition)) {
+    Step unused;
+    add(*function->function, scope, unused);
+  }
+  for (const ast::LocalProcess &local : locals) {
+    Scope inner = scope;
+    for (const ast::IndexSpec &index : local.indices)
+      add(index, inner);
+    add(local.body, inner, &local);
+  }
+}
+
+void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondition) {
+  if (expression)
+    expressions.push_back({expression, scope, isCondition});
+}
+
+void Outline::add(const ast::IndexSpec &index, Scope &scope) {
+  add(index.low, scope);
+  add(index.high, scope);
+  if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
+    expressions.back().isSize = expressions.end()[-2].isSize = true;
+  if (index.variable)
+    scope.variables.push_back({index.variable->name, spellingOf(index.range).split(':').second.trim()});
+}
+
+void Outline::add(const ast::LabelElement *label, Scope &scope) {
+  for (const ast::LabelPart &part : label ? label->parts : std::nullopt) {
+    add(part.index, scope);
+    for (const ast::LabelElement *member : part.set ? part.set->elements : std::nullopt) {
+      Scope inner = scope;
+      add(member, inner);
+    }
+  }
+}
+
+void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::LocalProcess *local) {
+  if (!body || isErrorBody(body))
+    return;
+  if (const auto *reference = dyn_cast<ast::ReferenceBody>(body)) {
+    references.emplace_back(reference, scope);
+    for (const ast::Expr *index : reference->indices)
+      add(index, scope);
+    for (const ast::SequentialCall &call : reference->calls)
+      for (const ast::Expr *argument : call.arguments)
+        add(argument, scope);
+    return;
+  }
+  if (const auto *conditional = dyn_cast<ast::IfBody>(body)) {
+    bool isTest = isErrorBody(conditional->otherwise) ||
+                  any_of(conditional->branches, [](const auto &branch) { return isErrorBody(branch.body); });
+    for (const ast::IfBody::Branch &branch : conditional->branches) {
+      if (!isTest)
+        expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
+      add(branch.body, scope);
+      for (const ast::ProcessBody *way : {branch.body, conditional->otherwise})
+        if (way && !isTest)
+          branches.emplace_back(spellingOf(body->range), spellingOf(way->range));
+    }
+    return add(conditional->otherwise, scope);
+  }
+  Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, scope};
+  for (const ast::Alternative *alternative : choice.body->alternatives) {
+    choice.branches.push_back(spellingOf(alternative->range));
+    if (isErrorBody(alternative->body))
+      continue;
+    add(alternative->guard, scope, /*isCondition=*/true);
+    Row row{{}, alternative};
+    Scope inner = scope;
+    for (const ast::Action *action : alternative->actions) {
+      StringRef text = spellingOf(action->range);
+      bool isConstraint = isa<ast::ComponentDefinition>(definition) && text.starts_with("[") &&
+                          (!action->label || action->label->parts.size() == 1);
+      Step step = row.steps.emplace_back(Step{text, inner, !isConstraint, text});
+      if (isConstraint && action->label && action->label->parts.front().index.low)
+        expressions.push_back({action->label->parts.front().index.low, inner, true, choice.text.contains("else")});
+      else
+        add(action->label, inner);
+      add(action->place, inner);
+      add(action->value, inner);
+      if (action->statement)
+        add(*action->statement, inner, step);
+    }
+    row.steps.push_back({spellingOf(alternative->body->range).take_front(0), inner, false, {}});
+    rows.push_back(std::move(row));
+    add(alternative->body, inner);
+  }
+  choices.push_back(std::move(choice));
+}
+
+void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel) {
+  if (const auto *conditional = dyn_cast_or_null<ast::CompositeIf>(body)) {
+    for (const ast::CompositeIf::Branch &branch : conditional->branches) {
+      add(branch.condition, scope);
+      add(branch.body, scope);
+    }
+    add(conditional->otherwise, scope);
+  } else if (const auto *forall = dyn_cast_or_null<ast::CompositeForall>(body)) {
+    for (const ast::IndexSpec &index : forall->indices)
+      add(index, scope);
+    add(forall->body, scope);
+  } else if (body) {
+    const auto *instance = dyn_cast<ast::CompositeInstance>(body);
+    const ast::Decoration &decoration =
+        instance ? instance->decoration : cast<ast::CompositeParallel>(body)->decoration;
+    if (instance)
+      operands.push_back({instance, scope, isInParallel});
+    for (const ast::RelabelClause *clause : decoration.relabels) {
+      Scope inner = scope;
+      for (const ast::IndexSpec &index : clause->indices)
+        add(index, inner);
+      for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause))
+        for (const ast::LabelElement *label : {one->newLabel, one->oldLabel})
+          add(label, inner);
+    }
+    add(decoration.share, scope);
+    add(decoration.prefix, scope);
+    for (const ast::Expr *argument : instance ? instance->arguments : std::nullopt)
+      add(argument, scope);
+    for (const ast::CompositeBody *operand : instance ? std::nullopt : cast<ast::CompositeParallel>(body)->operands)
+      add(operand, scope, /*isInParallel=*/true);
+  }
+}
+
+void Outline::add(const ast::Declaration &declaration, Scope &scope) {
+  for (const ast::Declarator &item : declaration.items) {
+    add(item.initial, scope);
+    if (item.sizes.empty())
+      scope.variables.push_back({item.name.name, spellingOf(declaration.type.range)});
+  }
+}
+
+void Outline::addRow(ArrayRef<const ast::Statement *> statements, Scope scope, bool lacksBraces) {
+  if (statements.empty())
+    return;
+  Row row{{}, nullptr, lacksBraces};
+  for (const ast::Statement *statement : statements)
+    add(*statement, scope, row.steps.emplace_back(Step{spellingOf(statement->range), scope, false, {}}));
+  row.steps.push_back({row.steps.back().text.take_back(0), scope, false, {}});
+  rows.push_back(std::move(row));
+}
+
+void Outline::addBody(const ast::Statement *body, const Scope &scope) {
+  const auto *block = dyn_cast_or_null<ast::BlockStatement>(body);
+  if (block && block->items.empty())
+    rows.push_back({{{spellingOf(block->range).substr(1, 0), scope, false, {}}}});
+  else if (body)
+    addRow(block ? block->items : ArrayRef(body), scope, /*lacksBraces=*/!block);
+}
+
+void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
+  Scope inner = scope;
+  if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
+    step.plain = spellingOf(statement.range).rtrim("; ");
+    step.isSimple = step.plain != "accept" && !step.plain.contains("assert");
+  }
+  if (const auto *simple = dyn_cast<ast::StepStatement>(&statement)) {
+    for (const ast::LabelElement *label : {simple->step.target, simple->step.place})
+      add(label, inner);
+    add(simple->step.value, scope);
+    for (const ast::Expr *argument : simple->step.arguments)
+      add(argument, scope);
+  } else if (const auto *declare = dyn_cast<ast::DeclareStatement>(&statement)) {
+    add(declare->declaration, scope);
+  } else if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
+    functions.push_back(function);
+    inner.function = function->name.name;
+    inner.isAtomic = function->isOperation;
+    for (const ast::Formal &formal : function->formals)
+      inner.variables.push_back({formal.name.name, spellingOf(formal.type.range)});
+    add(function->guard, inner, /*isCondition=*/true);
+    addBody(function->body, inner);
+  } else if (const auto *conditional = dyn_cast<ast::IfStatement>(&statement)) {
+    for (const ast::IfStatement::Branch &branch : conditional->branches) {
+      expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
+      addBody(branch.body, scope);
+      for (const ast::Statement *way : {branch.body, conditional->otherwise})
+        if (way && !step.text.contains("assert"))
+          branches.emplace_back(spellingOf(statement.range), spellingOf(way->range));
+    }
+    addBody(conditional->otherwise, scope);
+  } else if (const auto *loop = dyn_cast<ast::LoopStatement>(&statement)) {
+    if (loop->declaration)
+      add(*loop->declaration, inner);
+    add(loop->initial ? loop->initial->value : nullptr, inner);
+    if (loop->condition && spellingOf(loop->condition->range) != "true")
+      expressions.push_back({loop->condition, inner, true, /*hasOtherWay=*/true});
+    addBody(loop->body, inner);
+  } else if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
+    Choice choice{spellingOf(statement.range), {}, nullptr, nullptr, scope};
+    for (ArrayRef<const ast::Statement *> branch : select->branches) {
+      addRow(branch, scope);
+      if (!branch.empty())
+        choice.branches.push_back(spellingOf({branch.front()->range.Start, branch.back()->range.End}));
+    }
+    choices.push_back(std::move(choice));
+  } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
+    add(guarded->condition, scope, /*isCondition=*/true);
+    branches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
+    add(*guarded->step, scope, step);
+  } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {
+    add(*idle->marked, scope, step);
+  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {
+    inner.isAtomic = true;
+    addBody(atomic->body, inner);
+  } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
+    add(claim->condition, scope, /*isCondition=*/true);
+  } else if (const auto *result = dyn_cast<ast::ReturnStatement>(&statement)) {
+    add(result->value, scope);
+  } else if (isa<ast::BlockStatement>(statement)) {
+    addBody(&statement, scope);
+  }
+}
+
+} // namespace tenon
