@@ -99,7 +99,7 @@ public:
       for (const Outline::Row &row : other.rows)
         for (auto [first, second] : zip(row.steps, drop_begin(row.steps)))
           // A mere pair, as a lock has it, does not say what its users do in between.
-          if (first.isSimple && second.isSimple && row.steps.size() > 3)
+          if (first.isSimple && second.isSimple && (row.steps.size() > 3 || other.rows.size() > 1))
             for (auto pair : pairsOf(first.plain, second.plain))
               neighbors[pair].insert(&row);
   }
@@ -602,6 +602,7 @@ private:
                 : std::nullopt;
         add(EditKind::Insert, {insertion(row, at, other)}, cat(quote(other), " is put in", placeOf(at)), reached);
         weigh(row, at, 0, {other});
+        edits.back().isCustomary = edits.back().familiarity > 1 && !ownSteps.contains(other);
         if (step.isSimple && !step.plain.contains('{') && assigns(step.plain) == assigns(other))
           replace(EditKind::Replace, step.plain, other, {}, probe);
         if (step.isSimple && !hasData && other != step.plain)

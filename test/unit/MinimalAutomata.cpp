@@ -93,6 +93,7 @@ size_t minimalSize(const TraceAutomaton &automaton, size_t letterCount) {
     return entry->second;
   };
   numberFor({automaton.initial});
+  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t i = 0; i < subsets.size(); ++i) {
     std::vector<std::vector<uint32_t>> targets(letterCount);
     for (uint32_t state : subsets[i])

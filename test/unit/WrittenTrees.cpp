@@ -2,6 +2,8 @@
 
 #include "WrittenTrees.h"
 
+#include "llvm/ADT/Twine.h"
+
 namespace tenon {
 
 TreeId plug(TreeDag &trees, ContextId context, TreeId tree) {
@@ -33,7 +35,7 @@ std::string contextText(const TreeDag &trees, ContextId context, TreeSpelling sp
     if (frame.isSum)
       result += " + " + treeText(trees, frame.sibling, spelling);
     else
-      result = spelling(frame.letter).str() + "•" + (isSum ? "(" + result + ")" : result);
+      result = (spelling(frame.letter) + (isSum ? "•(" : "•") + result + (isSum ? ")" : "")).str();
     isSum = frame.isSum;
   }
   return result;
