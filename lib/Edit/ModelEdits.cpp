@@ -807,8 +807,11 @@ private:
     for (const Outline::Operand &other : own.operands)
       for (StringRef theirs = spellingOf({other.instance->range.Start, other.instance->name.range.Start}).rtrim(": ");
            StringRef colons : {":", "::"})
-        replace(prefix.contains("::") == (colons == "::") && !theirs.empty() ? EditKind::Reshape : EditKind::Recast,
-                prefix, theirs.empty() ? "" : cat(theirs, colons), all);
+        // What is shared stays shared, and copies become one only where others remain to share it.
+        if (prefix.contains("::") ? colons == "::"
+                                  : colons == ":" || (&other != &operand && !other.instance->decoration.share))
+          replace(prefix.contains("::") == (colons == "::") && !theirs.empty() ? EditKind::Reshape : EditKind::Recast,
+                  prefix, theirs.empty() ? "" : cat(theirs, colons), all);
     if (singledOut(operand, callee, callee).empty())
       return;
     for (const ast::Expr *argument : operand.instance->arguments)
