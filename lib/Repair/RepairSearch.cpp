@@ -192,7 +192,7 @@ public:
       return result;
     explain();
     for (StringRef definition : result.editable)
-      if (Allowance allowance(budget, ProofSeconds);
+      if (Allowance allowance(budget, 3 * ProofSeconds);
           original.theModel().findComponent(definition) && isTraceAim(question) && !question.property.empty())
         conditions[definition] =
             abducedConditions(original, {question.system, definition.str(), question.property}, settings, allowance);
