@@ -48,9 +48,9 @@ struct RepairSearchResult {
   /// The best first. If none counts, there is at most the best of those that do not.
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, replayed = 0, proved = 0, trivial = 0;
-  uint64_t undecided = 0; ///< Candidates that might have been repairs.
-bool triedAll = false; ///< No single edit was left untried.
-std::set<unsigned> suspects; ///< The lines of the single edits that get past the counterexample.
+  uint64_t undecided = 0;      ///< Candidates that might have been repairs.
+  bool triedAll = false;       ///< No single edit was left untried.
+  std::set<unsigned> suspects; ///< The lines of the single edits that get past the counterexample.
 };
 
 /// Fails if the text or the question is wrong. The limits count work, so the result is the same on every machine,
