@@ -57,6 +57,8 @@ std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome
 
 static bool violates(const std::set<LabelId> &actions, const ProgressRequirement &requirement) {
   auto occurs = [&](LabelId label) { return actions.count(label) != 0; };
+  if (requirement.mayStop && actions.empty())
+    return false;
   if (requirement.every)
     return !llvm::all_of(requirement.labels, occurs);
   return !llvm::any_of(requirement.labels, occurs) &&

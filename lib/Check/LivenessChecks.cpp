@@ -1,5 +1,6 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
+#include "ProgramGoals.h"
 #include "Stopwatch.h"
 #include "SystemActions.h"
 
@@ -111,12 +112,10 @@ static ProgressSearch violatedBy(const SafetySearch::Finding &deadlock, const Se
 /// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent.
 static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, Lowering &lowering) {
   std::vector<LabelId> labels = occurring.labels();
-  const SystemModel *data = lowering.theModel().findSystem(name);
-  auto isExtended = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->extended.isValid(); };
-  if (!data || !(data->isFlat || any_of(data->leaves, isExtended)))
+  if (!isProtocol(lowering.theModel(), name))
     return labels;
   DenseSet<LabelId> messages;
-  if (std::optional<ProgramSystem> system = lowerSystem(*data, lowering))
+  if (std::optional<ProgramSystem> system = lowerSystem(*lowering.theModel().findSystem(name), lowering))
     for (const Program &component : system->components)
       for (LabelId label : lowering.overValues(component.channels, occurring))
         messages.insert(label);
@@ -136,7 +135,11 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
     requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
                             lowering.overValues(test->labels, occurring), false});
   if (tests.empty())
-    requirements.push_back({false, {}, recurringByDefault(system, occurring, lowering), true});
+    requirements.push_back({false,
+                            {},
+                            recurringByDefault(system, occurring, lowering),
+                            true,
+                            isProtocol(lowering.theModel(), system) && known && !known->search.deadlock});
   bool isDecided = known && known->search.deadlock && !options.language.ltsa && none_of(requirements, holdsInDeadlock);
   if (!isDecided && known && known->search.error) {
     for (size_t i = 0; i < requirements.size(); ++i)

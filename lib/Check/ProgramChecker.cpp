@@ -520,6 +520,11 @@ void Portfolio::look() {
 
 ProgramAnswer Portfolio::run() {
   constexpr double FirstSeconds = 0.2;
+  if (options.maxStates != 0) {
+    while (isEnumerating() && finite->stateCount() < options.maxStates && budget.exceeded() == Budget::Limit::None)
+      tryStates();
+    return std::move(answer);
+  }
   if ((finite && isFinite && tryStates()) || (favorsStates && options.maxSets == 0 && advanceStates(SliceSeconds)) ||
       buildGraph())
     return std::move(answer);

@@ -10,6 +10,13 @@ using namespace llvm;
 
 namespace tenon {
 
+bool isProtocol(const Model &model, StringRef system) {
+  const SystemModel *data = model.findSystem(system);
+  return data && (data->isFlat || any_of(data->leaves, [](const SystemLeaf &leaf) {
+                    return leaf.component && leaf.component->extended.isValid();
+                  }));
+}
+
 bool ProgramGoals::wantsExplicit(const SystemModel &system) const {
   return options.engine.method != SafetyMethod::Auto && whyNotExplicit(system).empty();
 }
@@ -90,13 +97,19 @@ std::vector<CheckResult> ProgramGoals::checkTarget(StringRef name) {
   std::vector<CheckResult> results;
   if (!system && lowering.limit() == Budget::Limit::None)
     return results;
-  for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety}) {
+  for (CheckKind kind : {CheckKind::Safety, CheckKind::Deadlock}) {
     CheckResult result;
     if (!system) {
       result.reason = lowering.describeLimit();
     } else if (kind == CheckKind::Safety && !options.certify && isSafeByParts(*system, name, lowering)) {
       result.verdict = Verdict::Holds;
       result.engine = programEngineName(ProgramEngine::States).str();
+    } else if (!results.empty() && results.front().counterexample && isProtocol(lowering.theModel(), name)) {
+      // A race that corrupts data has a great many states behind it, and they all go when it is mended.
+      constexpr size_t NearStates = 20'000;
+      result = decide(*system, ReachabilityGoal::Deadlock, "", NearStates);
+      if (result.verdict == Verdict::Unknown)
+        result.reason = "not searched to the end, because the system can reach ERROR; see its safety";
     } else {
       result =
           decide(*system, kind == CheckKind::Deadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation, "");
@@ -105,7 +118,7 @@ std::vector<CheckResult> ProgramGoals::checkTarget(StringRef name) {
     result.system = name.str();
     if (kind == CheckKind::Safety && result.counterexample)
       result.property = result.counterexample->culprit;
-    results.push_back(std::move(result));
+    results.insert(results.begin(), std::move(result));
   }
   return results;
 }
@@ -128,8 +141,10 @@ bool ProgramGoals::addMonitor(ProgramSystem &system, StringRef name, const Goal 
   return isProcess || checkMonitorConstraints(system, lowering.theDiagnostics(), lowering.theBudget());
 }
 
-CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal asked, StringRef property) {
+CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal asked, StringRef property,
+                                 size_t maxStates) {
   ProgramCheckOptions checking;
+  checking.maxStates = maxStates;
   checking.goal = asked;
   checking.jobs = options.engine.jobs;
   checking.wantInvariant = options.certify;

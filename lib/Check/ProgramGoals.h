@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// Whether a system uses the constructs of docs/protocols.md. Its default checks are then those that suit a protocol.
+bool isProtocol(const Model &model, llvm::StringRef system);
+
 /// Safety and freedom from deadlock of systems that have components, decided by ProgramChecker.
 class ProgramGoals {
 public:
@@ -29,7 +32,8 @@ private:
   /// `goal`: whose property watches the system, or null.
   std::optional<ProgramSystem> lower(llvm::StringRef name, const Goal *goal);
   bool addMonitor(ProgramSystem &system, llvm::StringRef name, const Goal &goal);
-  CheckResult decide(const ProgramSystem &system, ReachabilityGoal asked, llvm::StringRef property);
+  CheckResult decide(const ProgramSystem &system, ReachabilityGoal asked, llvm::StringRef property,
+                     size_t maxStates = 0);
   void certify(CheckResult &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer);
 
   Lowering &lowering;

@@ -17,7 +17,7 @@ namespace {
 class Requirement {
 public:
   Requirement(const Product &product, const ProgressRequirement &source)
-      : conditional(source.conditional), every(source.every), lacksSome(false),
+      : conditional(source.conditional), every(source.every), mayStop(source.mayStop), lacksSome(false),
         condition(product.alphabet().size() + 1), wanted(product.alphabet().size() + 1) {
     llvm::DenseSet<LabelId> conditions(source.condition.begin(), source.condition.end());
     llvm::DenseSet<LabelId> labels(source.labels.begin(), source.labels.end());
@@ -36,11 +36,11 @@ public:
     return every ? !lacksSome && !wanted.test(actions) : wanted.anyCommon(actions);
   }
   bool isViolatedBy(const llvm::BitVector &actions) const {
-    return !isSatisfiedBy(actions) && (!conditional || condition.anyCommon(actions));
+    return !isSatisfiedBy(actions) && !(mayStop && actions.none()) && (!conditional || condition.anyCommon(actions));
   }
 
 private:
-  bool conditional, every, lacksSome;
+  bool conditional, every, mayStop, lacksSome;
   llvm::BitVector condition, wanted;
 };
 

@@ -143,7 +143,9 @@ private:
   bool isOperation(const ast::LabelElement &callee) const;
   Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
                      const DataTarget *result);
-  const ast::CallExpr *testedCall(const ast::Expr &e, bool &isNegated) const;
+  /// The call of an operation that a condition is, negates or compares.
+  const ast::CallExpr *testedCall(const ast::Expr &e) const;
+  std::pair<const ast::CallExpr *, DataExprRef> testedResult; ///< While such a condition is typed.
   /// The condition of `if` or a loop. If it tests the result of an operation, `call` becomes that call.
   DataExprRef test(const ast::Expr &e, const llvm::Twine &what, DataAction &call);
   void receive(const DataTarget &target);

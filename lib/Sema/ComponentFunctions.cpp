@@ -272,8 +272,7 @@ bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items, S
     if (const auto *conditional = dyn_cast<ast::IfStatement>(item))
       return all_of(conditional->branches,
                     [&](const ast::IfStatement::Branch &branch) {
-                      bool isNegated = false;
-                      return !testedCall(*branch.condition, isNegated) && isExpression(branch.body, own);
+                      return !testedCall(*branch.condition) && isExpression(branch.body, own);
                     }) &&
              (!conditional->otherwise || isExpression(conditional->otherwise, own));
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
@@ -292,13 +291,14 @@ bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items, S
 }
 
 DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
+  if (&call == testedResult.first)
+    return testedResult.second;
   if (isOperation(*call.label)) {
     std::string written = call.callee.name.str() + "(…)";
     diagnostics
         .error(call.range,
                "a call of the operation '" + call.callee.name + "' is a step, and cannot stand within an expression")
-        .note("write `x = " + written + ";` first; `if (" + written + ")` and `while (!" + written +
-              ")` can test a result directly");
+        .note("write `x = " + written + ";` first; `if`, loops and `assert` can test or compare one result directly");
     return nullptr;
   }
   const ast::FunctionStatement *function = findFunction(*call.label);

@@ -277,20 +277,26 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
 }
 
 ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &statement) {
-  DataExprRef condition = typer.condition(*statement.condition,
-                                          statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given");
+  DataAction call;
+  DataExprRef condition =
+      test(*statement.condition, statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given", call);
   if (!condition)
     return {};
+  auto afterCall = [&](const StatementRef &claim) -> Flow {
+    return {testedCall(*statement.condition) ? makeAction(makeAtomic(statement.range, {makeAction(call), claim}))
+                                             : claim,
+            true};
+  };
   if (statement.isAssert) {
     std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Assert, statement.range);
     result->condition = condition;
-    return {result, true};
+    return afterCall(result);
   }
   DataAction action;
   action.kind = DataAction::Kind::Constraint;
   action.range = statement.range;
   action.value = condition;
-  return {makeAction(std::move(action)), true};
+  return afterCall(makeAction(std::move(action)));
 }
 
 //===----------------------------------------------------------------------===//

@@ -266,25 +266,33 @@ ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelEle
   });
 }
 
-const ast::CallExpr *ComponentElaborator::testedCall(const ast::Expr &e, bool &isNegated) const {
+const ast::CallExpr *ComponentElaborator::testedCall(const ast::Expr &e) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
-    return testedCall(*paren->inner, isNegated);
-  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e); unary && unary->op == ast::UnaryOperator::Not) {
-    isNegated = !isNegated;
-    return testedCall(*unary->operand, isNegated);
+    return testedCall(*paren->inner);
+  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e); unary && unary->op == ast::UnaryOperator::Not)
+    return testedCall(*unary->operand);
+  if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
+      binary && binary->op >= ast::BinaryOperator::Equal && binary->op <= ast::BinaryOperator::GreaterEqual) {
+    const ast::CallExpr *left = testedCall(*binary->lhs);
+    return left ? left : testedCall(*binary->rhs);
   }
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && call->label && isOperation(*call->label) ? call : nullptr;
 }
 
 DataExprRef ComponentElaborator::test(const ast::Expr &e, const Twine &what, DataAction &call) {
-  bool isNegated = false;
-  const ast::CallExpr *tested = testedCall(e, isNegated);
+  const ast::CallExpr *tested = testedCall(e);
   if (!tested)
     return typer.condition(e, what);
-  DataTarget result = addTemporary("result", DataTyper::constantBool(true, {})->type, {});
+  std::shared_ptr<const MessageType> message = analyzer.operations[tested->label->parts.back().name].message;
+  bool hasResult = message && message->result;
+  DataTarget result =
+      addTemporary("result", hasResult ? *message->result : DataTyper::constantBool(true, {})->type, {});
   call = makeAtomic(e.range, {callOperation(*tested->label, tested->arguments, e.range, &result).statement});
-  return isNegated ? DataTyper::negation(valueAt(result)) : valueAt(result);
+  auto value = std::make_shared<DataExpr>(*valueAt(result));
+  value->range = tested->range;
+  SaveAndRestore within(testedResult, {tested, value});
+  return hasResult ? typer.condition(e, what) : nullptr;
 }
 
 } // namespace tenon

@@ -35,6 +35,8 @@ struct ProgramCheckOptions {
   /// A quick look, whose answer does not depend on the time it takes: few single states, the search, among so many sets
   /// of states, then Intervals, then Induction, among as many. 0: no limit.
   size_t maxSets = 0;
+  /// If not 0, only single states are searched, and about so many of them.
+  size_t maxStates = 0;
   /// What holds has to come with an invariant, or it counts as unknown.
   bool wantInvariant = false;
 };

@@ -35,6 +35,7 @@ struct ProgressRequirement {
   std::vector<LabelId> condition; ///< Conditional: only in a set with one of these.
   std::vector<LabelId> labels;    ///< One of them must occur,
   bool every = false;             ///< or all of them.
+  bool mayStop = false;           ///< It asks nothing of a state without steps.
 };
 
 /// A terminal set of states.
