@@ -214,7 +214,7 @@ private:
 
   /// Conditions that could stand here: those of abduction, those that the definition has, and simple comparisons.
   Texts conditionsIn(const Scope &scope) {
-    Texts all;
+    Texts all, relations;
     for (const std::string &condition : words.conditions.lookup(name))
       all.insert(condition);
     for (const Outline::Variable &variable : scope.variables) {
@@ -239,8 +239,9 @@ private:
       for (const std::string &other : others)
         for (StringRef op : {" == ", " != ", " < ", " > ", " <= ", " >= "})
           if (!is_contained(values, other))
-            all.insert(cat(v, op, other));
+            relations.insert(cat(v, op, other));
     }
+    all.set_union(relations);
     for (const Outline::Expression &expression : own.expressions)
       if (StringRef text = spellingOf(unwrapped(*expression.root).range);
           expression.isCondition && fits(text, scope, /*isExpression=*/true)) {
@@ -602,7 +603,6 @@ private:
                 : std::nullopt;
         add(EditKind::Insert, {insertion(row, at, other)}, cat(quote(other), " is put in", placeOf(at)), reached);
         weigh(row, at, 0, {other});
-        edits.back().isCustomary = edits.back().familiarity > 1 && !ownSteps.contains(other);
         if (step.isSimple && !step.plain.contains('{') && assigns(step.plain) == assigns(other))
           replace(EditKind::Replace, step.plain, other, {}, probe);
         if (step.isSimple && !hasData && other != step.plain)

@@ -242,35 +242,31 @@ private:
     StringSet<> changed;
     std::string place; ///< Of its steps, whose order the counts of a behavior may not tell.
     Verdict verdict = Verdict::Unknown;
-    double seconds = 0;             ///< That its proof has been given.
-    size_t depth = 0;               ///< Violated: after how many actions.
-    size_t unmended = 0;            ///< Other goals that are violated.
-    size_t possible = 0, alive = 0; ///< Actions that can happen, and those that can go on until the system ends.
+    double seconds = 0;              ///< That its proof has been given.
+    size_t depth = 0;                ///< Violated: after how many actions.
+    size_t mended = 0, unmended = 0; ///< Of the other violated goals that it bears on.
+    size_t possible = 0, alive = 0;  ///< Actions that can happen, and those that can go on until the system ends.
     size_t unvisited = 0;
     size_t lostValues = 0; ///< Labels that have stopped, while others of their name go on.
 
     size_t loose = 0; ///< Those of the baseline that still have no partner.
     int familiarity = 0;
     unsigned weight = 0;
-    size_t abducedAt = SIZE_MAX; ///< The offset of such a condition. Behind the step that does the harm it is no use.
-    bool doesHarm = false;       ///< The system can get stuck, wholly or in part, as it could not before.
+    bool isAbduced = false;
+    bool doesHarm = false; ///< The system can get stuck, wholly or in part, as it could not before.
 
     bool isEvasive = false; ///< It changes who takes part, or values, which an observer is there to judge.
 
     Behavior behavior;
-    std::tuple<size_t, size_t, size_t>
-        size; ///< Digits but 0, since names are better than numbers; characters; letters.
+    size_t digits = 0; ///< Of the text, but for 0: names are better than numbers.
 
     /// The order of preference, the best first.
     auto rank() const {
-      EditKind large = std::max(kind, EditKind::Widen);
-      return std::tuple(!repair.counts, unmended, isEvasive, ~possible, loose, doesHarm, large > EditKind::Widen,
-                        unvisited, flaws(), ~alive, lostValues, weight, large, -familiarity,
-                        repair.runs.lost + repair.runs.added, kind, abducedAt,
-                        !behavior.isComplete ? 0
-                        : restricts(kind)    ? ~behavior.states
-                                             : behavior.states,
-                        size);
+      return std::tuple(!repair.counts, ~mended, isEvasive,                                       // the goals
+                        ~possible, loose,                                                         // what can happen
+                        flaws() + unsigned(doesHarm), kind > EditKind::Widen, ~alive, lostValues, // what goes on
+                        weight, std::max(kind, EditKind::Widen), -familiarity,                    // the edits
+                        repair.runs.lost + repair.runs.added, kind, digits);
     }
     unsigned flaws() const { return unsigned(behavior.reachesError) + unsigned(behavior.deadlock.has_value()); }
   };
@@ -440,11 +436,6 @@ private:
                                    *before->space, exempt);
       candidate.lostValues = unwanted.impossible.size();
       candidate.doesHarm = !without({}).reachesError && (change.deadlock || !unwanted.endangered.empty());
-      // To step in between two others and hold them up changes how the system is built.
-      if (candidate.kind == EditKind::Insert && candidate.familiarity <= 0 && candidate.repair.runs.lost > 0 &&
-          any_of(before->space->partners,
-                 [&](const auto &old) { return old.second > 1 && space->partners.lookup(old.first) > old.second; }))
-        candidate.weight = std::max(candidate.weight, weightOf(candidate.kind = EditKind::Offer));
       candidate.unvisited = space->unvisited();
       candidate.loose = loose.size();
       candidate.behavior = std::move(after);
@@ -495,7 +486,7 @@ private:
     ++result.proved;
     repair.costs.clear();
     repair.isCompared = true;
-    candidate.unmended = 0;
+    candidate.mended = candidate.unmended = 0;
     std::vector<SourceEdit> expectations;
     std::set<std::string> systems;
     std::vector<RepairQuestion> asked =
@@ -520,6 +511,7 @@ private:
 
       systems.insert(aim.question.system);
       candidate.unmended += answer->verdict == Verdict::Violated;
+      candidate.mended += !isAsked && aim.before == Verdict::Violated && answer->verdict != Verdict::Violated;
       if ((answer->vacuous && (isAsked || aim.before == Verdict::Holds)) ||
           (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds)) {
         repair.counts = false;
@@ -621,10 +613,9 @@ private:
                                      ? first.offset
                                      : 0);
     child.weight = parent.weight + edit.weight();
-    child.abducedAt = edit.isAbduced ? first.offset : parent.abducedAt;
+    child.isAbduced = edit.isAbduced || parent.isAbduced;
     child.isEvasive = parent.isEvasive || isEvasive(edit);
-    child.size = {count_if(child.repair.text, [](char c) { return isDigit(c) && c != '0'; }), child.repair.text.size(),
-                  count_if(child.repair.text, isAlpha)};
+    child.digits = count_if(child.repair.text, [](char c) { return isDigit(c) && c != '0'; });
     child.changed = parent.changed;
     for (StringRef name : version.changed.keys())
       child.changed.insert(name);
@@ -669,8 +660,7 @@ private:
         bool isFlawless = best() && best()->unmended + best()->flaws() == 0 &&
                           (lacking.empty() || best()->loose == 0 || work > 4 * PatientWork) && !best()->doesHarm;
         if (best() && !best()->isEvasive &&
-            (isFlawless || best()->abducedAt != SIZE_MAX ||
-             kind > (best()->doesHarm ? EditKind::Widen : EditKind::Insert)) &&
+            (isFlawless || best()->isAbduced || kind > (best()->doesHarm ? EditKind::Widen : EditKind::Insert)) &&
             ((parent.weight + edit.weight() > best()->weight && (lacking.empty() || kind != EditKind::Insert)) ||
              work > (2 + 2 * parent.weight) * PatientWork))
           break;
@@ -724,9 +714,12 @@ private:
     }
     for (Aim &aim : drop_begin(aims))
       if (candidate.repair.counts && aim.before != Verdict::Unknown &&
-          candidate.changed.contains(aim.question.system) && refute(aim, lowering)) {
-        candidate.repair.counts = aim.before != Verdict::Holds;
-        ++candidate.unmended;
+          candidate.changed.contains(aim.question.system)) {
+        bool fails = refute(aim, lowering).has_value();
+        if (aim.before == Verdict::Holds)
+          candidate.repair.counts = !fails;
+        else
+          ++(fails ? candidate.unmended : candidate.mended);
       }
   }
 

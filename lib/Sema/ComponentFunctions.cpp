@@ -298,7 +298,8 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
     diagnostics
         .error(call.range,
                "a call of the operation '" + call.callee.name + "' is a step, and cannot stand within an expression")
-        .note("write `x = " + written + ";` first; `if`, loops and `assert` can test or compare one result directly");
+        .note("write `x = " + written +
+              ";` first; `if`, loops, `assert` and `assume` can test or compare one result directly");
     return nullptr;
   }
   const ast::FunctionStatement *function = findFunction(*call.label);

@@ -66,9 +66,8 @@ struct ModelEdit {
   int familiarity = 0;
   bool changesValues = false; ///< Something else is stored or sent.
   bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
-  bool isCustomary = false;   ///< It puts in a step that the definition lacks, where others have it.
 
-  unsigned weight() const { return weightOf(isAbduced || isCustomary ? EditKind::Guard : kind); }
+  unsigned weight() const { return weightOf(isAbduced ? EditKind::Guard : kind); }
 };
 
 /// The material for the edits of a system. It all comes from the system, so that what else a file holds has no say.
