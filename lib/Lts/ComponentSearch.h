@@ -4,6 +4,7 @@
 #define TENON_LIB_LTS_COMPONENTSEARCH_H
 
 #include "Explorer.h"
+#include "PartialOrder.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
@@ -12,9 +13,11 @@ namespace tenon::detail {
 /// The states seen, with their successors as numbers.
 template <unsigned Words> class NumberedProduct {
 public:
-  NumberedProduct(const Product &source, const Budget &limits)
+  NumberedProduct(const Product &source, const Budget &limits, bool reduces = false)
       : product(source), budget(limits), expander(source), table(source.words()), buffer(source.words()),
         current(source.words()) {
+    if (reduces)
+      stubborn.emplace(source);
     if (table.reserve(1, budget)) {
       std::vector<uint64_t> initial = product.initial();
       uint64_t hash = table.hash(initial.data());
@@ -41,8 +44,24 @@ public:
     return {product.visible(action), product.alphabet().label(action),
             product.movers(table.vector(from), action, table.vector(to))};
   }
+  std::vector<StateId> componentStates(StateId s) const {
+    std::vector<StateId> result(product.network().components.size());
+    for (size_t c = 0; c < result.size(); ++c)
+      result[c] = product.componentState(table.vector(s), c);
+    return result;
+  }
 
 private:
+  /// Fills the empty buffer.
+  size_t generate(const uint64_t *vector) {
+    if (!stubborn || !stubborn->expand(vector, /*keepError=*/true, buffer))
+      return expander.expand(vector, buffer);
+    if (product.network().observer)
+      expander.observe(vector, 0, buffer);
+    return buffer.size();
+  }
+
+  std::optional<StubbornSets> stubborn;
   const Product &product;
   const Budget &budget;
   Expander<Words> expander;
@@ -59,7 +78,7 @@ template <unsigned Words> bool NumberedProduct<Words>::expand(StateId s) {
   buffer.clear();
   row.clear();
   std::copy_n(table.vector(s), product.words(), current.data());
-  size_t n = expander.expand(current.data(), buffer);
+  size_t n = generate(current.data());
   transitionCount += n;
   if (!table.reserve(n, budget))
     return false;
@@ -87,7 +106,7 @@ template <unsigned Words>
 template <typename Function>
 void NumberedProduct<Words>::forEachAction(StateId s, Function function) {
   buffer.clear();
-  expander.expand(table.vector(s), buffer);
+  generate(table.vector(s));
   for (size_t i = 0; i < buffer.size(); ++i)
     function(buffer.action(i));
 }
@@ -112,7 +131,7 @@ template <unsigned Words> class ComponentSearch {
 public:
   ComponentSearch(NumberedProduct<Words> &source, const Budget &limits) : states(source), budget(limits) {}
 
-  template <typename Visitor> Budget::Limit run(Visitor &visitor);
+  template <typename Visitor> Budget::Limit run(Visitor &visitor, uint64_t maxStates);
   /// The tag of a state; 0 if its component was not completed.
   uint32_t tag(StateId s) const { return s < marks.size() && (marks[s] & Done) ? marks[s] & ~Done : 0; }
   bool reachesError() const { return error; }
@@ -225,7 +244,9 @@ template <unsigned Words> template <typename Visitor> void ComponentSearch<Words
     roots.back().leaves = true;
 }
 
-template <unsigned Words> template <typename Visitor> Budget::Limit ComponentSearch<Words>::run(Visitor &visitor) {
+template <unsigned Words>
+template <typename Visitor>
+Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, uint64_t maxStates) {
   if (states.size() == 0 || !visit(Lts::initial(), visitor))
     return Budget::Limit::Memory;
   while (!frames.empty() && !stopped) {
@@ -241,6 +262,8 @@ template <unsigned Words> template <typename Visitor> Budget::Limit ComponentSea
     } else if (marks[next] != 0) {
       merge(marks[next] - 1, visitor);
     } else {
+      if (maxStates != 0 && states.size() > maxStates)
+        return Budget::Limit::States;
       if (visited % CheckInterval == 0) {
         budget.progress({states.size(), transitions, frames.size()});
         if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)

@@ -117,7 +117,7 @@ Lts RowCollector::finish(LtsBuilder::Keep keep) {
                               isRenumbered ? keep : LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
 
-llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics) {
+llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics, unsigned) {
   Product product(network);
   RowCollector rows(product);
   Budget::Limit limit = withExplorer(product, budget, {}, [&](auto &explorer) {

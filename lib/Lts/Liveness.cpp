@@ -168,6 +168,7 @@ template <unsigned Words> Budget::Limit TerminalLister<Words>::describe(const Li
   if (isSilent)
     set.actions.insert(set.actions.begin(), LabelTable::Tau);
   set.run.prefix.steps = paths.pathTo(listed.position);
+  set.run.entry = states.componentStates(listed.entry);
   if (source.actions.none())
     return Budget::Limit::None;
   using Entry = typename PathSearch<Words>::Entry;
@@ -202,13 +203,13 @@ template <unsigned Words> Budget::Limit TerminalLister<Words>::run(ProgressSearc
 
 template <unsigned Words>
 ProgressSearch searchTerminal(const Product &product, llvm::ArrayRef<ProgressRequirement> requirements,
-                              const Budget &budget) {
-  NumberedProduct<Words> states(product, budget);
+                              const Budget &budget, const LivenessOptions &options) {
+  NumberedProduct<Words> states(product, budget, options.partialOrder);
   ComponentSearch<Words> components(states, budget);
   TerminalVisitor<Words> visitor(product, states, requirements, budget);
   ProgressSearch result;
   result.violations.resize(requirements.size());
-  result.limit = components.run(visitor);
+  result.limit = components.run(visitor, options.maxStates);
   if (result.limit == Budget::Limit::None)
     result.limit = visitor.limit;
   result.reachesError = components.reachesError();
@@ -243,12 +244,12 @@ private:
 
 template <unsigned Words>
 AcceptanceSearch searchAccepting(const Product &product, const std::vector<bool> &accepting, Choice choice,
-                                 const Budget &budget) {
-  NumberedProduct<Words> states(product, budget);
+                                 const Budget &budget, const LivenessOptions &options) {
+  NumberedProduct<Words> states(product, budget, options.partialOrder);
   ComponentSearch<Words> components(states, budget);
   AcceptanceVisitor<Words> visitor(states, accepting, choice);
   AcceptanceSearch result;
-  result.limit = components.run(visitor);
+  result.limit = components.run(visitor, options.maxStates);
   result.reachesError = components.reachesError();
   result.statistics = components.statistics();
   if (result.limit != Budget::Limit::None || !visitor.hasFound)
@@ -274,6 +275,7 @@ AcceptanceSearch searchAccepting(const Product &product, const std::vector<bool>
   if (result.limit != Budget::Limit::None)
     return result;
   lasso.cycle = paths.pathTo(paths.last());
+  lasso.entry = states.componentStates(goal);
   result.found = std::move(lasso);
   return result;
 }
@@ -320,16 +322,18 @@ AcceptanceSearch searchObserverError(const Network &source, const Budget &budget
 }
 
 ProgressSearch searchProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,
-                              const Budget &budget) {
+                              const Budget &budget, const LivenessOptions &options) {
   Product product(network);
-  return withWords(product, [&](auto words) { return searchTerminal<words()>(product, requirements, budget); });
+  return withWords(product,
+                   [&](auto words) { return searchTerminal<words()>(product, requirements, budget, options); });
 }
 
 AcceptanceSearch searchAcceptance(const Network &network, const std::vector<bool> &accepting, Choice choice,
-                                  const Budget &budget) {
+                                  const Budget &budget, const LivenessOptions &options) {
   assert(network.observer && accepting.size() == network.observer->lts->stateCount() && "an observer decides");
   Product product(network);
-  return withWords(product, [&](auto words) { return searchAccepting<words()>(product, accepting, choice, budget); });
+  return withWords(product,
+                   [&](auto words) { return searchAccepting<words()>(product, accepting, choice, budget, options); });
 }
 
 } // namespace tenon

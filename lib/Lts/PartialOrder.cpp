@@ -72,24 +72,30 @@ bool StubbornSets::isEnabled(Action action) {
   return known % 2;
 }
 
-/// Whether a step of these participants raises the potential, or leads to ERROR.
-bool StubbornSets::isProgress(llvm::ArrayRef<Participant> movers) const {
+/// Whether a step of these participants, or `always` each, raises the potential, or leads to ERROR.
+bool StubbornSets::isProgress(llvm::ArrayRef<Participant> movers, bool always) const {
   int64_t gain = 0;
   for (const Participant &p : movers) {
     StateId s = product.componentState(state, p.component);
-    int64_t most = 0;
+    int64_t most = 0, least = std::numeric_limits<int64_t>::max();
     for (const Transition &t : network.components[p.component].lts->successors(s, p.local)) {
       if (t.target == ErrorState)
-        return true;
+        return !always;
+      least = std::min(least, int64_t(potential[p.component][t.target]));
       most = std::max(most, int64_t(potential[p.component][t.target]));
     }
-    gain += most - potential[p.component][s];
+    gain += (always ? least : most) - potential[p.component][s];
   }
   return gain > 0;
 }
 
-void StubbornSets::addEnabled(Node &node, llvm::ArrayRef<Participant> movers) {
+void StubbornSets::addEnabled(Node &node, Action action, llvm::ArrayRef<Participant> movers) {
   ++node.enabled;
+  if (const std::optional<Observer> &observer = network.observer) {
+    LabelId label = product.visible(action);
+    node.isBarred |= (label != LabelTable::Tau && observer->lts->alphabet().contains(label)) ||
+                     (!observer->stutters && !isProgress(movers, /*always=*/true));
+  }
   node.isGood = node.isGood || !needsProgress || isProgress(movers);
 }
 
@@ -144,7 +150,7 @@ void StubbornSets::visit(uint32_t component) {
     last = t.action;
     Action action = participation.globalAction[component][t.action];
     if (t.action == TauAction) {
-      addEnabled(node, Participant{component, TauAction});
+      addEnabled(node, TauAction, Participant{component, TauAction});
     } else if (action == Participation::Passive) {
       continue;
     } else if (!isEnabled(action)) {
@@ -152,7 +158,7 @@ void StubbornSets::visit(uint32_t component) {
     } else {
       llvm::ArrayRef<Participant> movers = participation.of(action);
       if (movers.front().component == component)
-        addEnabled(node, movers);
+        addEnabled(node, action, movers);
       for (const Participant &p : movers)
         if (rules.shared)
           addEdge(p.component);
@@ -200,7 +206,7 @@ void StubbornSets::offerClosure(uint32_t component) {
   for (size_t i = 0; i < closure.size(); ++i) {
     const Node &node = nodes[closure[i]];
     size += node.enabled;
-    if (size >= bestSize)
+    if (size >= bestSize || node.isBarred)
       return;
     for (uint32_t e = node.firstEdge; e != node.lastEdge; ++e)
       if (closureEpoch[edges[e]] != closures) {

@@ -19,6 +19,10 @@
 // are compared by Evangelista and Pajault, "Solving the ignoring problem for partial order reduction" (2010), and
 // Bošnački, Leue and Lluch Lafuente, "Partial-order reduction for general state exploring algorithms" (2009).
 //
+// The same condition keeps a part of every terminal set, with all its actions. Under an observer a set is taken only if
+// the observer sees none of its actions. If runs need not be fair, all its steps have to raise the potential, so that
+// every cycle has a state that is explored in full (Peled, "All from one, one for all", 1993).
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_LTS_PARTIALORDER_H
@@ -63,6 +67,7 @@ private:
     uint32_t low = 0;
     uint32_t firstEdge = 0, nextEdge = 0, lastEdge = 0;
     uint32_t enabled = 0;     ///< Enabled actions of which it is the first participant; silent steps count as one.
+    bool isBarred = false;    ///< Because of the observer, one of them cannot be in a set.
     bool isComplete = false;  ///< From here on, the next two are about its strongly connected component.
     bool isGood = false;      ///< One of these actions may be the reason to take a set.
     bool reachesGood = false; ///< It brings in others of which this is true.
@@ -81,12 +86,12 @@ private:
   }
   bool offers(const Participant &p) const;
   bool isEnabled(Action action);
-  bool isProgress(llvm::ArrayRef<Participant> movers) const;
+  bool isProgress(llvm::ArrayRef<Participant> movers, bool always = false) const;
 
   void findClosedSet();
   bool isVisited(uint32_t component) const { return nodes[component].epoch == epoch; }
   void visit(uint32_t component);
-  void addEnabled(Node &node, llvm::ArrayRef<Participant> movers);
+  void addEnabled(Node &node, Action action, llvm::ArrayRef<Participant> movers);
   void addEdge(uint32_t to);
   uint32_t blockerOf(Action action, uint32_t component) const;
   void follow(Node &from, uint32_t to);

@@ -195,6 +195,8 @@ public:
 
   /// Appends the successors of `state`, without duplicates, in action order; returns how many there are.
   size_t expand(const uint64_t *state, SuccessorBuffer &out);
+  /// Lets the observer take part in the steps from `first` on.
+  void observe(const uint64_t *state, size_t first, SuccessorBuffer &out);
 
 private:
   unsigned words() const { return Words ? Words : product.wordCount; }
@@ -202,7 +204,6 @@ private:
   void gatherEnabled(const uint64_t *state);
   void expandEnabled(const uint64_t *state, SuccessorBuffer &out);
   void expandGathered(const uint64_t *state, SuccessorBuffer &out);
-  void observe(const uint64_t *state, size_t first, SuccessorBuffer &out);
   void observeChoices(const uint64_t *state, size_t first, SuccessorBuffer &out);
   bool hasTauStep(const uint64_t *state) const;
   void emitTau(const uint64_t *state, SuccessorBuffer &out);
@@ -366,7 +367,6 @@ template <unsigned Words> void Expander<Words>::expandGathered(const uint64_t *s
   }
 }
 
-/// Lets the observer take part in the steps from `first` on.
 template <unsigned Words> void Expander<Words>::observe(const uint64_t *state, size_t first, SuccessorBuffer &out) {
   const Product::Watcher &watcher = *product.watcher;
   if (out.size() == first && product.net.observer->stutters) {

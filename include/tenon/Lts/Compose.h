@@ -111,7 +111,8 @@ SafetySearch searchSafety(const Network &network, const SafetyOptions &options, 
 /// The reachable product as an LTS: priority, then hiding applied. All states in which the composition is at its END
 /// (docs/language.md, Compositions) are one. States are numbered breadth first in action order. Fails with the budget's
 /// sentence when it runs out.
-llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics = nullptr);
+llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics = nullptr,
+                            unsigned jobs = 1);
 
 enum class ReplayOutcome { Running, Deadlock, Terminated, Error };
 

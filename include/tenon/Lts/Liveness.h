@@ -26,7 +26,17 @@ namespace tenon {
 /// A run that goes on for ever: a prefix from the initial state, then a cycle.
 struct Lasso {
   Trace prefix;
-  std::vector<Step> cycle; ///< Empty: the run ends after the prefix.
+  std::vector<Step> cycle;         ///< Empty: the run ends after the prefix.
+  std::vector<StateId> entry = {}; ///< The state of each component after the prefix.
+};
+
+struct LivenessOptions {
+  uint64_t maxStates = 0; ///< Give up with Budget::Limit::States at about so many states; 0: never.
+  unsigned jobs = 1;      ///< Number of threads. The findings and the counts do not depend on it.
+  /// Explore stubborn sets only. The network must have no priority, and whether its observer accepts a run must not
+  /// depend on the steps outside of its alphabet. Terminal sets are then parts of those of the network, with the same
+  /// actions.
+  bool partialOrder = false;
 };
 
 /// What has to happen in every terminal set. Labels match exactly, after hiding; the network may lack them.
@@ -43,7 +53,9 @@ struct TerminalSet {
   /// The shortest, then least trace to one of its states, and from there a shortest, then least cycle.
   Lasso run;
   std::vector<LabelId> actions; ///< In label order; with LabelTable::Tau first if it has silent steps.
-  uint64_t states = 0;
+  uint64_t states =
+      0; ///< 0: not counted. The run then ends where the violation is certain, and actions may be left out.
+  std::vector<LabelId> missing = {}; ///< If it is not counted: those of the requirement that are known not to occur.
 };
 
 struct ProgressSearch {
@@ -63,7 +75,7 @@ struct ProgressSearch {
 
 /// All terminal sets that violate some of the requirements. A deadlock or END is a terminal set without actions.
 ProgressSearch searchProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,
-                              const Budget &budget);
+                              const Budget &budget, const LivenessOptions &options = {});
 
 enum class Choice {
   Fair,     ///< A reachable terminal set with an accepting state.
@@ -84,7 +96,7 @@ struct AcceptanceSearch {
 /// accepting states. Ends as soon as the answer is known. For fair choice the observer has to be deterministic and
 /// complete from its accepting states on.
 AcceptanceSearch searchAcceptance(const Network &network, const std::vector<bool> &accepting, Choice choice,
-                                  const Budget &budget);
+                                  const Budget &budget, const LivenessOptions &options = {});
 
 /// A shortest, then least trace by which the observer moves to ERROR, where the system itself may do so, too: runs end
 /// there. Breadth first; without other threads, and with 8 bytes more a state than searchSafety().
