@@ -6,6 +6,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 
+#include "tenon/Support/StrongComponents.h"
 #include <algorithm>
 #include <map>
 
@@ -325,6 +326,48 @@ std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalF
   if (!automaton || !reduceBySimulation(*automaton, budget))
     return std::nullopt;
   return toBuchiAutomaton(*automaton, model.labels, [&](Letter letter) { return steps.labels(letter); });
+}
+
+std::optional<bool> acceptAlike(const BuchiAutomaton &first, const BuchiAutomaton &second, const Budget &budget) {
+  struct Move {
+    uint32_t target;
+    unsigned accepted; ///< A bit for each automaton that takes a step from an accepting state.
+  };
+  const Alphabet &seen = first.lts.alphabet(), &others = second.lts.alphabet();
+  std::vector<std::pair<StateId, StateId>> pairs{{0, 0}};
+  llvm::DenseMap<std::pair<StateId, StateId>, uint32_t> numbers{{pairs.front(), 0}};
+  std::vector<std::vector<Move>> moves;
+  auto add = [&](StateId p, StateId q, unsigned accepted) {
+    auto [entry, isNew] = numbers.try_emplace({p, q}, pairs.size());
+    if (isNew)
+      pairs.emplace_back(p, q);
+    moves.back().push_back({entry->second, accepted});
+  };
+  while (moves.size() < pairs.size()) {
+    if (moves.size() % 1024 == 1023 && budget.exceeded() != Budget::Limit::None)
+      return std::nullopt;
+    auto [p, q] = pairs[moves.size()];
+    moves.emplace_back();
+    unsigned byFirst = first.accepting[p] ? 1 : 0, bySecond = second.accepting[q] ? 2 : 0;
+    for (const Transition &t : first.lts.successors(p))
+      if (t.action == TauAction)
+        add(t.target, q, byFirst);
+      else
+        for (const Transition &u : second.lts.successors(q, others.find(seen.label(t.action)).value_or(TauAction)))
+          add(t.target, u.target, byFirst | bySecond);
+    for (const Transition &u : second.lts.successors(q))
+      if (u.action == TauAction || !seen.contains(others.label(u.action)))
+        add(p, u.target, bySecond);
+  }
+  Components components = findComponents(pairs.size(), [&](uint32_t node, size_t i) {
+    return i < moves[node].size() ? std::optional(moves[node][i].target) : std::nullopt;
+  });
+  std::vector<unsigned> accepted(components.count());
+  for (auto [node, row] : llvm::enumerate(moves))
+    for (const Move &move : row)
+      if (components.of[node] == components.of[move.target])
+        accepted[components.of[node]] |= move.accepted;
+  return llvm::is_contained(accepted, 3U);
 }
 
 } // namespace tenon

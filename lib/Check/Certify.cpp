@@ -260,16 +260,10 @@ std::optional<bool> FormulaCertifier::isBadPrefix(const Trace &trace) {
 }
 
 std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c) {
-  uint32_t start = graph.number(c);
-  bool isTerminal = !terminalSetOf(graph, start).empty();
-  if (graph.isCutOff())
-    return std::nullopt;
-  std::optional<RunGraph> continuations = isTerminal ? runs(prefix, start) : std::nullopt;
+  std::optional<RunGraph> continuations = runs(prefix, graph.number(c));
   std::optional<Outcomes> outcomes =
       continuations ? randomOutcomes(*continuations, formula, MaxPositions) : std::nullopt;
-  if (isTerminal && !outcomes)
-    return std::nullopt;
-  return isTerminal && !outcomes->canHold;
+  return outcomes ? std::optional(!outcomes->canHold) : std::nullopt;
 }
 
 std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {

@@ -354,9 +354,6 @@ void Checker::checkTarget(const Target &target) {
         other.reason = "the search ended at the first finding, as LTSA's does";
       }
     }
-    bool isUnexplored = answer.method != SafetyMethod::Direct;
-    if (isUnexplored && !search.deadlock && !search.error && model.progressTests.empty())
-      error.notes.push_back("progress of every action was not checked: the product was not explored");
     add(std::move(deadlock), watch.seconds());
     add(std::move(error), 0);
     return checkLiveness(target, network, answer, "");
@@ -388,22 +385,20 @@ void Checker::checkDataLiveness(const Target &target, CheckResult &safety) {
     obstacle = lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
     lowering.setLimit(Budget::Limit::None);
   }
-  bool isUnexplored = !network || explored.method != SafetyMethod::Direct;
-  if (isUnexplored && model.progressTests.empty())
+  if (!network && model.progressTests.empty())
     safety.notes.push_back("progress of every action was not checked: " +
                            (obstacle.empty() ? "the product was not explored" : obstacle));
   checkLiveness(target, network, explored, obstacle);
 }
 
-/// The file's progress tests, or the default one, and its assertions. The default test alone is no reason to explore a
-/// product that was left alone so far.
+/// The file's progress tests, or the default one, and its assertions.
 void Checker::checkLiveness(const Target &target, const std::optional<Network> &network, const SafetyAnswer &known,
                             const std::string &obstacle) {
   const Model &model = lowering.theModel();
   std::vector<const ProgressTest *> tests;
   for (const ProgressTest &test : model.progressTests)
     tests.push_back(&test);
-  bool isUnexplored = network ? known.method != SafetyMethod::Direct && !known.search.deadlock
+  bool isUnexplored = network ? known.method != SafetyMethod::Direct && !known.search.deadlock && known.search.error
                               : model.findSystem(target.name) != nullptr;
   if (!tests.empty() || !isUnexplored) {
     if (network)

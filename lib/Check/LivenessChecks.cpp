@@ -4,9 +4,9 @@
 #include "Stopwatch.h"
 #include "SystemActions.h"
 
-#include "tenon/Check/Buchi.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Check/Lasso.h"
+#include "tenon/Check/LivenessMethod.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
@@ -18,16 +18,6 @@ using namespace llvm;
 namespace tenon {
 
 static constexpr const char *ReachesError = "no violation was found, but the system can reach ERROR; see its safety";
-
-/// The labels that steps of a network can have, after hiding.
-static Alphabet visibleAlphabet(const Network &network) {
-  std::vector<LabelId> labels;
-  for (const Component &component : network.components)
-    for (LabelId label : component.lts->alphabet().labels())
-      if (!network.hiding || !network.hiding->hides(label))
-        labels.push_back(label);
-  return Alphabet(network.table, std::move(labels));
-}
 
 /// The network whose steps are looked at: LTSA does not hide what the target itself hides.
 static Network watched(const Network &network, const LanguageOptions &language) {
@@ -146,8 +136,20 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
       add(unknown(CheckKind::Progress, system, tests.empty() ? "" : tests[i]->name, SettledByError), 0);
     return;
   }
-  ProgressSearch search = isDecided ? violatedBy(*known->search.deadlock, known->search.statistics, requirements.size())
-                                    : searchProgress(network, requirements, lowering.theBudget());
+  SafetyEngine engine = options.engine;
+  bool isExplored = known && known->method == SafetyMethod::Direct;
+  if (isExplored && !known->search.deadlock)
+    engine.method = SafetyMethod::Direct;
+  // The default test alone is no reason to explore a product that was left alone so far.
+  LivenessAnswer<ProgressSearch> answer =
+      isDecided ? LivenessAnswer<ProgressSearch>{violatedBy(*known->search.deadlock, known->search.statistics,
+                                                            requirements.size()),
+                                                 known->method}
+                : decideProgress(network, requirements, engine, lowering.theBudget(),
+                                 /*mayGiveUp=*/tests.empty() && !isExplored);
+  const ProgressSearch &search = answer.search;
+  if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
+    return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
   std::vector<LabelId> named;
   for (const ProgressRequirement &requirement : requirements)
     append_range(named, concat<const LabelId>(requirement.condition, requirement.labels));
@@ -160,15 +162,15 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
     CheckResult result = progressResult(network, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
-    if (isDecided) {
-      result.method = safetyMethodName(known->method).str();
+    result.method = safetyMethodName(answer.method).str();
+    result.notes = answer.notes;
+    if (isDecided)
       result.reason = "because of the deadlock";
-    }
     if (options.certify && result.verdict != Verdict::Unknown) {
       ProgressClaim claim{requirements[i], {}, {}};
       for (uint32_t set : search.violations[i].sets)
         claim.sets.push_back(&search.sets[set]);
-      if (!isDecided)
+      if (claim.sets.empty() || (!isDecided && answer.method == SafetyMethod::Direct))
         claim.count = search.violations[i].count;
       setCertified(result, certifyProgress(network, claim, lowering.theBudget()));
     }
@@ -211,7 +213,7 @@ CheckResult Checker::progressResult(const Network &network, const ProgressRequir
     for (LabelId label : requirement.labels)
       if (!is_contained(set.actions, label))
         missing.push_back(label);
-    report.missing = texts(*network.table, missing);
+    report.missing = texts(*network.table, set.states == 0 ? set.missing : missing);
   }
   result.counterexample = result.terminalSets.front().run;
   return result;
@@ -268,22 +270,8 @@ void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, con
   }
 }
 
-/// Steps of the observer alone, at the end of a run, say no more than one of them.
-static Lasso withoutRests(const Lasso &source) {
-  auto isRest = [](const Step &step) { return step.movers.empty(); };
-  Lasso run = source;
-  if (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()) && run.cycle.empty())
-    run.cycle.emplace_back();
-  if (!run.cycle.empty() && isRest(run.cycle.front()))
-    run.cycle.resize(1);
-  while (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()))
-    run.prefix.steps.pop_back();
-  return run;
-}
-
 void Checker::explain(CheckResult &result, const Network &network, const FormulaQuestion &question,
-                      const Lasso &found) const {
-  Lasso run = withoutRests(found);
+                      const Lasso &run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
   Counterexample &counterexample = result.counterexample.emplace();
@@ -348,9 +336,22 @@ void Checker::checkFormula(const Network &whole, StringRef system, const Asserti
                            options.fair ? Choice::Fair : Choice::Arbitrary, false};
   warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
-  StringRef name = assertion.name.text;
-  CheckResult result = question.byPrefix ? checkSafetyFormula(network, name, question, occurring)
-                                         : checkLivenessFormula(network, name, question, occurring);
+  auto [search, method, notes] = decideFormula(network, question, options.engine, lowering.theBudget());
+  CheckResult result;
+  result.method = safetyMethodName(method).str();
+  result.notes = notes;
+  result.statistics = search.statistics;
+  result.searched = search.statistics.states != 0;
+  if (search.limit != Budget::Limit::None) {
+    result.reason = lowering.theBudget().describe(search.limit);
+  } else if (search.found) {
+    explain(result, network, question, *search.found);
+  } else if (search.reachesError) {
+    result.searched = false;
+    result.reason = ReachesError;
+  } else {
+    result.verdict = Verdict::Holds;
+  }
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
   result.kind = goal && goal->kind == Goal::Kind::Repair ? CheckKind::Repair : CheckKind::Ltl;
@@ -363,90 +364,6 @@ void Checker::checkFormula(const Network &whole, StringRef system, const Asserti
     markIfVacuous(result, labels, occurring, &question);
   }
   add(std::move(result), watch.seconds(), goal);
-}
-
-/// A shortest run to the end of a bad prefix.
-CheckResult Checker::checkSafetyFormula(Network network, StringRef name, const FormulaQuestion &question,
-                                        const Alphabet &occurring) const {
-  const Budget &budget = lowering.theBudget();
-  CheckResult result;
-  std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget, &occurring);
-  if (!monitor) {
-    result.reason = budget.describe(budget.exceeded());
-    return result;
-  }
-  if (!monitor->hasError()) {
-    result.verdict = Verdict::Holds;
-    return result;
-  }
-  network.observer = {name.str(), std::make_shared<const Lts>(std::move(*monitor)), options.fair};
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  safety.jobs = options.engine.jobs;
-  safety.compress = options.engine.compress;
-  SafetySearch search = searchSafety(network, safety, budget);
-  result.searched = true;
-  result.statistics = search.statistics;
-  if (search.limit != Budget::Limit::None) {
-    result.reason = budget.describe(search.limit);
-    return result;
-  }
-  if (!search.error) {
-    result.verdict = Verdict::Holds;
-    return result;
-  }
-  if (*search.error->culprit == network.components.size()) {
-    explain(result, network, question, {search.error->trace, {}});
-    return result;
-  }
-  // The system itself reaches ERROR, maybe before the formula fails.
-  AcceptanceSearch beside = searchObserverError(network, budget);
-  result.statistics = beside.statistics;
-  if (beside.limit != Budget::Limit::None)
-    result.reason = budget.describe(beside.limit);
-  else if (beside.found)
-    explain(result, network, question, *beside.found);
-  else {
-    result.searched = false;
-    result.reason = ReachesError;
-  }
-  return result;
-}
-
-CheckResult Checker::checkLivenessFormula(Network network, StringRef name, const FormulaQuestion &question,
-                                          const Alphabet &occurring) const {
-  const Budget &budget = lowering.theBudget();
-  CheckResult result;
-  BuchiOptions translation;
-  translation.negate = true;
-  translation.occurring = &occurring;
-  std::optional<BuchiAutomaton> automaton = buchiAutomaton(question.model, question.formula, budget, translation);
-  if (automaton && !automaton->isEmpty() && options.fair)
-    automaton = limitDeterministic(*automaton, budget);
-  if (!automaton) {
-    result.reason = budget.describe(budget.exceeded());
-    return result;
-  }
-  if (automaton->isEmpty()) {
-    result.verdict = Verdict::Holds;
-    return result;
-  }
-  network.observer = {name.str(), std::make_shared<const Lts>(std::move(automaton->lts)), options.fair};
-  AcceptanceSearch search =
-      searchAcceptance(network, automaton->accepting, options.fair ? Choice::Fair : Choice::Arbitrary, budget);
-  result.searched = true;
-  result.statistics = search.statistics;
-  if (search.limit != Budget::Limit::None) {
-    result.reason = budget.describe(search.limit);
-  } else if (search.found) {
-    explain(result, network, question, *search.found);
-  } else if (search.reachesError) {
-    result.searched = false;
-    result.reason = ReachesError;
-  } else {
-    result.verdict = Verdict::Holds;
-  }
-  return result;
 }
 
 } // namespace tenon

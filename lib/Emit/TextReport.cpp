@@ -248,7 +248,9 @@ static void writeTerminalSets(const CheckResult &result, PrintedRuns &printed, c
     std::string title = "trace to terminal set";
     if (result.terminalSetCount > 1)
       title += formatv(" {0} of {1}", number + 1, result.terminalSetCount).str();
-    if (set.actions.empty())
+    if (set.states == 0)
+      title = "trace to a part that is never left";
+    else if (set.actions.empty())
       title += ", where nothing happens any more";
     else
       title += ", " + plural(set.states, "state") + " with actions " + compactSet(set.actions);

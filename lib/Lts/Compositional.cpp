@@ -23,10 +23,13 @@ struct RunGoal {
     Any,
     Stable, ///< No silent step is possible, and no label but those in `offers`.
     Error,
+    InState, ///< In `state` of the group's LTS.
   };
-  std::vector<Action> labels; ///< Done from first to last, hidden ones between them.
+  /// Done from first to last, hidden ones between them. The divergence mark stands for at least one hidden step.
+  std::vector<Action> labels;
   Ending ending = Ending::Any;
   std::vector<Action> offers; ///< Ascending.
+  StateId state = 0;
 };
 
 /// A step of the network; for tau of one component.
@@ -47,12 +50,15 @@ struct Move {
 
 class RunFinder {
 public:
-  RunFinder(const CommonAlphabet &labels, const Budget &limits) : common(labels), budget(limits) {}
+  RunFinder(const CommonAlphabet &labels, const Budget &limits)
+      : states(labels.network().components.size()), common(labels), budget(limits) {}
 
   /// A run of the components of a group, or nothing if there is none. Whether the budget has run out: limit().
   std::optional<std::vector<Event>> find(const Group &group, const RunGoal &goal);
   Budget::Limit limit() const { return reached; }
   uint64_t stateCount() const { return visited; }
+
+  std::vector<StateId> states; ///< Of the components. Runs begin here, and those that preserve cycles move them on.
 
 private:
   struct Run {
@@ -64,14 +70,19 @@ private:
     uint32_t position, parent;
     Move move;
   };
-  template <typename Expand>
-  std::optional<Run> search(const llvm::BitVector &hidden, const RunGoal &goal, Expand expand);
+  template <typename Expand> std::optional<Run> search(const Group &group, const RunGoal &goal, Expand expand);
+  std::pair<StateId, StateId> startOf(const Group &group) const {
+    auto stateOf = [&](const Group &part) {
+      return part.stateOf.empty() ? Lts::initial() : part.stateOf.at(std::apply(pairOf, startOf(part)));
+    };
+    return group.component ? std::pair(states[*group.component], StateId(0))
+                           : std::pair(stateOf(*group.left), stateOf(*group.right));
+  }
   template <typename Expand>
   bool isStable(const Node &node, const llvm::BitVector &hidden, const RunGoal &goal, Expand expand) const;
   std::vector<Event> eventsOf(uint32_t component, const Run &run) const;
   RunGoal goalOfPart(const Group &part, const Run &run, const RunGoal &goal, bool isLeft) const;
-  static std::vector<Event> interleaved(const Run &run, const std::vector<Event> &left,
-                                        const std::vector<Event> &right);
+  std::vector<Event> interleaved(const Run &run, const std::vector<Event> &left, const std::vector<Event> &right) const;
 
   const CommonAlphabet &common;
   const Budget &budget;
@@ -91,12 +102,14 @@ bool RunFinder::isStable(const Node &node, const llvm::BitVector &hidden, const 
 
 /// Breadth first over states and how many labels of the goal have been done.
 template <typename Expand>
-std::optional<RunFinder::Run> RunFinder::search(const llvm::BitVector &hidden, const RunGoal &goal, Expand expand) {
+std::optional<RunFinder::Run> RunFinder::search(const Group &group, const RunGoal &goal, Expand expand) {
   constexpr size_t CheckInterval = 4096;
   using Ending = RunGoal::Ending;
-  std::vector<Node> nodes{{0, 0, 0, 0, {}}};
+  const llvm::BitVector &hidden = group.hidden;
+  auto [startLeft, startRight] = startOf(group);
+  std::vector<Node> nodes{{startLeft, startRight, 0, 0, {}}};
   llvm::DenseMap<std::pair<uint64_t, uint32_t>, bool> seen;
-  seen[{0, 0}] = true;
+  seen[{pairOf(startLeft, startRight), 0}] = true;
   auto pathTo = [&](size_t at) {
     Run run;
     run.left = nodes[at].left;
@@ -114,26 +127,31 @@ std::optional<RunFinder::Run> RunFinder::search(const llvm::BitVector &hidden, c
     }
     Node node = nodes[next];
     bool isDone = node.position == goal.labels.size();
-    if (isDone &&
-        (goal.ending == Ending::Any || (goal.ending == Ending::Stable && isStable(node, hidden, goal, expand))))
+    if (isDone && (goal.ending == Ending::Any ||
+                   (goal.ending == Ending::InState && group.stateOf.at(pairOf(node.left, node.right)) == goal.state) ||
+                   (goal.ending == Ending::Stable && isStable(node, hidden, goal, expand))))
       return pathTo(next);
     std::optional<Move> intoError;
     expand(node.left, node.right, [&](const Move &move) {
       uint32_t position = node.position;
-      if (move.action >= common.endMark())
+      if (move.action == common.endMark())
         return;
       if (move.action != TauAction && !hidden[move.action]) {
         if (isDone || goal.labels[position] != move.action)
           return;
         ++position;
+      } else if (!isDone && goal.labels[position] == common.divergenceMark() &&
+                 (move.action != TauAction || group.component)) {
+        ++position;
       }
       if (move.toError()) {
         // The other part has its way as soon as the whole is in ERROR.
-        if (goal.ending != Ending::Stable && position == goal.labels.size() && !intoError)
+        if ((goal.ending == Ending::Any || goal.ending == Ending::Error) && position == goal.labels.size() &&
+            !intoError)
           intoError = move;
         return;
       }
-      if (seen.try_emplace({uint64_t(move.toLeft) << 32 | move.toRight, position}, true).second)
+      if (seen.try_emplace({pairOf(move.toLeft, move.toRight), position}, true).second)
         nodes.push_back({move.toLeft, move.toRight, position, static_cast<uint32_t>(next), move});
     });
     if (intoError) {
@@ -150,17 +168,19 @@ std::optional<RunFinder::Run> RunFinder::search(const llvm::BitVector &hidden, c
 std::optional<std::vector<Event>> RunFinder::find(const Group &group, const RunGoal &goal) {
   if (group.component) {
     Lts lts = common.component(*group.component);
-    std::optional<Run> run = search(group.hidden, goal, [&](StateId s, StateId, auto visit) {
+    std::optional<Run> run = search(group, goal, [&](StateId s, StateId, auto visit) {
       for (const Transition &t : lts.successors(s))
         visit(Move{t.action, true, false, t.target, 0});
     });
     if (!run)
       return std::nullopt;
+    if (!group.stateOf.empty())
+      states[*group.component] = run->left;
     return eventsOf(*group.component, *run);
   }
   const Group &left = *group.left, &right = *group.right;
   llvm::BitVector shared = sharedLabels(left, right, common.markCount());
-  std::optional<Run> run = search(group.hidden, goal, [&](StateId l, StateId r, auto visit) {
+  std::optional<Run> run = search(group, goal, [&](StateId l, StateId r, auto visit) {
     expandPair(left.lts, right.lts, shared, l, r,
                [&](Action action, bool leftMoves, bool rightMoves, StateId toLeft, StateId toRight) {
                  visit(Move{action, leftMoves, rightMoves, toLeft, toRight});
@@ -185,6 +205,9 @@ RunGoal RunFinder::goalOfPart(const Group &part, const Run &run, const RunGoal &
   StateId last = isLeft ? run.left : run.right;
   if (last == ErrorState) {
     result.ending = RunGoal::Ending::Error;
+  } else if (goal.ending == RunGoal::Ending::InState) {
+    result.ending = goal.ending;
+    result.state = last;
   } else if (goal.ending == RunGoal::Ending::Stable) {
     result.ending = RunGoal::Ending::Stable;
     for (const Transition &t : part.lts.successors(last))
@@ -205,7 +228,7 @@ std::vector<Event> RunFinder::eventsOf(uint32_t component, const Run &run) const
 /// Merges the runs of the parts along the run of the group: before each label, what a part does on its own until then.
 /// A label of the group is in a part's run, where it may be between labels that are hidden in the part.
 std::vector<Event> RunFinder::interleaved(const Run &run, const std::vector<Event> &left,
-                                          const std::vector<Event> &right) {
+                                          const std::vector<Event> &right) const {
   std::vector<Event> events;
   auto advance = [&](const std::vector<Event> &from, size_t &next, Action upTo) {
     while (from[next].action != upTo)
@@ -214,7 +237,7 @@ std::vector<Event> RunFinder::interleaved(const Run &run, const std::vector<Even
   };
   size_t nextLeft = 0, nextRight = 0;
   for (const Move &move : run.moves) {
-    if (move.action == TauAction)
+    if (move.action == TauAction || move.action == common.divergenceMark())
       continue;
     std::optional<Event> first, second;
     if (move.left)
@@ -264,7 +287,7 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, ReductionGoals goals,
+SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, const ReductionGoals &goals,
                              const Budget &budget, CompositionalStatistics *statistics) {
   CompositionalReducer reducer(common, goals, budget);
   reducer.stateLimit = options.maxStates;
@@ -291,7 +314,74 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
   return result;
 }
 
+/// The cycle is done again and again, until the components are where they have been before.
+std::optional<Lasso> liftLasso(const CommonAlphabet &common, const Group &root, const Lasso &run,
+                               const Budget &budget) {
+  RunFinder finder(common, budget);
+  Lasso result;
+  std::vector<Step> &steps = result.prefix.steps;
+  auto follow = [&](const RunGoal &goal) {
+    std::optional<std::vector<Event>> events = finder.find(root, goal);
+    assert((events || finder.limit() != Budget::Limit::None) && "bisimilar systems have the same runs");
+    if (events)
+      llvm::append_range(steps, findingOf(common, *events).trace.steps);
+    result.entry = finder.states;
+    return events && budget.exceeded() == Budget::Limit::None;
+  };
+  auto along = [&](llvm::ArrayRef<Step> seen) {
+    RunGoal goal{{}, RunGoal::Ending::InState, {}, run.entry.front()};
+    for (const Step &step : seen)
+      if (step.label != LabelTable::Tau)
+        goal.labels.push_back(*common.action(step.label));
+    return goal;
+  };
+  if (!follow(along(run.prefix.steps)))
+    return std::nullopt;
+  if (run.cycle.empty() || run.cycle.front().movers.empty()) {
+    result.cycle = run.cycle;
+    return follow({{}, RunGoal::Ending::Stable, {common.endMark()}}) ? std::optional(result) : std::nullopt;
+  }
+  RunGoal round = along(run.cycle);
+  if (round.labels.empty())
+    round.labels.push_back(common.divergenceMark());
+  std::map<std::vector<StateId>, size_t> reachedAfter;
+  while (reachedAfter.try_emplace(result.entry, steps.size()).second)
+    if (!follow(round))
+      return std::nullopt;
+  result.cycle = llvm::ArrayRef(steps).drop_front(reachedAfter[result.entry]);
+  steps.resize(reachedAfter[result.entry]);
+  return result;
+}
+
 } // namespace
+
+ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
+                         const Budget &budget) {
+  auto common = std::make_shared<const CommonAlphabet>(network);
+  ReductionGoals goals;
+  goals.seen.resize(common->markCount());
+  for (LabelId label : seen)
+    if (std::optional<Action> action = common->action(label);
+        action && !(network.hiding && network.hiding->hides(label)))
+      goals.seen.set(*action);
+  CompositionalReducer reducer(*common, goals, budget);
+  reducer.stateLimit = maxStates;
+  std::shared_ptr<const Group> root = reducer.run();
+  ProjectedNetwork result{{}, {}, reducer.limit(), {reducer.totalStates, reducer.totalTransitions}};
+  if (!root)
+    return result;
+  LtsBuilder builder(network.table);
+  builder.reserveStates(root->lts.stateCount());
+  for (StateId s = 0; s < root->lts.stateCount(); ++s)
+    for (const Transition &t : root->lts.successors(s))
+      if (t.action != common->endMark())
+        builder.add(s, t.action == common->divergenceMark() ? LabelTable::Tau : common->label(t.action), t.target);
+  result.network.table = network.table;
+  result.network.components.push_back(
+      {network.name, std::make_shared<const Lts>(builder.build(network.name, LtsBuilder::Keep::All))});
+  result.lift = [common, root, &budget](const Lasso &run) { return liftLasso(*common, *root, run, budget); };
+  return result;
+}
 
 namespace detail {
 

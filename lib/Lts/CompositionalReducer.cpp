@@ -43,7 +43,8 @@ Lts CommonAlphabet::component(uint32_t index) const {
       transitions.push_back({endMark(), s});
     rowStart.push_back(transitions.size());
   }
-  return LtsBuilder::fromRows(lts.name(), actions, std::move(rowStart), std::move(transitions), std::nullopt);
+  return LtsBuilder::fromRows(lts.name(), actions, std::move(rowStart), std::move(transitions), std::nullopt,
+                              LtsBuilder::Keep::All);
 }
 
 std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
@@ -79,7 +80,7 @@ llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actio
 //===----------------------------------------------------------------------===//
 
 CompositionalReducer::CompositionalReducer(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &limits)
-    : common(alphabet), wants(goals), budget(limits), holders(alphabet.markCount()) {}
+    : common(alphabet), wants(std::move(goals)), budget(limits), holders(alphabet.markCount()) {}
 
 bool CompositionalReducer::ranOut() {
   if (reached == Budget::Limit::None)
@@ -106,7 +107,7 @@ std::shared_ptr<const Group> CompositionalReducer::run() {
     if (of.size() == 1 && &of != &holders[common.endMark()])
       of.clear();
   examine();
-  while (alive > 2 && (wants.deadlock || wants.error)) {
+  while (alive > (keepsRuns() ? 1 : 2) && (wants.deadlock || wants.error)) {
     budget.progress({totalStates, totalTransitions, statistics.steps});
     std::optional<Candidate> best = choose();
     if (!best)
@@ -134,7 +135,7 @@ std::shared_ptr<const Group> CompositionalReducer::leaf(uint32_t component) {
   group->component = component;
   group->hidden.resize(common.markCount());
   for (Action a : common.labelsOf(component))
-    if (holders[a].size() == 1 && a != common.endMark())
+    if (holders[a].size() == 1 && canHide(a))
       group->hidden.set(a);
     else
       group->labels.push_back(a);
@@ -146,17 +147,19 @@ std::shared_ptr<const Group> CompositionalReducer::leaf(uint32_t component) {
     for (const Transition &t : lts.successors(s))
       transitions.push_back({group->hidden[t.action] ? TauAction : t.action, t.target});
     rowStart.push_back(transitions.size());
+    if (keepsRuns())
+      group->stateOf[pairOf(s, 0)] = s;
   }
-  std::optional<Lts> small =
-      reduced(LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt));
-  if (!small)
-    return nullptr;
-  group->lts = std::move(*small);
-  return group;
+  return reduce(*group, LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions),
+                                             std::nullopt, LtsBuilder::Keep::All))
+             ? group
+             : nullptr;
 }
 
 /// Drops a goal that a part alone excludes.
 void CompositionalReducer::examine() {
+  if (keepsRuns())
+    return;
   auto isStable = [&](const Lts &lts, StateId s) {
     return llvm::none_of(lts.successors(s), [&](const Transition &t) {
       return t.action == TauAction || t.action == common.divergenceMark();
@@ -192,7 +195,7 @@ std::vector<CompositionalReducer::Candidate> CompositionalReducer::candidates() 
       for (size_t k = i + 1; k < (of.size() > ManyHolders ? std::min(i + 2, of.size()) : of.size()); ++k) {
         Candidate &candidate = found.try_emplace({of[i], of[k]}, Candidate{of[i], of[k]}).first->second;
         ++candidate.shared;
-        candidate.hidden += of.size() == 2;
+        candidate.hidden += of.size() == 2 && canHide(a);
       }
   }
   std::vector<Candidate> result;
@@ -292,23 +295,17 @@ std::shared_ptr<const Group> CompositionalReducer::combined(uint32_t left, uint3
                  group->right->labels.end(), std::back_inserter(all));
   llvm::BitVector shared = sharedLabels(*group->left, *group->right, common.markCount());
   for (Action a : all)
-    if (shared[a] && holders[a].size() == 2 && a != common.endMark())
+    if (shared[a] && holders[a].size() == 2 && canHide(a))
       group->hidden.set(a);
     else
       group->labels.push_back(a);
-  std::optional<Lts> lts = composed(*group->left, *group->right, group->hidden, maxStates);
-  if (!lts)
-    return nullptr;
-  std::optional<Lts> small = reduced(*lts);
-  if (!small)
-    return nullptr;
-  group->lts = std::move(*small);
-  return group;
+  std::optional<Lts> lts = composed(*group, maxStates);
+  return lts && reduce(*group, *lts) ? group : nullptr;
 }
 
 /// The reachable product, hidden; nothing if it has more states than allowed or the budget runs out.
-std::optional<Lts> CompositionalReducer::composed(const Group &left, const Group &right, const llvm::BitVector &hidden,
-                                                  size_t maxStates) {
+std::optional<Lts> CompositionalReducer::composed(Group &group, size_t maxStates) {
+  const Group &left = *group.left, &right = *group.right;
   constexpr size_t CheckInterval = 4096;
   llvm::BitVector shared = sharedLabels(left, right, common.markCount());
   llvm::DenseMap<uint64_t, StateId> numbers;
@@ -329,18 +326,20 @@ std::optional<Lts> CompositionalReducer::composed(const Group &left, const Group
     expandPair(left.lts, right.lts, shared, l, r, [&](Action action, bool, bool, StateId toLeft, StateId toRight) {
       StateId target = ErrorState;
       if (toLeft != ErrorState && toRight != ErrorState) {
-        uint64_t state = uint64_t(toLeft) << 32 | toRight;
+        uint64_t state = pairOf(toLeft, toRight);
         auto [entry, isNew] = numbers.try_emplace(state, static_cast<StateId>(states.size()));
         if (isNew)
           states.push_back(state);
         target = entry->second;
       }
-      transitions.push_back({hidden[action] ? TauAction : action, target});
+      transitions.push_back({group.hidden[action] ? TauAction : action, target});
     });
     rowStart.push_back(transitions.size());
   }
   totalStates += states.size();
   totalTransitions += transitions.size();
+  if (keepsRuns())
+    group.stateOf = std::move(numbers);
   statistics.largestStates = std::max<uint64_t>(statistics.largestStates, states.size());
   statistics.largestTransitions = std::max<uint64_t>(statistics.largestTransitions, transitions.size());
   return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
@@ -382,21 +381,52 @@ Lts CompositionalReducer::contracted(const Lts &lts) const {
 
 /// Weak bisimilarity costs too much where there are many silent steps: large systems are reduced by branching
 /// bisimilarity, which is finer.
-std::optional<Lts> CompositionalReducer::reduced(const Lts &lts) {
-  constexpr StateId LargeForWeak = 100000;
+static bool affordsWeak(const Lts &lts) {
+  return lts.stateCount() <= 100'000;
+}
+
+/// States keep the numbers of their classes, so that a run can later be led into a given class.
+llvm::Expected<Lts> CompositionalReducer::minimizedWithCycles(Group &group, const Lts &lts) const {
+  TauGraph graph(lts, /*contractSilentCycles=*/true);
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    llvm::append_range(transitions, lts.successors(s));
+    if (llvm::any_of(lts.successors(s, TauAction), [&](const Transition &t) {
+          return t.target != ErrorState && graph.nodeOf(s) == graph.nodeOf(t.target);
+        }))
+      transitions.push_back({common.divergenceMark(), s});
+    rowStart.push_back(transitions.size());
+  }
+  Lts marked = LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
+                                    LtsBuilder::Keep::All);
+  llvm::Expected<Partition> classes = affordsWeak(lts) ? refineWeak(marked, budget) : refineBranching(marked, budget);
+  if (!classes)
+    return classes.takeError();
+  for (auto &entry : group.stateOf)
+    entry.second = classes->blockOf[entry.second];
+  Lts small = quotient(marked, *classes, /*silentInside=*/true, LtsBuilder::Keep::All);
+  if (!affordsWeak(lts))
+    return small;
+  return essentialTransitions(small, budget, LtsBuilder::Keep::All);
+}
+
+bool CompositionalReducer::reduce(Group &group, const Lts &lts) {
   if (ranOut())
-    return std::nullopt;
-  Lts small = contracted(lts);
-  Equivalence equivalence = small.stateCount() > LargeForWeak ? Equivalence::Branching : Equivalence::Weak;
-  llvm::Expected<Lts> result = minimized(small, equivalence, budget);
+    return false;
+  auto minimal = [&](const Lts &small) {
+    return minimized(small, affordsWeak(small) ? Equivalence::Weak : Equivalence::Branching, budget);
+  };
+  llvm::Expected<Lts> result = keepsRuns() ? minimizedWithCycles(group, lts) : minimal(contracted(lts));
   if (!result) {
     llvm::consumeError(result.takeError());
     // Only a limit on memory can have gone away since.
     if (!ranOut())
       reached = Budget::Limit::Memory;
-    return std::nullopt;
+    return false;
   }
-  return std::move(*result);
+  group.lts = std::move(*result);
+  return true;
 }
 
 } // namespace tenon::detail

@@ -28,7 +28,14 @@ struct ReductionGoals {
   bool deadlock = true;
   bool error = true;
   bool marksDivergence = true; ///< Off only in the test that shows what it is for.
+  /// If not empty: the actions that are never hidden. Infinite runs are then preserved, so every silent cycle is
+  /// marked.
+  llvm::BitVector seen = {};
 };
+
+inline uint64_t pairOf(StateId left, StateId right) {
+  return uint64_t(left) << 32 | right;
+}
 
 /// Components that have become one LTS.
 struct Group {
@@ -37,6 +44,9 @@ struct Group {
   llvm::BitVector hidden;     ///< Labels that are hidden here, by action.
   std::vector<Action> labels; ///< Those that others have, too; the end mark included. Ascending.
   Lts lts;                    ///< Hidden and minimized.
+  /// Where infinite runs are preserved: the state of `lts` for each pairOf() states of the parts, or of a component and
+  /// 0.
+  llvm::DenseMap<uint64_t, StateId> stateOf;
 };
 
 /// The labels and components of a network as the reduction sees them.
@@ -53,6 +63,7 @@ public:
   Action markCount() const { return labelCount + 3; } ///< Actions in all, tau included.
   /// The network's label of an action that is no mark.
   LabelId label(Action action) const { return names.label(action); }
+  std::optional<Action> action(LabelId label) const { return names.find(label); }
   /// A component over this alphabet, not minimized.
   Lts component(uint32_t index) const;
   /// Its labels and, if it counts, the end mark.
@@ -94,12 +105,12 @@ void expandPair(const Lts &left, const Lts &right, const llvm::BitVector &isShar
 /// The labels that two groups share, by action.
 llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actionCount);
 
-/// Composes and minimizes until two groups are left.
+/// Composes and minimizes until two groups are left, or one if some actions are seen.
 class CompositionalReducer {
 public:
   CompositionalReducer(const CommonAlphabet &common, ReductionGoals goals, const Budget &budget);
 
-  /// The network as one group without an LTS, or null if the budget ran out or nothing that is wanted can happen.
+  /// The network as one group, or null if the budget ran out or nothing that is wanted can happen.
   std::shared_ptr<const Group> run();
 
   Budget::Limit limit() const { return reached; }
@@ -133,8 +144,12 @@ private:
   std::optional<Candidate> choose();
   const Trial &attempt(const Candidate &candidate);
   std::shared_ptr<const Group> combined(uint32_t left, uint32_t right, size_t cap);
-  std::optional<Lts> composed(const Group &left, const Group &right, const llvm::BitVector &hidden, size_t cap);
-  std::optional<Lts> reduced(const Lts &lts);
+  std::optional<Lts> composed(Group &group, size_t cap);
+  /// Sets the group's LTS; false if the budget runs out.
+  bool reduce(Group &group, const Lts &lts);
+  llvm::Expected<Lts> minimizedWithCycles(Group &group, const Lts &lts) const;
+  bool keepsRuns() const { return !wants.seen.empty(); }
+  bool canHide(Action a) const { return a != common.endMark() && !(keepsRuns() && wants.seen[a]); }
   Lts contracted(const Lts &lts) const;
   void merge(const Candidate &candidate);
   void examine();

@@ -14,7 +14,7 @@ public:
   /// A transition of s is implied if it can be made of a silent one of s and a weak one of its target, or of a
   /// transition of s to somewhere else and a silent way on. All implied transitions may go at once, as silent ways have
   /// no cycles.
-  llvm::Expected<Lts> run() {
+  llvm::Expected<Lts> run(LtsBuilder::Keep keep) {
     if (!computeWeakMoves())
       return watch.error("weak bisimulation");
     std::vector<size_t> rowStart{0};
@@ -30,8 +30,8 @@ public:
       if (watch.ranOut(implied.size()))
         return watch.error("weak bisimulation");
     }
-    return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(kept), lts.end(),
-                                LtsBuilder::Keep::Reachable, Lts::initial(), lts.idleStates());
+    return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(kept), lts.end(), keep,
+                                Lts::initial(), lts.idleStates());
   }
 
 private:
@@ -89,8 +89,8 @@ private:
 
 } // namespace
 
-llvm::Expected<Lts> essentialTransitions(const Lts &lts, const Budget &budget) {
-  return EssentialTransitions(lts, budget).run();
+llvm::Expected<Lts> essentialTransitions(const Lts &lts, const Budget &budget, LtsBuilder::Keep keep) {
+  return EssentialTransitions(lts, budget).run(keep);
 }
 
 } // namespace tenon

@@ -59,7 +59,8 @@ Lts quotient(const Lts &lts, const Partition &partition, bool silentInside, LtsB
 /// Drops the transitions of a weakly minimal LTS that its other transitions imply as weak ones. What remains is the
 /// least set with the same weak transitions (Eloranta, Tienari and Valmari, "Essential transitions to bisimulation
 /// equivalences", TCS 179, 1997).
-llvm::Expected<Lts> essentialTransitions(const Lts &lts, const Budget &budget);
+llvm::Expected<Lts> essentialTransitions(const Lts &lts, const Budget &budget,
+                                         LtsBuilder::Keep keep = LtsBuilder::Keep::Reachable);
 
 } // namespace tenon
 

@@ -58,6 +58,11 @@ std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalF
 /// component of q. Components that are deterministic need no such sets. At most 3^n states for a component of n.
 std::optional<BuchiAutomaton> limitDeterministic(const BuchiAutomaton &automaton, const Budget &budget);
 
+/// Whether the two accept sequences that differ only in steps outside of the alphabet of the first. For a formula and
+/// its negation: whether adding or removing such steps can change its value. Linear in the product of the automata.
+/// Nullopt when the budget ends.
+std::optional<bool> acceptAlike(const BuchiAutomaton &first, const BuchiAutomaton &second, const Budget &budget);
+
 } // namespace tenon
 
 #endif // TENON_CHECK_BUCHI_H

@@ -56,8 +56,8 @@ std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion
 /// Whether a run is one of the network and shows that the formula does not hold. Without a cycle: no continuation
 /// whatsoever, with labels that the network has after hiding, satisfies the formula. With a cycle: it leads back to the
 /// configuration where it begins, or nothing is possible there (only with fair choice); the run does not satisfy the
-/// formula; and with fair choice the configuration lies in a terminal set, without a move to ERROR, and after the
-/// prefix the formula is satisfied with probability 0. Nullopt: the terminal set is too large, or the budget ended.
+/// formula; and with fair choice the formula is satisfied with probability 0 after the prefix. Nullopt: too many
+/// configurations can follow, or the budget ended.
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget);
 

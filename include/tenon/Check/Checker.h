@@ -110,11 +110,7 @@ private:
                      const Goal *goal = nullptr, const SafetyAnswer *known = nullptr);
   void checkFormula(const Network &network, llvm::StringRef system, const AssertionModel &assertion,
                     const Goal *goal = nullptr);
-  CheckResult checkSafetyFormula(Network network, llvm::StringRef name, const FormulaQuestion &question,
-                                 const Alphabet &occurring) const;
-  CheckResult checkLivenessFormula(Network network, llvm::StringRef name, const FormulaQuestion &question,
-                                   const Alphabet &occurring) const;
-  void explain(CheckResult &result, const Network &network, const FormulaQuestion &question, const Lasso &found) const;
+  void explain(CheckResult &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const;
   void markIfVacuous(CheckResult &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
   void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,

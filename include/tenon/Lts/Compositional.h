@@ -9,7 +9,7 @@
 #ifndef TENON_LTS_COMPOSITIONAL_H
 #define TENON_LTS_COMPOSITIONAL_H
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Lts/Liveness.h"
 
 #include "llvm/Support/Error.h"
 
@@ -38,6 +38,23 @@ struct CompositionalStatistics {
 /// When the budget runs out, the result's limit says so, as in searchSafety().
 llvm::Expected<SafetySearch> searchCompositional(const Network &network, const SafetyOptions &options,
                                                  const Budget &budget, CompositionalStatistics *statistics = nullptr);
+
+/// What can be seen of a network through some of its labels.
+struct ProjectedNetwork {
+  /// One component that is weakly bisimilar to the network with all other labels hidden. It has a silent loop where the
+  /// network can move unseen for ever. If it has ERROR, so may the network, and nothing else is kept for certain.
+  Network network;
+  /// The run of the whole network that a run of this one stands for: it has the same seen labels, ends if that one
+  /// does, and its cycle begins in a bisimilar state. Nullopt if the budget ends.
+  std::function<std::optional<Lasso>(const Lasso &)> lift;
+  Budget::Limit limit = Budget::Limit::None; ///< If there is one, nothing is known.
+  SearchStatistics statistics;               ///< Sums over all compositions.
+};
+
+/// Composes and minimizes as searchCompositional() does, up to `maxStates` in all (0: any number), but keeps `seen`.
+/// The network needs components, has neither priority nor an observer, and outlives the result, as does the budget.
+ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
+                         const Budget &budget);
 
 } // namespace tenon
 

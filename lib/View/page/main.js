@@ -165,7 +165,7 @@ class Page {
       make("h2", {}, this.titleOf(result), verdictBadge(wordOf(result))), this.remarksOf(result),
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
         `Step through the counterexample${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
-      (result.terminal_sets || []).map((set) => make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
+      (result.terminal_sets || []).map((set) => !set.states ? make("p", {}, "In the end this is missing: ", nameList(set.missing), ".") : make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
       result.tree ? [make("h3", {}, "What can be done and not followed"), treeList(result.tree)] : null,
       (result.assumptions || []).map((assumption, i) => assumptionBlock(assumption, this.assumptionAutomaton(number, i), this)),
       result.interface ? interfaceBlock(result, this.interfaceAutomaton(number), this) : null);

@@ -1,0 +1,356 @@
+//===- LivenessMethod.cpp - Ways to decide progress and formulas ----------===//
+
+#include "tenon/Check/LivenessMethod.h"
+
+#include "tenon/Check/Buchi.h"
+#include "tenon/Lower/SafetyMonitor.h"
+#include "tenon/Lts/Compositional.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The direct search takes some milliseconds for the first number, and up to a second for the second.
+static constexpr uint64_t QuickStates = uint64_t(1) << 16, PatientStates = uint64_t(1) << 20;
+static constexpr const char *NoticesOthers = "the formula notices steps that it does not name";
+
+Alphabet visibleAlphabet(const Network &network) {
+  std::vector<LabelId> labels;
+  for (const Component &component : network.components)
+    for (LabelId label : component.lts->alphabet().labels())
+      if (!network.hiding || !network.hiding->hides(label))
+        labels.push_back(label);
+  return Alphabet(network.table, std::move(labels));
+}
+
+static bool hasViolation(const ProgressSearch &search) {
+  return !search.sets.empty();
+}
+static bool hasViolation(const AcceptanceSearch &search) {
+  return search.found.has_value();
+}
+
+template <typename Search> static bool isConclusive(const Search &search) {
+  return search.limit == Budget::Limit::None && !search.reachesError;
+}
+
+/// Why a step that only the budget can stop has failed. Only a limit on memory can have gone away since.
+static Budget::Limit limitMet(const Budget &budget) {
+  return budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
+}
+
+/// Chooses among the methods. `search` takes one and a limit of states, and fails with the reason if it does not apply.
+template <typename Search>
+static LivenessAnswer<Search> decideBy(const Network &network, const SafetyEngine &engine, bool mayGiveUp,
+                                       function_ref<Expected<Search>(SafetyMethod, uint64_t)> search) {
+  using Answer = LivenessAnswer<Search>;
+  std::string obstacle = network.priority             ? "the system has action priority"
+                         : network.components.empty() ? "the system has no components"
+                                                      : "";
+  if (engine.method == SafetyMethod::Reduced && !engine.reductions.partialOrder)
+    obstacle = "partial order is off";
+  auto directly = [&](uint64_t maxStates) { return Answer{cantFail(search(SafetyMethod::Direct, maxStates))}; };
+  auto indirectly = [&](SafetyMethod method, uint64_t maxStates) -> std::optional<Answer> {
+    if (!obstacle.empty())
+      return std::nullopt;
+    Expected<Search> found = search(method, maxStates);
+    if (found && !found->reachesError)
+      return Answer{std::move(*found), method};
+    obstacle = found ? "the system can reach ERROR" : toString(found.takeError());
+    return std::nullopt;
+  };
+  uint64_t lastLimit = mayGiveUp ? PatientStates : 0;
+  if (engine.method != SafetyMethod::Auto && engine.method != SafetyMethod::Direct) {
+    if (std::optional<Answer> answer = indirectly(engine.method, lastLimit))
+      return std::move(*answer);
+    Answer answer = directly(lastLimit);
+    answer.notes.push_back(("the " + safetyMethodName(engine.method) + " method does not apply: " + obstacle).str());
+    return answer;
+  }
+  std::optional<Answer> composed;
+  auto isDecided = [&] { return composed && composed->search.limit == Budget::Limit::None; };
+  for (uint64_t maxStates : {QuickStates, PatientStates}) {
+    if (engine.method == SafetyMethod::Direct || !obstacle.empty())
+      break;
+    if (Answer answer = directly(maxStates);
+        answer.search.limit == Budget::Limit::None || (answer.search.limit != Budget::Limit::States && !isDecided()))
+      return answer;
+    if (!isDecided())
+      composed = indirectly(SafetyMethod::Compositional, maxStates / 2);
+    // A violation waits for the longer direct search, whose runs are shorter.
+    if (isDecided() && !hasViolation(composed->search))
+      break;
+  }
+  return isDecided() || (composed && mayGiveUp) ? std::move(*composed) : directly(lastLimit);
+}
+
+/// Adds what a search or projection has cost to `total`, and says whether the question is still open.
+template <typename Search, typename Part> static bool goesOnAfter(Search &total, const Part &part) {
+  total.statistics.states += part.statistics.states;
+  total.statistics.transitions += part.statistics.transitions;
+  total.limit = part.limit;
+  return total.limit == Budget::Limit::None;
+}
+
+/// One of several projections that share a limit of states. If there is none, `total` says why.
+template <typename Search>
+static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &network, ArrayRef<LabelId> seen,
+                                                  uint64_t maxStates, const Budget &budget) {
+  uint64_t left = maxStates == 0 ? 0 : maxStates - std::min(maxStates - 1, total.statistics.states);
+  ProjectedNetwork projection = project(network, seen, left, budget);
+  total.reachesError = goesOnAfter(total, projection) && projection.network.components.front().lts->hasError();
+  return isConclusive(total) ? std::optional(std::move(projection)) : std::nullopt;
+}
+
+//===----------------------------------------------------------------------===//
+// Progress
+//===----------------------------------------------------------------------===//
+
+static Network startingAt(Network network, ArrayRef<StateId> states) {
+  for (auto [component, start] : zip(network.components, states)) {
+    const Lts &lts = *component.lts;
+    LtsBuilder builder(lts.alphabet());
+    builder.reserveStates(lts.stateCount());
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      for (const Transition &t : lts.successors(s))
+        builder.addAction(s, t.action, t.target);
+    component.lts = std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::Reachable, start));
+  }
+  return network;
+}
+
+/// Lists a set of a reduced system, whose run is one of the network, and in which `seen` were looked for. If few states
+/// can follow that run, a whole terminal set of the network takes its place.
+static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
+                          const ProgressRequirement &requirement, const Budget &budget) {
+  static_assert(QuickStates > MaxCertifiedConfigurations, "certificates are about whole sets");
+  ProgressSearch rest = searchProgress(startingAt(network, set.run.entry), requirement, budget, {QuickStates});
+  if (rest.limit == Budget::Limit::None) {
+    Trace prefix = std::move(set.run.prefix);
+    set = std::move(rest.sets.front());
+    append_range(prefix.steps, set.run.prefix.steps);
+    set.run = {std::move(prefix), std::move(set.run.cycle)};
+  } else {
+    set.states = 0;
+    copy_if(seen, std::back_inserter(set.missing), [&](LabelId label) { return !is_contained(set.actions, label); });
+    llvm::erase(set.actions, LabelTable::Tau);
+    for (const Step &step : set.run.cycle)
+      if (!is_contained(set.actions, step.label))
+        set.actions.push_back(step.label);
+  }
+  result.violations.back() = {{static_cast<uint32_t>(result.sets.size())}, 1};
+  result.sets.push_back(std::move(set));
+}
+
+/// To see all labels at once is to hide nothing, so each is asked for with those of the smallest component that has it.
+static std::vector<ProgressRequirement> partsOf(const ProgressRequirement &requirement, const Network &network) {
+  if (!requirement.every || requirement.labels.empty())
+    return {requirement};
+  std::vector<ProgressRequirement> parts(network.components.size(), {false, {}, {}, true, requirement.mayStop});
+  for (LabelId label : requirement.labels) {
+    auto size = [&](const Component &c) {
+      return c.lts->alphabet().contains(label) ? c.lts->alphabet().size() : UINT32_MAX;
+    };
+    parts[std::ranges::min_element(network.components, {}, size) - network.components.begin()].labels.push_back(label);
+  }
+  std::erase_if(parts, [](const ProgressRequirement &part) { return part.labels.empty(); });
+  return parts;
+}
+
+static ProgressSearch projectedProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
+                                        uint64_t maxStates, const Budget &budget) {
+  ProgressSearch result;
+  for (const ProgressRequirement &requirement : requirements) {
+    result.violations.emplace_back();
+    for (const ProgressRequirement &part : partsOf(requirement, network)) {
+      if (!isConclusive(result) || result.violations.back().count != 0)
+        break;
+      std::vector<LabelId> seen = part.labels;
+      append_range(seen, part.condition);
+      std::optional<ProjectedNetwork> projection = projectFor(result, network, seen, maxStates, budget);
+      if (!projection)
+        break;
+      ProgressSearch small = searchProgress(projection->network, part, budget);
+      if (!goesOnAfter(result, small) || small.sets.empty())
+        continue;
+      if (std::optional<Lasso> run = projection->lift(small.sets.front().run))
+        listViolation(result, {std::move(*run), small.sets.front().actions}, part.labels, network, requirement, budget);
+      else
+        result.limit = limitMet(budget);
+    }
+  }
+  return result;
+}
+
+LivenessAnswer<ProgressSearch> decideProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
+                                              const SafetyEngine &engine, const Budget &budget, bool mayGiveUp) {
+  return decideBy<ProgressSearch>(network, engine, mayGiveUp, [&](SafetyMethod method, uint64_t maxStates) {
+    if (method == SafetyMethod::Compositional)
+      return projectedProgress(network, requirements, maxStates, budget);
+    ProgressSearch search =
+        searchProgress(network, requirements, budget, {maxStates, engine.jobs, method == SafetyMethod::Reduced});
+    if (method == SafetyMethod::Direct || !isConclusive(search))
+      return search;
+    ProgressSearch result;
+    result.statistics = search.statistics;
+    for (auto [requirement, violations] : zip(requirements, search.violations)) {
+      result.violations.emplace_back();
+      if (violations.count != 0)
+        listViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement, budget);
+    }
+    return result;
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas about finite runs
+//===----------------------------------------------------------------------===//
+
+/// The monitor as a property process, if the steps that it does not name leave it where it is.
+static LtsRef asProperty(const Lts &monitor) {
+  LtsBuilder builder(monitor.alphabet());
+  builder.reserveStates(monitor.stateCount());
+  for (StateId s = 0; s < monitor.stateCount(); ++s)
+    for (const Transition &t : monitor.successors(s))
+      if (t.action != TauAction)
+        builder.addAction(s, t.action, t.target);
+      else if (t.target != s)
+        return nullptr;
+  return std::make_shared<const Lts>(builder.build(monitor.name()));
+}
+
+static Expected<AcceptanceSearch> searchBadPrefix(Network network, const Observer &monitor, const SafetyEngine &engine,
+                                                  uint64_t maxStates, const Budget &budget) {
+  auto last = static_cast<uint32_t>(network.components.size());
+  if (engine.method == SafetyMethod::Direct)
+    network.observer = monitor;
+  else if (LtsRef property = asProperty(*monitor.lts))
+    network.components.push_back({monitor.name, property});
+  else
+    return createStringError(NoticesOthers);
+  SafetySearch search = decideSafety(network, {.wantDeadlock = false, .maxStates = maxStates}, engine, budget).search;
+  AcceptanceSearch result{{}, search.error && search.error->culprit != last, search.limit, search.statistics};
+  if (result.reachesError && network.observer)
+    return searchObserverError(network, budget); // The formula may fail later than the system.
+  if (search.error) {
+    result.found = {search.error->trace, {}};
+    for (Step &step : result.found->prefix.steps)
+      llvm::erase(step.movers, last);
+  }
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas about infinite runs
+//===----------------------------------------------------------------------===//
+
+/// Formulas that all hold if and only if this one does. Each names fewer labels, so that more can be hidden.
+static void addConjuncts(const TemporalFormula &formula, bool isAlways, std::vector<TemporalFormula> &conjuncts) {
+  using Op = TemporalFormula::Op;
+  if (formula.op == Op::Always || formula.op == Op::And) {
+    for (const TemporalFormulaRef &operand : {formula.lhs, formula.rhs})
+      if (operand)
+        addConjuncts(*operand, isAlways || formula.op == Op::Always, conjuncts);
+  } else if (isAlways) {
+    conjuncts.push_back({Op::Always, {}, 0, std::make_shared<TemporalFormula>(formula), nullptr});
+  } else {
+    conjuncts.push_back(formula);
+  }
+}
+
+/// The automaton of the runs that violate a formula, as the search needs it for the question's kind of choice.
+static std::optional<BuchiAutomaton> violationsOf(const TemporalFormula &formula, const FormulaQuestion &question,
+                                                  const Alphabet &occurring, const Budget &budget) {
+  std::optional<BuchiAutomaton> automaton = buchiAutomaton(question.model, formula, budget, {true, &occurring});
+  return automaton && !automaton->isEmpty() && question.choice == Choice::Fair ? limitDeterministic(*automaton, budget)
+                                                                               : automaton;
+}
+
+static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations, Choice choice,
+                                        const LivenessOptions &options, const Budget &budget) {
+  network.observer = {"", std::make_shared<const Lts>(violations.lts), choice == Choice::Fair};
+  return searchAcceptance(network, violations.accepting, choice, budget, options);
+}
+
+/// By stubborn sets if the options say so, and else by projections.
+static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
+                                                  const Alphabet &occurring, const LivenessOptions &options,
+                                                  const Budget &budget) {
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(question.formula, false, conjuncts);
+  AcceptanceSearch result;
+  // An observer that has seen enough ends the search, maybe before an ERROR that the direct one would meet.
+  if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
+    SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
+    result.reachesError = goesOnAfter(result, safety) && safety.error;
+  }
+  for (const TemporalFormula &conjunct : conjuncts) {
+    std::optional<BuchiAutomaton> bad = violationsOf(conjunct, question, occurring, budget),
+                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
+    std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt;
+    if (!notices)
+      return AcceptanceSearch{{}, false, limitMet(budget), result.statistics};
+    if (*notices)
+      return createStringError(NoticesOthers);
+    std::optional<ProjectedNetwork> projection;
+    if (!options.partialOrder)
+      projection = projectFor(result, network, bad->lts.alphabet().labels(), options.maxStates, budget);
+    if (!isConclusive(result))
+      break;
+    AcceptanceSearch part =
+        searchViolation(projection ? projection->network : network, *bad, question.choice, options, budget);
+    result.reachesError = part.reachesError;
+    if (goesOnAfter(result, part) && part.found) {
+      result.found = projection ? projection->lift(*part.found) : part.found;
+      result.limit = result.found ? Budget::Limit::None : limitMet(budget);
+    }
+    if (result.found || !isConclusive(result))
+      break;
+  }
+  return result;
+}
+
+/// Steps of the observer alone, at the end of a run, say no more than one of them.
+static Lasso withoutRests(const Lasso &source) {
+  auto isRest = [](const Step &step) { return step.movers.empty(); };
+  Lasso run = source;
+  if (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()) && run.cycle.empty())
+    run.cycle.emplace_back();
+  if (!run.cycle.empty() && isRest(run.cycle.front()))
+    run.cycle.resize(1);
+  while (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()))
+    run.prefix.steps.pop_back();
+  return run;
+}
+
+LivenessAnswer<AcceptanceSearch> decideFormula(const Network &network, const FormulaQuestion &question,
+                                               const SafetyEngine &engine, const Budget &budget) {
+  Alphabet occurring = visibleAlphabet(network);
+  std::optional<Lts> monitor;
+  std::optional<BuchiAutomaton> violations;
+  if (question.byPrefix)
+    monitor = safetyMonitor(question.model, question.formula, budget, &occurring);
+  else
+    violations = violationsOf(question.formula, question, occurring, budget);
+  if (!monitor && !violations)
+    return {{{}, false, limitMet(budget), {}}};
+  if (monitor ? !monitor->hasError() : violations->isEmpty())
+    return {};
+  auto answer = decideBy<AcceptanceSearch>(
+      network, engine, /*mayGiveUp=*/false, [&](SafetyMethod method, uint64_t maxStates) -> Expected<AcceptanceSearch> {
+        if (monitor) {
+          SafetyEngine chosen = engine;
+          chosen.method = method;
+          return searchBadPrefix(network, {"", std::make_shared<const Lts>(*monitor), question.choice == Choice::Fair},
+                                 chosen, maxStates, budget);
+        }
+        LivenessOptions options{maxStates, engine.jobs, method == SafetyMethod::Reduced};
+        return method == SafetyMethod::Direct ? searchViolation(network, *violations, question.choice, options, budget)
+                                              : searchConjuncts(network, question, occurring, options, budget);
+      });
+  if (answer.search.found)
+    answer.search.found = withoutRests(*answer.search.found);
+  return answer;
+}
+
+} // namespace tenon
