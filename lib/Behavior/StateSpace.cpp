@@ -177,6 +177,15 @@ public:
     return count - visited.size();
   }
 
+  std::vector<std::string> varying() const override {
+    std::vector<std::string> names;
+    RowLayout layout(system.variables);
+    for (auto [id, variable] : enumerate(system.variables))
+      if (!hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0)
+        names.push_back(variable.name);
+    return names;
+  }
+
 private:
   static constexpr uint64_t FewValues = 32, EdgeWork = 4;
   using Values = std::vector<DataValue>;
@@ -197,6 +206,11 @@ private:
         return true;
       });
     std::vector<int64_t> row = packed->row(state - 1);
+    if (firstRow.empty())
+      hasVaried.resize((firstRow = row).size());
+    for (size_t i = 0; i < row.size(); ++i)
+      if (row[i] != firstRow[i])
+        hasVaried.set(i);
     uint64_t unlimited = UINT64_MAX;
     packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
       SmallVector<DataValue, 4> message;
@@ -307,6 +321,8 @@ private:
   ProgramSystem system;
   bool showsHidden;
   std::optional<FiniteStates> packed;
+  std::vector<int64_t> firstRow;
+  BitVector hasVaried;
   std::set<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
   std::vector<std::vector<BitVector>> live;
   DenseSet<VariableId> watched;

@@ -57,7 +57,12 @@ static std::optional<CheckResult> worstResultOf(const RepairQuestion &question, 
   CheckOptions options = checkOptionsOf(settings);
   options.review = reviews;
   options.certify = certifies;
-  if (question.kind == Goal::Kind::Satisfies && (question.property.empty() || question.property == DefaultProgress))
+  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
+  const Model &model = lowering.theModel();
+  if (question.kind == Goal::Kind::DeadlockFree
+          ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
+          : question.kind == Goal::Kind::Satisfies &&
+                (question.property.empty() || question.property == DefaultProgress))
     options.system = question.system;
   else
     options.goal = Goal{question.kind, {}, {question.system, {}}, {}, {question.property, {}}, {}, {}, {}};
@@ -96,14 +101,15 @@ static void addForbidden(const TemporalFormula &formula, bool isPositive, const 
       addForbidden(*part, isPositive != (formula.op == Op::Not), model, actions);
 }
 
-/// The last two steps of a component between which another one has changed what the first of them had looked at.
+/// The last two steps of a component between which another one has changed what the first of them had looked at. The
+/// second one changes something, or fails.
 static std::optional<std::string> describeRace(ArrayRef<Counterexample::Step> trace) {
   auto changes = [](const Counterexample::Step &step, StringRef shared) {
     return any_of(step.values, [&](const Valuation &value) { return isLabelPrefix(shared, value.variable); });
   };
   for (size_t second = trace.size(); second-- > 0;)
-    for (size_t first = second;
-         first-- > 0 && trace[second].movers.size() > 1 && changes(trace[second], trace[second].movers[1]);) {
+    for (size_t first = second; first-- > 0 && trace[second].movers.size() > 1 &&
+                                (second + 1 == trace.size() || changes(trace[second], trace[second].movers[1]));) {
       StringRef who = trace[second].movers.front();
       if (trace[first].movers.size() < 2 || trace[first].movers.front() != who)
         continue;
@@ -233,6 +239,7 @@ private:
   };
   struct Baseline {
     std::unique_ptr<StateSpace> space;
+    std::set<std::string> varying;
     DenseSet<LabelId> loose; ///< One does them alone, although others with the same word are done together.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors; ///< By the work and what is avoided.
   };
@@ -252,7 +259,7 @@ private:
     size_t loose = 0; ///< Those of the baseline that still have no partner.
     int familiarity = 0;
     unsigned weight = 0;
-    bool isAbduced = false;
+    bool isAbduced = false, changesValues = false;
     bool doesHarm = false; ///< The system can get stuck, wholly or in part, as it could not before.
 
     bool isEvasive = false; ///< It changes who takes part, or values, which an observer is there to judge.
@@ -389,6 +396,8 @@ private:
       if (auto fresh = isNew ? spaceFor(system, "", original.lowering()) : nullptr) {
         entry->second = behaviorOf(*fresh, effort, budget, {avoided.begin(), avoided.end()});
         work += fresh->work;
+        for (const std::string &variable : fresh->varying())
+          before->varying.insert(variable);
       }
       return entry->second;
     };
@@ -424,6 +433,13 @@ private:
       candidate.repair.costs.push_back("a run can now end without this: " +
                                        describeActions(to_vector(limited), *space->labels));
     }
+    // A counter that does not count can no longer go wrong.
+    if (candidate.changesValues && after.isComplete && !space->isSampled)
+      for (std::vector<std::string> varying = space->varying(); const std::string &variable : before->varying)
+        if (!is_contained(varying, variable)) {
+          candidate.repair.counts = false;
+          candidate.repair.costs.push_back(variable + " no longer changes");
+        }
     candidate.repair.isCompared &= change.isCertain;
     if (system == question.system && (candidate.repair.counts || effort > ShortWork))
       candidate.repair.runs = compareRuns(*before->space, *space);
@@ -584,6 +600,9 @@ private:
     return edit.kind == EditKind::Recast || (edit.changesValues && original.theModel().findObserver(question.property));
   }
 
+  /// With a second edit to help it, one of values can bend the numbers until any test passes.
+  bool standsAlone(const ModelEdit &edit) const { return isEvasive(edit) || edit.changesValues; }
+
   /// The best that is proved and counts, after proveSurvivors.
   const Candidate *best() const {
     return result.repairs.empty()
@@ -613,6 +632,7 @@ private:
                                      ? first.offset
                                      : 0);
     child.weight = parent.weight + edit.weight();
+    child.changesValues = edit.changesValues || parent.changesValues;
     child.isAbduced = edit.isAbduced || parent.isAbduced;
     child.isEvasive = parent.isEvasive || isEvasive(edit);
     child.digits = count_if(child.repair.text, [](char c) { return isDigit(c) && c != '0'; });
@@ -669,7 +689,7 @@ private:
           (!parent.repair.changes.empty() && edit.kind > EditKind::Widen))
         break;
       if ((options.allows && !options.allows(edit)) ||
-          (parent.weight > 0 && (isEvasive(edit) || (best() && !restricts(kind) && kind != EditKind::Widen))))
+          (parent.weight > 0 && (standsAlone(edit) || (best() && !restricts(kind) && kind != EditKind::Widen))))
         continue;
       if (run && edit.probe) {
         auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text});
@@ -687,7 +707,7 @@ private:
         result.suspects.insert(base.text().take_front(edit.changes.front().offset).count('\n') + 1);
       if (!depth)
         assess(survivors.emplace_back(childOf(parent, edit, version)), *version.lowering());
-      else if (*depth > 0 && !isEvasive(edit) && edit.kind <= EditKind::Widen)
+      else if (*depth > 0 && !standsAlone(edit) && edit.kind <= EditKind::Widen)
         closer.emplace_back(childOf(parent, edit, version)).depth = *depth;
       work += version.work;
     }

@@ -31,6 +31,9 @@ public:
   /// How many places in the texts of components no state has been at so far.
   virtual size_t unvisited() const { return 0; }
 
+  /// The variables that have had several values so far, where all values are tried.
+  virtual std::vector<std::string> varying() const { return {}; }
+
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
   llvm::DenseSet<LabelId> blocked;            ///< A process has no step for it, or the observer never allows it.
