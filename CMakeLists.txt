@@ -97,6 +97,12 @@ endfunction()
 add_subdirectory(lib)
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
 add_subdirectory(tools/tenon)
+# Cluster is not among TENON_LIBRARIES, so that nothing else needs MPI.
+find_package(MPI QUIET COMPONENTS C)
+if(MPI_FOUND)
+  add_subdirectory(lib/Cluster)
+  add_subdirectory(tools/tenon-mpi)
+endif()
 if(BUILD_TESTING)
   enable_testing()
   add_subdirectory(tools/tenon-opt)
@@ -110,7 +116,7 @@ file(GENERATE OUTPUT compile_flags.txt CONTENT "-xc++
 -I${PROJECT_SOURCE_DIR}/include
 -I${PROJECT_BINARY_DIR}/include
 -I${PROJECT_SOURCE_DIR}/test/unit
--isystem$<JOIN:${LLVM_INCLUDE_DIRS};$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>,\n-isystem>
+-isystem$<JOIN:${LLVM_INCLUDE_DIRS};${MPI_C_INCLUDE_DIRS};$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>,\n-isystem>
 ")
 
 # The texts of an installation are those of the repository.

@@ -13,9 +13,17 @@ namespace {
 constexpr uint64_t DirectStates = uint64_t(1) << 20;
 constexpr uint64_t ComposedStates = uint64_t(1) << 19;
 
-void decideDirectly(SafetyAnswer &answer, const Network &network, const SafetyOptions &options, const Budget &budget) {
+void decideDirectly(SafetyAnswer &answer, const Network &network, const SafetyOptions &options,
+                    const SafetyEngine &engine, const Budget &budget) {
   answer.method = SafetyMethod::Direct;
-  answer.search = searchSafety(network, options, budget);
+  if (!engine.sharedSearch) {
+    answer.search = searchSafety(network, options, budget);
+    return;
+  }
+  answer.search = engine.sharedSearch(network, options, budget);
+  constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.
+  answer.exceedsOneProcess = answer.search.limit == Budget::Limit::Memory ||
+                             !budget.allows(LivenessFactor * answer.search.statistics.storageBytes);
 }
 
 /// False if the method does not apply.
@@ -32,10 +40,11 @@ bool decideCompositionally(SafetyAnswer &answer, const Network &network, const S
 }
 
 /// What an unfinished direct search has found stays: its traces are shortest.
-void decideInStages(SafetyAnswer &answer, const Network &network, const SafetyOptions &options, const Budget &budget) {
+void decideInStages(SafetyAnswer &answer, const Network &network, const SafetyOptions &options,
+                    const SafetyEngine &engine, const Budget &budget) {
   SafetyOptions limited = options;
   limited.maxStates = DirectStates;
-  decideDirectly(answer, network, limited, budget);
+  decideDirectly(answer, network, limited, engine, budget);
   if (answer.search.limit != Budget::Limit::States)
     return;
   std::optional<SafetySearch::Finding> error = std::move(answer.search.error);
@@ -52,7 +61,7 @@ void decideInStages(SafetyAnswer &answer, const Network &network, const SafetyOp
       answer.search.deadlock = std::move(deadlock);
     return;
   }
-  decideDirectly(answer, network, options, budget);
+  decideDirectly(answer, network, options, engine, budget);
 }
 
 } // namespace
@@ -69,10 +78,10 @@ SafetyAnswer decideSafety(const Network &network, SafetyOptions options, const S
   SafetyAnswer answer;
   switch (engine.method) {
   case SafetyMethod::Auto:
-    decideInStages(answer, network, options, budget);
+    decideInStages(answer, network, options, engine, budget);
     break;
   case SafetyMethod::Direct:
-    decideDirectly(answer, network, options, budget);
+    decideDirectly(answer, network, options, engine, budget);
     break;
   case SafetyMethod::Reduced: {
     ReducedSearch search = searchReduced(network, options, budget, engine.reductions);
@@ -83,7 +92,7 @@ SafetyAnswer decideSafety(const Network &network, SafetyOptions options, const S
   }
   case SafetyMethod::Compositional:
     if (!decideCompositionally(answer, network, options, budget))
-      decideDirectly(answer, network, options, budget);
+      decideDirectly(answer, network, options, engine, budget);
     break;
   }
   return answer;

@@ -43,9 +43,9 @@ UNSTABLE = [
 
 # Commands that install, build, publish or start something else. Only these may be marked `not-run`.
 UNRUNNABLE = {"apt-get", "apt", "sudo", "docker", "podman", "npm", "npx", "code", "dpkg", "debootstrap", "cmake", "cpack",
-              "ninja", "pre-commit"}
+              "ninja", "pre-commit", "mpirun", "srun"}
 # The first words that `./dev` keeps for itself: it runs tenon with all others.
-DEV_WORDS = {"build", "test", "bench", "sanitize", "fuzz", "format", "lint", "package", "help"}
+DEV_WORDS = {"build", "test", "bench", "sanitize", "fuzz", "format", "lint", "package", "mpi", "help"}
 EXIT_CODES = {"violated": 1, "wrong": 2, "unknown": 3}
 ATTRIBUTES = {"console": {"not-run", "needs"}, "sh": {"not-run", "needs"}, "text": set(), "json": {"fragment", "file"},
               "yaml": {"file"}, "ebnf": set(),

@@ -1,7 +1,12 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-add_executable(tenon ${sources})
-target_link_libraries(tenon PRIVATE tenonOptions ${TENON_LIBRARIES})
-tenon_compile_together(tenon)
+list(FILTER sources EXCLUDE REGEX "/main[.]cpp$")
+# tenon-mpi uses these, too.
+add_library(tenonCommands OBJECT ${sources})
+target_link_libraries(tenonCommands PUBLIC tenonOptions ${TENON_LIBRARIES})
+tenon_compile_together(tenonCommands)
+tenon_optimize(tenonCommands g)
+add_executable(tenon main.cpp)
+target_link_libraries(tenon PRIVATE tenonCommands)
 tenon_optimize(tenon g)
 # This file names the commit, and is compiled again after each.
 set_source_files_properties(Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -9,7 +14,7 @@ set_source_files_properties(Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT TENON_SANITIZE)
   target_link_options(tenon PRIVATE -static-libstdc++ -static-libgcc -no-pie)
 endif()
-add_dependencies(tenon tenonRevision)
+add_dependencies(tenonCommands tenonRevision)
 
 # Manual pages and completions: the program writes them as soon as it is linked, so that it can be installed then.
 set(manual_dir ${CMAKE_CURRENT_BINARY_DIR}/manual)

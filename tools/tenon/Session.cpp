@@ -23,7 +23,8 @@ namespace tenon::driver {
 
 namespace {
 
-/// A line on the terminal that shows how far a long run is; nothing in the first second.
+/// A line on the terminal that shows how far a long run is; nothing in the first second. A log gets whole lines, at
+/// intervals that grow to a minute.
 class ProgressLine {
 public:
   void show(const SearchProgress &p) {
@@ -43,16 +44,18 @@ private:
   double elapsed() const { return std::chrono::duration<double>(last - begin).count(); }
   bool isDue() {
     auto now = Budget::Clock::now();
-    if (now - last < std::chrono::milliseconds(200))
+    if (now - last < std::chrono::duration<double>(isTerminal ? 0.2 : std::clamp(elapsed() / 4, 1.0, 60.0)))
       return false;
     last = now;
     return true;
   }
-  static void print(const Twine &text) {
-    errs() << "\r\033[K" << text << formatv(", {0:F2} GiB", Budget::residentBytes() / 1073741824.0);
+  void print(const Twine &text) const {
+    errs() << (isTerminal ? "\r\033[K" : "tenon: ") << text
+           << formatv(", {0:F2} GiB", Budget::residentBytes() / 1073741824.0) << (isTerminal ? "" : "\n");
     errs().flush();
   }
 
+  bool isTerminal = sys::Process::StandardErrIsDisplayed();
   Time begin = Budget::Clock::now();
   Time last = begin + std::chrono::milliseconds(800);
 };
@@ -73,10 +76,17 @@ static void clearProgressLine() {
     errs() << "\r\033[K";
 }
 
-/// Most of the machine's memory, so that a run ends with a verdict of its own rather than the kernel's.
-static double defaultMaxMemory() {
+void Session::logProgress(void (*watch)(const SearchProgress &)) {
+  limits.onProgress = [this, watch, line = ProgressLine()](const SearchProgress &p) mutable {
+    watch(p);
+    if (!settings.quiet)
+      line.show(p);
+  };
+}
+
+double defaultMaxMemory(size_t grantedBytes) {
   double pages = static_cast<double>(sysconf(_SC_PHYS_PAGES)), size = static_cast<double>(sysconf(_SC_PAGESIZE));
-  return pages * size * 0.85 / 1073741824.0;
+  return std::min(pages * size, static_cast<double>(grantedBytes)) * 0.85 / 1073741824.0;
 }
 
 Session::Session(const Options &options) : settings(options), known(options) {

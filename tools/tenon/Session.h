@@ -13,6 +13,8 @@
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"
 
+#include <csignal>
+
 namespace tenon::driver {
 
 /// Options, budget and clock of one run of the tool.
@@ -28,6 +30,10 @@ public:
   double seconds() const;
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }
+  /// Shows the progress of searches also where standard error is no terminal, and passes it on to `watch`.
+  void logProgress(void (*watch)(const SearchProgress &));
+  /// Called by the supervisor as soon as an ending signal has come; may be null.
+  void (*onInterrupt)() = nullptr;
 
   /// Parses and analyzes one file into `frontend`; null, with the diagnostics printed, if that fails.
   /// The values of -D are for the model; a file beside it goes without. `labels` is as in SemaOptions.
@@ -59,6 +65,12 @@ private:
   Budget::Clock::time_point start = Budget::Clock::now();
 };
 
+/// Most of the machine's memory or of `grantedBytes`, in GiB, so that a run ends with a verdict of its own rather than
+/// the kernel's.
+double defaultMaxMemory(size_t grantedBytes = SIZE_MAX);
+
+/// SIGINT and SIGTERM.
+sigset_t endingSignals();
 /// Runs a command and ends the process, also if the command does not notice an interrupt or a limit.
 [[noreturn]] void supervise(Session &session, ExitCode (*command)(Session &));
 

@@ -39,7 +39,7 @@ constexpr size_t ReserveBytes = size_t(4) << 20;
 
 } // namespace
 
-static sigset_t endingSignals() {
+sigset_t endingSignals() {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGINT);
@@ -136,6 +136,8 @@ static bool awaitSignal() {
 [[noreturn]] static void interrupt(Session &session) {
   constexpr double AtOnceSeconds = 0.25, BytesFreedInSecond = 4e9;
   constexpr unsigned SecondsToReport = 2;
+  if (session.onInterrupt)
+    session.onInterrupt();
   session.cancel();
   double begin = session.seconds();
   std::chrono::duration<double> patience(0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond);

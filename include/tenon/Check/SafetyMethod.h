@@ -25,6 +25,8 @@ struct SafetyEngine {
   Reductions reductions; ///< For Reduced.
   unsigned jobs = 1;
   bool compress = true; ///< See SafetyOptions.
+  /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
+  std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
 };
 
 /// What a search found, and how.
@@ -32,6 +34,8 @@ struct SafetyAnswer {
   SafetySearch search;
   SafetyMethod method = SafetyMethod::Direct; ///< That of the last search; never Auto.
   std::vector<std::string> notes; ///< For the user: which reductions were used, why a method does not apply.
+  /// The search was shared, and this process alone has no room for a search of the same states for liveness.
+  bool exceedsOneProcess = false;
 };
 
 /// Decides by the engine's method. A method that does not apply to the network is replaced by the direct one, and a

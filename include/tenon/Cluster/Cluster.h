@@ -1,0 +1,42 @@
+//===- tenon/Cluster/Cluster.h - The direct search on many machines -------===//
+//
+// Each state belongs to one rank, by its hash, and all ranks work on one level. Only rank 0 knows the model; it sends
+// the others the network of each search.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CLUSTER_CLUSTER_H
+#define TENON_CLUSTER_CLUSTER_H
+
+#include "tenon/Cluster/Ranks.h"
+#include "tenon/Lts/Compose.h"
+
+namespace tenon {
+
+/// What one rank has done in a search.
+struct RankShare {
+  uint64_t states = 0, transitions = 0;
+  uint64_t sentBytes = 0, storageBytes = 0, peakBytes = 0;
+  double tableLoad = 0;
+  Budget::Limit limit = Budget::Limit::None; ///< What has stopped this rank, and with it all others.
+};
+
+struct ClusterSearch {
+  SafetySearch search;
+  std::vector<RankShare> shares; ///< By rank.
+};
+
+/// For rank 0: the findings and counts of searchSafety(), from a search by all ranks. A rank takes the space of
+/// searchSafety() without compression for its share of the states, and works with one thread. Each transition sends one
+/// state vector; a trace sends those of the levels before its end once more.
+ClusterSearch searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options, const Budget &budget);
+
+/// For the other ranks: waits for the next search and takes part in it. False if they were dismissed instead.
+bool serveSearch(Ranks &ranks, const Budget &budget);
+
+/// For rank 0: there will be no more searches.
+void dismissRanks(Ranks &ranks);
+
+} // namespace tenon
+
+#endif // TENON_CLUSTER_CLUSTER_H

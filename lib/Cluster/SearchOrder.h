@@ -1,0 +1,21 @@
+//===- SearchOrder.h - What rank 0 asks of the others ---------------------===//
+
+#ifndef TENON_LIB_CLUSTER_SEARCHORDER_H
+#define TENON_LIB_CLUSTER_SEARCHORDER_H
+
+#include "tenon/Lts/Compose.h"
+
+namespace tenon::detail {
+
+struct SearchOrder {
+  Network network;
+  SafetyOptions options;
+};
+
+/// Labels and states keep their numbers, so that all ranks pack a state in the same way. Names are left out.
+std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options);
+SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words);
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CLUSTER_SEARCHORDER_H

@@ -1,0 +1,174 @@
+//===- main.cpp - tenon check under mpirun --------------------------------===//
+//
+// Rank 0 is `tenon check` with another direct search. The other ranks read no file and only take part in searches.
+//
+//===----------------------------------------------------------------------===//
+
+#include "../tenon/Session.h"
+
+#include "tenon/Cluster/Cluster.h"
+#include "tenon/Support/SystemLimits.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+#include <bit>
+#include <cinttypes>
+#include <csignal>
+#include <latch>
+#include <unistd.h>
+
+using namespace llvm;
+using namespace tenon;
+using namespace tenon::driver;
+
+namespace {
+
+/// What the handlers need, which get no arguments.
+struct MpiJob {
+  std::unique_ptr<Ranks> ranks;
+  unsigned rank = 0;
+  std::atomic<uint64_t> states{0}, depth{0};
+  std::atomic<bool> isTogether{false}, hasWarned{false};
+  std::latch isChecked{1}, hasLeft{1};
+} job;
+
+constexpr double BytesInGiB = 1 << 30;
+
+} // namespace
+
+static void keepPosition(const SearchProgress &progress) {
+  job.states = progress.states;
+  job.depth = progress.depth;
+}
+
+/// It allocates nothing, since memory may have run out.
+static void tellPosition(const char *event) {
+  std::fprintf(stderr, "tenon: rank %u %s; the search was at depth %" PRIu64 " with %" PRIu64 " states\n", job.rank,
+               event, job.depth.load(), job.states.load());
+}
+
+/// Where a rank dies, the launcher names it and sends the others SIGTERM, shortly before it kills them. Two ranks tell
+/// how far the search was, because one of them may be the dead one.
+static void tellOfInterrupt() {
+  if (job.rank < 2)
+    tellPosition("was told to stop");
+}
+
+/// The ranks of a machine share most of its memory, unless the command line says what each may use.
+static double memoryOfRank(double givenGiB) {
+  std::vector<uint64_t> given{std::bit_cast<uint64_t>(givenGiB)};
+  job.ranks->broadcast(given);
+  if (given.front() != 0)
+    return std::bit_cast<double>(given.front());
+  return defaultMaxMemory(systemLimits().container) / job.ranks->countOnThisMachine();
+}
+
+[[noreturn]] static void runOutOfMemory() {
+  tellPosition("ran out of memory");
+  _exit(static_cast<int>(ExitCode::Undecided));
+}
+
+/// Only rank 0 has an exit code to tell: another one that failed would have it killed before it has written all.
+[[noreturn]] static void serve(const sigset_t &signals) {
+  Budget budget;
+  budget.setMaxMemory(memoryOfRank(0));
+  budget.onProgress = keepPosition;
+  std::set_new_handler(runOutOfMemory);
+  install_bad_alloc_error_handler([](void *, const char *, bool) { runOutOfMemory(); });
+  std::thread listener([&] {
+    int signal = 0;
+    sigwait(&signals, &signal);
+    tellOfInterrupt();
+    budget.cancel();
+  });
+  while (serveSearch(*job.ranks, budget)) {
+  }
+  job.ranks.reset();
+  _exit(0);
+}
+
+static void tellShares(const Session &session, const ClusterSearch &found, StringRef system) {
+  bool isTold = false;
+  for (auto [rank, share] : enumerate(found.shares)) {
+    double gib = static_cast<double>(share.peakBytes) / BytesInGiB;
+    if (session.options().verbose)
+      errs() << formatv("tenon: {0}: rank {1} has {2} states, sent {3} bytes, used {4:F2} GiB\n", system, rank,
+                        share.states, share.sentBytes, gib);
+    bool isFull = share.limit == Budget::Limit::Memory;
+    if ((isFull || share.limit == Budget::Limit::Cancelled) && !std::exchange(isTold, true))
+      session.undecided(formatv("rank {0} {1} at depth {2}, with {3} of {4} states in {5:F2} GiB", rank,
+                                isFull ? "ran out of memory" : "was interrupted", found.search.statistics.depth,
+                                share.states, job.states.load(), gib),
+                        system);
+  }
+}
+
+static SafetySearch searchTogether(Session &session, const Network &network, const SafetyOptions &options,
+                                   const Budget &budget) {
+  job.isTogether = true;
+  ClusterSearch found = searchOnCluster(*job.ranks, network, options, budget);
+  job.isTogether = job.hasWarned = false;
+  tellShares(session, found, network.name);
+  if (found.search.limit == Budget::Limit::Cancelled)
+    session.cancel();
+  return std::move(found.search);
+}
+
+static void watchSearch(const SearchProgress &progress) {
+  constexpr uint64_t ManyStates = 1'000'000;
+  keepPosition(progress);
+  if (progress.states > ManyStates && !job.isTogether && !job.hasWarned.exchange(true))
+    errs() << "tenon: warning: rank 0 does this search alone; the ranks share only direct searches for deadlock and "
+              "safety\n";
+}
+
+static void leaveJob() {
+  dismissRanks(*job.ranks);
+  job.ranks.reset();
+}
+
+static ExitCode checkAndLeave(Session &session) {
+  ExitCode code = runCheck(session);
+  job.isChecked.count_down();
+  job.hasLeft.wait();
+  return code;
+}
+
+/// The supervisor ends the process. It gets a thread of its own, because MPI has to be left by the one that joined it.
+static void lead(Options &options) {
+  options.maxMemory = memoryOfRank(options.maxMemory);
+  if (options.engine.method == SafetyMethod::Auto)
+    options.engine.method = SafetyMethod::Direct;
+  Session session(options);
+  options.engine.sharedSearch = std::bind_front(searchTogether, std::ref(session));
+  session.logProgress(watchSearch);
+  session.onInterrupt = tellOfInterrupt;
+  std::jthread supervisor([&] { supervise(session, checkAndLeave); });
+  job.isChecked.wait();
+  leaveJob();
+  job.hasLeft.count_down();
+}
+
+int main(int argc, char **argv) {
+  std::signal(SIGPIPE, SIG_IGN);
+  sigset_t signals = endingSignals();
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr); // The threads of MPI must not take them.
+  job.ranks = std::make_unique<Ranks>();
+  job.rank = job.ranks->own();
+  if (job.rank != 0)
+    serve(signals);
+  // After the help or a mistake in the command line, the others still wait for their limit and for an order.
+  std::atexit([] {
+    memoryOfRank(0);
+    leaveJob();
+  });
+  int exitCode = 0;
+  std::optional<Options> options = parseCommandLine(argc, argv, exitCode);
+  if (!options)
+    return exitCode;
+  if (options->command != Command::Check) {
+    errs() << "tenon: tenon-mpi has only the command 'check'; the others are those of 'tenon'\n";
+    return static_cast<int>(ExitCode::BadInput);
+  }
+  lead(*options);
+}
