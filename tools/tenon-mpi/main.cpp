@@ -93,9 +93,10 @@ static void tellShares(const Session &session, const ClusterSearch &found, Strin
     double gib = static_cast<double>(share.peakBytes) / BytesInGiB;
     if (session.options().verbose)
       errs() << formatv("tenon: {0}: rank {1} has {2} states, sent {3} bytes, used {4:F2} GiB\n", system, rank,
-                        share.states, share.sentBytes, gib);
+                        share.states, share.sentBytes, gib)
+                    .str();
     bool isFull = share.limit == Budget::Limit::Memory;
-    if ((isFull || share.limit == Budget::Limit::Cancelled) && !std::exchange(isTold, true))
+    if ((isFull || (rank != 0 && share.limit == Budget::Limit::Cancelled)) && !std::exchange(isTold, true))
       session.undecided(formatv("rank {0} {1} at depth {2}, with {3} of {4} states in {5:F2} GiB", rank,
                                 isFull ? "ran out of memory" : "was interrupted", found.search.statistics.depth,
                                 share.states, job.states.load(), gib),
@@ -109,8 +110,8 @@ static SafetySearch searchTogether(Session &session, const Network &network, con
   ClusterSearch found = searchOnCluster(*job.ranks, network, options, budget);
   job.isTogether = job.hasWarned = false;
   tellShares(session, found, network.name);
-  if (found.search.limit == Budget::Limit::Cancelled)
-    session.cancel();
+  if (found.search.limit == Budget::Limit::Cancelled && budget.exceeded() != Budget::Limit::Cancelled)
+    session.cancel(); // Another rank got the signal.
   return std::move(found.search);
 }
 
