@@ -137,7 +137,9 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
     return;
   }
   SafetyEngine engine = options.engine;
-  bool isExplored = known && known->method == SafetyMethod::Direct;
+  bool isExplored = known && known->method == SafetyMethod::Direct && !known->exceedsOneProcess;
+  if (known && known->exceedsOneProcess)
+    engine.method = SafetyMethod::Auto;
   if (isExplored && !known->search.deadlock)
     engine.method = SafetyMethod::Direct;
   // The default test alone is no reason to explore a product that was left alone so far.
