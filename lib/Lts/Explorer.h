@@ -37,7 +37,8 @@ enum class Visit {
 ///   bool levelDone()
 ///     when all states of a level have been expanded; false stops the search. No thread works meanwhile.
 ///
-/// With one job, states are numbered in the order of the search, and expanded in this order.
+/// With one job, states are numbered in the order of the search, and expanded in this order. With a CompactStore, s is
+/// a key, and only the present level can be read.
 template <typename Store> class Explorer {
 public:
   static constexpr unsigned Words = Store::VectorWords;
@@ -45,7 +46,7 @@ public:
   using Reader = typename Store::Worker;
 
   Explorer(const Product &source, const Budget &limits, unsigned jobCount)
-      : product(source), budget(limits), states(source.words(), jobCount) {
+      : product(source), budget(limits), states(makeStore(source, jobCount)) {
     for (unsigned k = 0; k < jobCount; ++k)
       workers.emplace_back(*this, k);
     bounds.assign(jobCount, 0);
@@ -57,7 +58,7 @@ public:
   const Product &theProduct() const { return product; }
   unsigned jobs() const { return workers.size(); }
   /// Number of levels begun, and the states of one.
-  size_t levelCount() const { return bounds.size() / jobs() - 1; }
+  size_t levelCount() const { return firstLevel + bounds.size() / jobs() - 1; }
   size_t levelSize(size_t level) const {
     size_t total = 0;
     for (unsigned k = 0; k < jobs(); ++k)
@@ -71,8 +72,19 @@ public:
   template <typename Body> void forEachOfLevel(size_t level, Body body);
 
 private:
+  static constexpr bool Forgets = requires { &Store::forget; };
+  static Store makeStore(const Product &source, unsigned jobCount) {
+    if constexpr (Forgets)
+      return Store(source, jobCount);
+    else
+      return Store(source.words(), jobCount);
+  }
   /// Successors wait for this many others before they are looked up, so that memory is read ahead.
-  static constexpr size_t BatchSize = 128;
+  size_t batchSize() const {
+    if constexpr (Forgets)
+      return states.batchSize();
+    return 128;
+  }
   static constexpr size_t CheckInterval = 4096;
   /// Smaller levels are left to one thread.
   static constexpr size_t LevelForMany = 512;
@@ -89,13 +101,13 @@ private:
     size_t staged = 0; ///< So many successors in the buffer are prepared for insertion.
     bool mustFlush = false;
     unsigned owner = 0; ///< The block being worked on: positions in the arena of `owner`.
-    size_t next = 0, blockEnd = 0;
+    size_t blockBegin = 0, next = 0, blockEnd = 0;
     uint64_t transitions = 0;
     uint64_t expansions = 0;
   };
   enum class Phase { Level, Grow, Done };
 
-  size_t levelBegin(size_t level, unsigned worker) const { return bounds[level * jobs() + worker]; }
+  size_t levelBegin(size_t level, unsigned worker) const { return bounds[(level - firstLevel) * jobs() + worker]; }
   size_t levelEnd(size_t level, unsigned worker) const { return levelBegin(level + 1, worker); }
   uint64_t transitionCount() const {
     uint64_t total = 0;
@@ -127,7 +139,7 @@ private:
   }
   void growShare(unsigned worker) {
     if (!states.growShare(worker, budget))
-      halt(budget.exceeded());
+      halt(budget.causeOfFailure());
   }
 
   const Product &product;
@@ -137,11 +149,12 @@ private:
   unsigned threadCount = 1; ///< The system may start fewer threads than there are workers.
   /// Positions in the arenas, one for each worker: where each level begins, and where the last one ends.
   std::vector<size_t> bounds;
+  size_t firstLevel = 0; ///< The levels before it are forgotten.
   size_t levelTotal = 0, blockSize = 1;
   alignas(64) std::atomic<size_t> cursor{0}; ///< How much of the level has been taken.
   alignas(64) std::atomic<bool> stopped{false};
   std::atomic<Budget::Limit> limit{Budget::Limit::None};
-  bool endedByVisitor = false;
+  std::atomic<bool> endedByVisitor{false};
   uint64_t statesBefore = 0, transitionsBefore = 0; ///< When the level began.
   Phase phase = Phase::Level;
 };
@@ -157,12 +170,17 @@ template <typename Store> SearchStatistics Explorer<Store>::statistics() const {
 }
 
 template <typename Store> void Explorer<Store>::beginLevel() {
+  if constexpr (Forgets) {
+    states.beginLevel();
+    firstLevel = levelCount();
+    bounds.erase(bounds.begin(), bounds.end() - jobs());
+  }
   for (unsigned k = 0; k < jobs(); ++k)
     bounds.push_back(states.states().size(k));
   levelTotal = levelSize(levelCount() - 1);
   statesBefore = states.states().size();
   transitionsBefore = transitionCount();
-  blockSize = jobs() == 1 ? levelTotal : std::clamp<size_t>(levelTotal / (jobs() * 8), 64, 4096);
+  blockSize = std::clamp<size_t>(levelTotal / (jobs() * 8), 64, 4096);
   cursor.store(0, std::memory_order_relaxed);
 }
 
@@ -179,7 +197,7 @@ template <typename Store> bool Explorer<Store>::takeBlock(Worker &w) {
     if (!cursor.compare_exchange_weak(begin, begin + last - first, std::memory_order_relaxed))
       continue;
     w.owner = owner;
-    w.next = first;
+    w.blockBegin = w.next = first;
     w.blockEnd = last;
     return true;
   }
@@ -193,7 +211,7 @@ template <typename Store> template <typename Visitor> bool Explorer<Store>::sett
       return raise(room);
     w.staged = w.buffer.size();
   }
-  if (w.buffer.size() < BatchSize && !w.mustFlush)
+  if (w.buffer.size() < batchSize() && !w.mustFlush)
     return true;
   Room room = w.states.flush(w.buffer, budget,
                              [&](Action action, StateId target) { visitor.transition(w.number, action, target); });
@@ -217,7 +235,10 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       if (Budget::Limit reached = budget.exceeded(); reached != Budget::Limit::None)
         return halt(reached);
     }
-    StateId s = states.states().state(w.owner, w.next++);
+    auto s = states.states().state(w.owner, w.next++);
+    if constexpr (Forgets)
+      if (w.next == w.blockEnd)
+        states.forget(w.owner, w.blockBegin, w.blockEnd);
     const uint64_t *vector = w.states.load(s);
     size_t first = w.buffer.size();
     w.transitions += w.expander.expand(vector, w.buffer);
@@ -351,9 +372,6 @@ struct ExplorerOptions {
   unsigned jobs = 1;
   bool compress = true;
 };
-
-/// From this length on, in words, vectors are compressed: shorter ones have too little in common to pay for it.
-constexpr unsigned CompressFrom = 5;
 
 /// Calls `body` with an explorer of the product: its kind of store depends on the length of the vectors.
 template <typename Body>

@@ -2,12 +2,10 @@
 
 #include "tenon/Lts/Compose.h"
 
+#include "CompactStore.h"
 #include "Explorer.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/xxhash.h"
-
-#include <limits>
 
 namespace tenon {
 
@@ -15,316 +13,270 @@ using namespace detail;
 
 namespace {
 
-/// Where a violation happens: `state` deadlocks, or moves to ERROR by `action`. In a nondeterministic product one of
-/// several states of the level may have the least trace.
-struct Sighting {
-  size_t level = 0;
-  std::vector<StateId> states;
-  explicit operator bool() const { return !states.empty(); }
-};
+constexpr size_t NotSighted = SIZE_MAX;
+
+/// The least action to ERROR among the successors from `first` on.
+std::optional<Action> leastErrorAction(const SuccessorBuffer &successors, size_t first) {
+  for (size_t i = first; i < successors.size(); ++i)
+    if (successors.isError(i))
+      return successors.action(i);
+  return std::nullopt;
+}
 
 template <typename Explorer> class SafetyVisitor {
 public:
   SafetyVisitor(const SafetyOptions &wanted, Explorer &owner)
-      : product(owner.theProduct()), options(wanted), explorer(owner), canError(wanted.wantError && product.hasError()),
-        found(owner.jobs()) {}
+      : product(owner.theProduct()), options(wanted), explorer(owner),
+        canError(wanted.wantError && product.hasError()) {}
 
-  Visit expanded(unsigned worker, StateId s, const uint64_t *vector, const SuccessorBuffer &successors, size_t first);
+  Visit expanded(unsigned, uint64_t, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
+    if (successors.size() == first && awaitsDeadlock() && !product.mayRest(vector))
+      deadlock = explorer.levelCount() - 1;
+    if (awaitsError() && leastErrorAction(successors, first))
+      error = explorer.levelCount() - 1;
+    if (!isSettled())
+      return Visit::Continue;
+    return awaitsDeadlock() ? Visit::Discard : Visit::Stop;
+  }
   void transition(unsigned, Action, StateId) {}
-  bool levelDone();
-  /// Takes over what the threads have found in a level.
-  void collect();
+  bool levelDone() {
+    if (isSettled())
+      return false;
+    isTooLarge = options.maxStates != 0 && explorer.store().states().size() > options.maxStates;
+    return !isTooLarge;
+  }
 
-  Sighting error, deadlock;
+  /// The first levels in which a state moves to ERROR, and in which one deadlocks.
+  std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
   bool isTooLarge = false;
 
 private:
-  struct alignas(64) Found {
-    std::vector<StateId> errors, deadlocks;
-  };
-  /// Whether no deeper level can matter. May be asked while threads work.
+  bool awaitsError() const { return canError && error == NotSighted; }
+  bool awaitsDeadlock() const { return options.wantDeadlock && deadlock == NotSighted; }
+  /// Whether no deeper level can matter.
   bool isSettled() const {
-    bool hasError = error || errorSeen.load(std::memory_order_relaxed);
-    bool hasDeadlock = deadlock || deadlockSeen.load(std::memory_order_relaxed);
-    if (!hasError && !hasDeadlock)
-      return false;
-    return options.stopAtFirst || ((hasError || !canError) && (hasDeadlock || !options.wantDeadlock));
-  }
-  /// In a deterministic product the first of a level, in the order of the search, has the least trace.
-  bool firstIsLeast() const { return explorer.jobs() == 1 && product.isDeterministic(); }
-  void record(const Sighting &old, std::vector<StateId> &states, std::atomic<bool> &seen, StateId s) {
-    if (old || (firstIsLeast() && !states.empty()))
-      return;
-    states.push_back(s);
-    seen.store(true, std::memory_order_relaxed);
-  }
-  static void merge(Sighting &sighting, size_t level, const std::vector<StateId> &states) {
-    if (states.empty())
-      return;
-    sighting.level = level;
-    sighting.states.insert(sighting.states.end(), states.begin(), states.end());
+    return (error != NotSighted || deadlock != NotSighted) &&
+           (options.stopAtFirst || (!awaitsError() && !awaitsDeadlock()));
   }
 
   const Product &product;
   const SafetyOptions &options;
   Explorer &explorer;
   bool canError;
-  std::vector<Found> found;
-  std::atomic<bool> errorSeen{false}, deadlockSeen{false}; ///< In the present level.
 };
 
-template <typename Explorer>
-Visit SafetyVisitor<Explorer>::expanded(unsigned worker, StateId s, const uint64_t *vector,
-                                        const SuccessorBuffer &successors, size_t first) {
-  if (successors.size() == first) {
-    if (options.wantDeadlock && !product.mayRest(vector))
-      record(deadlock, found[worker].deadlocks, deadlockSeen, s);
-  } else if (canError) {
-    for (size_t i = first; i < successors.size(); ++i)
-      if (successors.isError(i)) {
-        record(error, found[worker].errors, errorSeen, s);
-        break;
-      }
-  }
-  if (!isSettled())
-    return Visit::Continue;
-  bool mayStillMatter = !firstIsLeast() || (options.wantDeadlock && !deadlock && found[worker].deadlocks.empty());
-  return mayStillMatter ? Visit::Discard : Visit::Stop;
-}
-
-template <typename Explorer> void SafetyVisitor<Explorer>::collect() {
-  size_t level = explorer.levelCount() - 1;
-  for (Found &f : found) {
-    merge(error, level, f.errors);
-    merge(deadlock, level, f.deadlocks);
-    f.errors.clear();
-    f.deadlocks.clear();
-  }
-  errorSeen = deadlockSeen = false;
-}
-
-template <typename Explorer> bool SafetyVisitor<Explorer>::levelDone() {
-  collect();
-  if (isSettled())
-    return false;
-  isTooLarge = options.maxStates != 0 && explorer.store().states().size() > options.maxStates;
-  return !isTooLarge;
-}
-
-/// Vectors of states, with the states' numbers.
-template <typename Explorer> class StateSet {
+/// Lets a TraceFinder read uncompressed states as it reads a CompactStore. The keys are the numbers of the states.
+class NumberedLevels {
 public:
-  explicit StateSet(Explorer &owner) : explorer(owner), reader(owner.store(), 0) {}
-  void insert(StateId s) { states[hash(reader.load(s))].push_back(s); }
-  /// May be asked by several threads, each with a reader of its own.
-  StateId find(const uint64_t *vector, typename Explorer::Reader &ownReader) const {
-    auto found = states.find(hash(vector));
-    if (found == states.end())
-      return ErrorState;
-    for (StateId s : found->second)
-      if (std::equal(vector, vector + explorer.theProduct().words(), ownReader.load(s)))
-        return s;
-    return ErrorState;
+  explicit NumberedLevels(Explorer<PlainStore<0>> &explorer) : table(explorer.store().states()) {
+    size_t numbers = 0;
+    for (unsigned k = 0; k < explorer.jobs(); ++k)
+      if (table.size(k) != 0)
+        numbers = std::max<size_t>(numbers, table.state(k, table.size(k) - 1) + 1);
+    levels.resize(numbers);
+    for (size_t level = 0; level < explorer.levelCount(); ++level)
+      explorer.forEachOfLevel(level, [&](unsigned, StateId s) { levels[s] = level; });
   }
+  struct Worker {
+    Worker(NumberedLevels &owner, unsigned) : table(owner.table), levels(owner.levels) {}
+    const uint64_t *load(uint64_t s) const { return table.vector(s); }
+    static Room stage(SuccessorBuffer &, size_t, const Budget &) { return Room::Enough; }
+    llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer) {
+      numbers.clear();
+      for (size_t i = 0; i < buffer.size(); ++i)
+        table.prefetchSlot(table.home(table.hash(buffer.vector(i))));
+      for (size_t i = 0; i < buffer.size(); ++i)
+        if (!buffer.isError(i))
+          numbers.push_back(table.find(buffer.vector(i)));
+      buffer.clear();
+      return numbers;
+    }
+    void take(llvm::ArrayRef<uint64_t> states, size_t level, uint8_t *isTaken) {
+      for (uint64_t s : states)
+        *isTaken++ = s != ErrorState && levels[s] == level && std::exchange(levels[s], 0);
+    }
+    const StateTable<0> &table;
+    std::vector<uint32_t> &levels;
+    std::vector<uint64_t> numbers;
+  };
 
 private:
-  /// Two values are reserved by DenseMap.
-  uint64_t hash(const uint64_t *vector) const {
-    return llvm::xxh3_64bits(llvm::ArrayRef<uint8_t>(reinterpret_cast<const uint8_t *>(vector),
-                                                     explorer.theProduct().words() * sizeof(uint64_t))) >>
-           2;
-  }
-  Explorer &explorer;
-  typename Explorer::Reader reader;
-  llvm::DenseMap<uint64_t, llvm::SmallVector<StateId, 1>> states;
+  const StateTable<0> &table;
+  std::vector<uint32_t> levels;
 };
 
-/// Reconstructs the least among the shortest traces to a sighting. The search keeps no links to parents: the
-/// levels are walked back, generating the successors of a level's states again.
-template <typename Explorer> class TraceFinder {
+/// Finds the least among the shortest traces, given only the level of each state. It searches depth first in the order
+/// of actions, along the steps from one level to the next. So it comes to each state by its least trace first, and need
+/// not come again. States with the same least trace form a group and are expanded together.
+template <typename Levels, unsigned Words> class TraceFinder {
 public:
-  TraceFinder(Explorer &owner, const Budget &limits)
-      : product(owner.theProduct()), explorer(owner), budget(limits), reader(owner.store(), 0),
-        expander(owner.theProduct()), buffer(product.words()) {}
+  TraceFinder(const Product &source, Levels &known, const Budget &limits)
+      : product(source), budget(limits), reader(known, 0), expander(source), buffer(source.words()) {}
 
-  /// Nothing if the budget ends.
-  std::optional<SafetySearch::Finding> find(const Sighting &sighting, bool isError);
+  /// Fills in the findings that were sighted in these levels; false if the budget ends before.
+  bool find(size_t errorLevel, size_t deadlockLevel, SafetySearch &result);
 
 private:
-  using Vector = std::vector<uint64_t>;
-  bool collectUseful(const Sighting &sighting);
-  std::vector<Vector> leastPath(const Sighting &sighting, bool isError);
-
-  Step makeStep(const uint64_t *from, Action action, const uint64_t *to) const {
-    return {product.visible(action), product.alphabet().label(action), product.movers(from, action, to)};
-  }
-  void expand(const uint64_t *vector) {
-    buffer.clear();
-    expander.expand(vector, buffer);
-  }
-  Action leastErrorAction(const Vector &vector) {
-    expand(vector.data());
-    for (size_t i = 0; i < buffer.size(); ++i)
-      if (buffer.isError(i))
-        return buffer.action(i);
-    llvm_unreachable("the state moves to ERROR");
-  }
-  Vector vectorOf(StateId s) {
-    const uint64_t *vector = reader.load(s);
-    return Vector(vector, vector + product.words());
+  struct Node {
+    uint64_t key;
+    size_t parent;
+    Action action;
+    bool beginsGroup;
+  };
+  /// The nodes of a level that are yet to be expanded.
+  struct Range {
+    size_t next, end;
+  };
+  bool expandGroup(Range &range, size_t level, SafetySearch &result);
+  void keepNew(size_t first, size_t level);
+  SafetySearch::Finding findingAt(size_t node, std::optional<Action> toError);
+  bool isWantedFrom(size_t level) const {
+    return (error != NotSighted && error >= level) || (deadlock != NotSighted && deadlock >= level);
   }
 
   const Product &product;
-  Explorer &explorer;
   const Budget &budget;
-  typename Explorer::Reader reader;
-  Expander<Explorer::Words> expander;
+  typename Levels::Worker reader;
+  Expander<Words> expander;
   SuccessorBuffer buffer;
-  std::deque<StateSet<Explorer>> useful; ///< For each level the states from which a shortest path leads there.
+  std::vector<Node> nodes{{0, 0, TauAction, true}};
+  size_t error = NotSighted, deadlock = NotSighted, expansions = 0;
 };
 
-template <typename Explorer> bool TraceFinder<Explorer>::collectUseful(const Sighting &sighting) {
-  struct Context {
-    typename Explorer::Reader from, candidates;
-    Expander<Explorer::Words> expander;
-    SuccessorBuffer buffer;
-    std::vector<StateId> found;
-    size_t count = 0;
-  };
-  std::deque<Context> contexts;
-  for (unsigned k = 0; k < explorer.jobs(); ++k)
-    contexts.push_back({{explorer.store(), k},
-                        {explorer.store(), k},
-                        Expander<Explorer::Words>(product),
-                        SuccessorBuffer(product.words()),
-                        {},
-                        0});
-  // In a deterministic product a state of the least path is not known before the whole level is; but one will do where
-  // states are numbered in the order of the search.
-  bool firstWillDo = explorer.jobs() == 1 && product.isDeterministic();
-  useful.clear();
-  for (size_t level = 0; level <= sighting.level; ++level)
-    useful.emplace_back(explorer);
-  for (StateId s : sighting.states)
-    useful[sighting.level].insert(s);
-  std::atomic<bool> outOfBudget{false}, isFound{false};
-  for (size_t level = sighting.level; level-- > 0 && !outOfBudget;) {
-    isFound = false;
-    explorer.forEachOfLevel(level, [&](unsigned worker, StateId s) {
-      Context &c = contexts[worker];
-      if (outOfBudget.load(std::memory_order_relaxed) || (firstWillDo && isFound.load(std::memory_order_relaxed)))
-        return;
-      if (++c.count % 4096 == 0 && budget.exceeded() != Budget::Limit::None)
-        outOfBudget = true;
-      c.buffer.clear();
-      c.expander.expand(c.from.load(s), c.buffer);
-      for (size_t i = 0; i < c.buffer.size(); ++i)
-        if (!c.buffer.isError(i) && useful[level + 1].find(c.buffer.vector(i), c.candidates) != ErrorState) {
-          c.found.push_back(s);
-          isFound = true;
-          return;
-        }
-    });
-    for (Context &c : contexts) {
-      for (StateId s : c.found)
-        useful[level].insert(s);
-      c.found.clear();
+template <typename Levels, unsigned Words>
+bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, SafetySearch &result) {
+  // Several groups are expanded at once, so that memory is read ahead.
+  constexpr size_t Batch = 64;
+  error = errorLevel;
+  deadlock = deadlockLevel;
+  for (std::vector<Range> stack{{0, 1}}; !stack.empty();) {
+    Range &range = stack.back();
+    size_t level = stack.size() - 1, first = range.end;
+    if (range.next == range.end || !isWantedFrom(level)) {
+      stack.pop_back();
+      continue;
     }
+    nodes.resize(first);
+    while (range.next != range.end && nodes.size() < first + Batch)
+      if (!expandGroup(range, level, result))
+        return !isWantedFrom(0);
+    keepNew(first, level + 1);
+    stack.push_back({first, nodes.size()});
   }
-  return !outOfBudget;
+  return !isWantedFrom(0);
 }
 
-/// Follows all states that the least trace may be in, level by level.
-template <typename Explorer>
-std::vector<std::vector<uint64_t>> TraceFinder<Explorer>::leastPath(const Sighting &sighting, bool isError) {
-  struct Node {
-    StateId state;
-    size_t parent;
-  };
-  std::vector<std::vector<Node>> fronts{{{0, 0}}};
-  typename Explorer::Reader candidates(explorer.store(), 0);
-  for (size_t level = 0; level < sighting.level; ++level) {
-    Action least = std::numeric_limits<Action>::max();
-    std::vector<Node> front;
-    llvm::DenseSet<StateId> inFront;
-    for (size_t k = 0; k < fronts[level].size(); ++k) {
-      expand(vectorOf(fronts[level][k].state).data());
-      for (size_t i = 0; i < buffer.size() && buffer.action(i) <= least; ++i) {
-        if (buffer.isError(i))
-          continue;
-        StateId target = useful[level + 1].find(buffer.vector(i), candidates);
-        if (target == ErrorState)
-          continue;
-        if (buffer.action(i) < least) {
-          least = buffer.action(i);
-          front.clear();
-          inFront.clear();
-        }
-        if (inFront.insert(target).second)
-          front.push_back({target, k});
+/// Looks for the findings in the next group, and appends its successors as a group for each action.
+template <typename Levels, unsigned Words>
+bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, SafetySearch &result) {
+  size_t first = nodes.size(), firstParent = range.next;
+  std::optional<std::pair<Action, size_t>> toError;
+  do {
+    if (++expansions % 4096 == 0 && budget.exceeded() != Budget::Limit::None)
+      return false;
+    size_t node = range.next++;
+    const uint64_t *vector = reader.load(nodes[node].key);
+    size_t before = buffer.size();
+    if (expander.expand(vector, buffer) == 0 && level == deadlock && !product.mayRest(vector)) {
+      result.deadlock = findingAt(node, std::nullopt);
+      deadlock = NotSighted;
+    }
+    if (level == error)
+      if (std::optional<Action> action = leastErrorAction(buffer, before);
+          action && (!toError || *action < toError->first))
+        toError = {*action, node};
+    if (!isWantedFrom(level + 1))
+      buffer.truncate(before);
+    if (reader.stage(buffer, before, budget) != Room::Enough)
+      return false;
+    // Until keepNew(), a node has its position among the successors in the place of its key.
+    for (size_t i = before; i < buffer.size(); ++i)
+      if (!buffer.isError(i)) {
+        size_t position = nodes.size() - range.end;
+        nodes.emplace_back() = {position, node, buffer.action(i), true};
       }
-    }
-    fronts.push_back(std::move(front));
+  } while (range.next != range.end && !nodes[range.next].beginsGroup);
+  if (toError) {
+    result.error = findingAt(toError->second, toError->first);
+    error = NotSighted;
   }
-  size_t best = 0;
-  if (isError) {
-    auto errorAction = [&](const Node &node) { return leastErrorAction(vectorOf(node.state)); };
-    for (size_t k = 1; k < fronts.back().size(); ++k)
-      if (errorAction(fronts.back()[k]) < errorAction(fronts.back()[best]))
-        best = k;
-  }
-  std::vector<Vector> path;
-  for (size_t level = fronts.size(); level-- > 0; best = fronts[level][best].parent)
-    path.push_back(vectorOf(fronts[level][best].state));
-  std::reverse(path.begin(), path.end());
-  return path;
+  if (range.next - firstParent > 1)
+    llvm::stable_sort(llvm::drop_begin(nodes, first), [](const Node &a, const Node &b) { return a.action < b.action; });
+  for (size_t k = first + 1; k < nodes.size(); ++k)
+    nodes[k].beginsGroup = nodes[k].action != nodes[k - 1].action;
+  return true;
 }
 
-template <typename Explorer>
-std::optional<SafetySearch::Finding> TraceFinder<Explorer>::find(const Sighting &sighting, bool isError) {
-  if (!collectUseful(sighting))
-    return std::nullopt;
-  std::vector<Vector> path = leastPath(sighting, isError);
+/// Of the nodes from `first` on, keeps those that are of the level and come for the first time.
+template <typename Levels, unsigned Words> void TraceFinder<Levels, Words>::keepNew(size_t first, size_t level) {
+  llvm::ArrayRef<uint64_t> unsorted = reader.drain(buffer);
+  llvm::SmallVector<uint64_t, 128> keys;
+  for (const Node &node : llvm::drop_begin(nodes, first))
+    keys.push_back(unsorted[node.key]);
+  llvm::SmallVector<uint8_t, 128> isTaken(keys.size());
+  reader.take(keys, level, isTaken.data());
+  size_t kept = first;
+  bool beginsGroup = false;
+  for (auto [i, node] : llvm::enumerate(llvm::drop_begin(nodes, first))) {
+    beginsGroup |= node.beginsGroup;
+    if (isTaken[i])
+      nodes[kept++] = {keys[i], node.parent, node.action, std::exchange(beginsGroup, false)};
+  }
+  nodes.resize(kept);
+}
+
+template <typename Levels, unsigned Words>
+SafetySearch::Finding TraceFinder<Levels, Words>::findingAt(size_t node, std::optional<Action> toError) {
   SafetySearch::Finding finding;
-  for (size_t k = 0; k + 1 < path.size(); ++k) {
-    expand(path[k].data());
-    size_t i = 0;
-    while (buffer.isError(i) || !std::equal(path[k + 1].begin(), path[k + 1].end(), buffer.vector(i)))
-      ++i;
-    finding.trace.steps.push_back(makeStep(path[k].data(), buffer.action(i), path[k + 1].data()));
+  const uint64_t *from = reader.load(nodes[node].key);
+  auto addStep = [&](Action action, const uint64_t *to) {
+    finding.trace.steps.push_back(
+        {product.visible(action), product.alphabet().label(action), product.movers(from, action, to)});
+  };
+  if (toError) {
+    addStep(*toError, nullptr);
+    finding.culprit = product.culprit(from, *toError);
   }
-  if (isError) {
-    Action action = leastErrorAction(path.back());
-    finding.trace.steps.push_back(makeStep(path.back().data(), action, nullptr));
-    finding.culprit = product.culprit(path.back().data(), action);
+  for (; node != 0; node = nodes[node].parent) {
+    llvm::SmallVector<uint64_t> to(from, from + product.words());
+    from = reader.load(nodes[nodes[node].parent].key);
+    addStep(nodes[node].action, to.data());
   }
+  std::reverse(finding.trace.steps.begin(), finding.trace.steps.end());
   return finding;
 }
 
-template <typename Explorer>
-SafetySearch search(Explorer &explorer, const SafetyOptions &options, const Budget &budget) {
-  SafetyVisitor<Explorer> visitor(options, explorer);
+NumberedLevels levelsOf(Explorer<PlainStore<0>> &explorer) {
+  return NumberedLevels(explorer);
+}
+
+template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>> &explorer) {
+  return explorer.store();
+}
+
+/// There is no result if the store turns out not to suit the product.
+template <typename Store>
+std::optional<SafetySearch> searchWithStore(const Product &product, const SafetyOptions &options,
+                                            const Budget &budget) {
+  Explorer<Store> explorer(product, budget, options.jobs);
+  SafetyVisitor visitor(options, explorer);
   SafetySearch result;
   result.limit = explorer.run(visitor);
-  visitor.collect();
+  if constexpr (std::is_base_of_v<CompactStore, Store>)
+    if (explorer.store().isExhausted())
+      return std::nullopt;
   if (visitor.isTooLarge)
     result.limit = Budget::Limit::States;
   result.statistics = explorer.statistics();
-  if (options.stopAtFirst && visitor.error && visitor.deadlock) {
-    // A move to ERROR from a level is a step longer than a deadlock in it.
-    if (visitor.deadlock.level <= visitor.error.level)
-      visitor.error = {};
-    else
-      visitor.deadlock = {};
-  }
-  TraceFinder<Explorer> finder(explorer, budget);
-  if (visitor.error)
-    result.error = finder.find(visitor.error, true);
-  if (visitor.deadlock)
-    result.deadlock = finder.find(visitor.deadlock, false);
-  bool isTraced = bool(result.error) == bool(visitor.error) && bool(result.deadlock) == bool(visitor.deadlock);
-  if (!isTraced && result.limit == Budget::Limit::None)
-    result.limit = budget.exceeded();
+  if (visitor.error == NotSighted && visitor.deadlock == NotSighted)
+    return result;
+  // A move to ERROR from a level is a step longer than a deadlock in it.
+  if (options.stopAtFirst && visitor.deadlock != NotSighted)
+    visitor.error = NotSighted;
+  auto &&levels = levelsOf(explorer);
+  TraceFinder<std::remove_reference_t<decltype(levels)>, Store::VectorWords> finder(product, levels, budget);
+  if (!finder.find(visitor.error, visitor.deadlock, result) && result.limit == Budget::Limit::None)
+    result.limit = budget.causeOfFailure();
   return result;
 }
 
@@ -332,8 +284,13 @@ SafetySearch search(Explorer &explorer, const SafetyOptions &options, const Budg
 
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget) {
   Product product(network);
-  return withExplorer(product, budget, {options.jobs, options.compress},
-                      [&](auto &explorer) { return search(explorer, options, budget); });
+  std::optional<SafetySearch> result;
+  if (options.compress)
+    result = withWords(product,
+                       [&](auto words) { return searchWithStore<CompactStoreOf<words()>>(product, options, budget); });
+  if (!result)
+    result = searchWithStore<PlainStore<0>>(product, options, budget);
+  return std::move(*result);
 }
 
 } // namespace tenon

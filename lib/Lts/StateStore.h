@@ -14,7 +14,7 @@
 #include "Product.h"
 #include "StateTable.h"
 
-#include <deque>
+#include <memory>
 
 namespace tenon::detail {
 
@@ -81,23 +81,61 @@ private:
   StateTable<Words> table;
 };
 
-/// The leaves of a tree are the words of a vector; node i of n leaves joins the nodes or leaves 2i and 2i + 1 of the
-/// list leaves, nodes. The last node is the state itself.
-class TreeStore {
+/// From this length on, in words, vectors are kept as trees: shorter ones have too little in common to pay for it.
+constexpr unsigned CompressFrom = 5;
+
+/// The leaves of a tree are the words of a vector; node i of n leaves joins the nodes or leaves 2i and
+/// 2i + 1 of the list leaves, nodes. The last node is the root, which is not stored here: it is the key of the vector.
+class VectorTree {
 public:
-  static constexpr unsigned VectorWords = 0;
-  TreeStore(unsigned wordsPerState, unsigned workers) : words(wordsPerState), roots(1, workers) {
-    for (unsigned i = 0; i + 2 < 2 * words; ++i)
-      parts.emplace_back(1, workers);
-    growing.resize(parts.size());
-  }
+  VectorTree(unsigned wordsPerState, unsigned workerCount);
 
   class Worker {
   public:
-    Worker(TreeStore &owner, unsigned ownNumber)
-        : store(owner), number(ownNumber), loaded(owner.parts.size()), vectorWords(owner.words), own(loaded) {}
-    const uint64_t *load(StateId s);
+    Worker(VectorTree &owner, unsigned ownNumber)
+        : number(ownNumber), tree(owner), loaded(owner.parts.size()), own(loaded), vectorWords(owner.words) {}
+    /// The vector of a key; good until the next call.
+    const uint64_t *unfold(uint64_t key);
+    /// Appends the keys of the successors from `first` on. It needs no room for vectors that were staged before.
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget);
+
+    std::vector<uint64_t> keys;
+
+  protected:
+    unsigned number;
+
+  private:
+    Room compress(const uint64_t *vector, uint64_t &key, const Budget &budget);
+
+    VectorTree &tree;
+    bool isBlank = true;          ///< Nothing has been unfolded.
+    std::vector<uint32_t> loaded; ///< The parts of the vector that was unfolded last.
+    std::vector<uint32_t> own;    ///< The parts of the vector that is being compressed.
+    std::vector<uint64_t> vectorWords;
+  };
+
+  size_t bytes() const;
+  /// Makes the room that was asked for, when all workers have stopped; false if memory has run out. If the budget ends
+  /// meanwhile, only the oldest parts can still be found.
+  bool grow(const Budget &budget);
+  bool isWhole() const { return whole; }
+
+private:
+  bool whole = true;
+  unsigned words, workers;
+  std::vector<std::unique_ptr<StateTable<1>>> parts; ///< Of the leaves, then of the inner nodes but the root.
+};
+
+/// Numbers the roots of trees.
+class TreeStore {
+public:
+  static constexpr unsigned VectorWords = 0;
+  TreeStore(unsigned wordsPerState, unsigned workers) : roots(1, workers), tree(wordsPerState, workers) {}
+
+  class Worker : public VectorTree::Worker {
+  public:
+    Worker(TreeStore &owner, unsigned ownNumber) : VectorTree::Worker(owner.tree, ownNumber), store(owner) {}
+    const uint64_t *load(StateId s) { return unfold(*store.roots.vector(s)); }
     template <typename OnTransition>
     Room flush(SuccessorBuffer &buffer, const Budget &budget, OnTransition onTransition) {
       Room room = insertAll(
@@ -108,28 +146,23 @@ public:
     }
 
   private:
-    Room compress(const uint64_t *vector, uint64_t &key, const Budget &budget);
-
     TreeStore &store;
-    unsigned number;
-    bool isBlank = true;          ///< Nothing has been loaded.
-    std::vector<uint32_t> loaded; ///< The parts of the state that was loaded last.
-    std::vector<uint64_t> vectorWords;
-    std::vector<uint32_t> own; ///< The parts of the vector that is being compressed.
-    std::vector<uint64_t> keys;
     std::vector<std::pair<uint64_t, uint32_t>> pending;
   };
 
   StateTable<1> &states() { return roots; }
-  size_t bytes() const;
-  bool beginGrowth(const Budget &budget);
-  bool growShare(unsigned worker, const Budget &budget);
+  size_t bytes() const { return roots.bytes() + tree.bytes(); }
+  bool beginGrowth(const Budget &budget) {
+    rootsGrow = roots.wantsGrowth();
+    return tree.grow(budget) && (!rootsGrow || roots.beginGrowth(budget));
+  }
+  bool growShare(unsigned worker, const Budget &budget) {
+    return tree.isWhole() && (!rootsGrow || roots.growShare(worker, budget));
+  }
 
 private:
-  unsigned words;
-  std::deque<StateTable<1>> parts; ///< Of the leaves, then of the inner nodes but the root.
   StateTable<1> roots;
-  std::vector<bool> growing;
+  VectorTree tree;
   bool rootsGrow = false;
 };
 

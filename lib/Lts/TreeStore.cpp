@@ -6,39 +6,46 @@
 
 namespace tenon::detail {
 
-const uint64_t *TreeStore::Worker::load(StateId s) {
+VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wordsPerState), workers(workerCount) {
+  for (unsigned i = 0; i + 2 < 2 * words; ++i)
+    parts.push_back(std::make_unique<StateTable<1>>(1, workers));
+}
+
+const uint64_t *VectorTree::Worker::unfold(uint64_t key) {
   isBlank = false;
-  uint64_t key = *store.roots.vector(s);
-  for (size_t node = loaded.size() + 1; node-- > store.words;) {
+  for (size_t node = loaded.size() + 1; node-- > tree.words;) {
     if (node < loaded.size())
-      key = *store.parts[node].vector(loaded[node]);
-    size_t child = 2 * (node - store.words);
+      key = *tree.parts[node]->vector(loaded[node]);
+    size_t child = 2 * (node - tree.words);
     loaded[child] = static_cast<uint32_t>(key);
     loaded[child + 1] = static_cast<uint32_t>(key >> 32);
   }
-  for (size_t w = 0; w < store.words; ++w)
-    vectorWords[w] = *store.parts[w].vector(loaded[w]);
+  for (size_t w = 0; w < tree.words; ++w)
+    vectorWords[w] = *tree.parts[w]->vector(loaded[w]);
   return vectorWords.data();
 }
 
 /// Only the parts in which the vector differs from the loaded one are looked up.
-Room TreeStore::Worker::compress(const uint64_t *vector, uint64_t &key, const Budget &budget) {
+Room VectorTree::Worker::compress(const uint64_t *vector, uint64_t &key, const Budget &budget) {
   auto intern = [&](size_t part, uint64_t content) {
-    StateTable<1> &table = store.parts[part];
+    StateTable<1> &table = *tree.parts[part];
+    own[part] = table.find(&content);
+    if (own[part] != ErrorState)
+      return Room::Enough;
     uint64_t hash = table.hash(&content);
     Room room = table.reserve(number, 1, budget);
     if (room == Room::Enough)
       own[part] = table.insertFrom(table.home(hash), hash, &content, number);
     return room;
   };
-  for (size_t w = 0; w < store.words; ++w) {
+  for (size_t w = 0; w < tree.words; ++w) {
     own[w] = loaded[w];
     if (isBlank || vector[w] != vectorWords[w])
       if (Room room = intern(w, vector[w]); room != Room::Enough)
         return room;
   }
-  for (size_t node = store.words; node <= own.size(); ++node) {
-    size_t child = 2 * (node - store.words);
+  for (size_t node = tree.words; node <= own.size(); ++node) {
+    size_t child = 2 * (node - tree.words);
     key = own[child] | uint64_t(own[child + 1]) << 32;
     if (node == own.size())
       break;
@@ -51,7 +58,7 @@ Room TreeStore::Worker::compress(const uint64_t *vector, uint64_t &key, const Bu
 }
 
 /// After growth the call is repeated and goes on where it stopped.
-Room TreeStore::Worker::stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
+Room VectorTree::Worker::stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
   for (size_t i = std::max(first, keys.size()); i < buffer.size(); ++i) {
     uint64_t key = 0;
     if (!buffer.isError(i))
@@ -62,28 +69,24 @@ Room TreeStore::Worker::stage(SuccessorBuffer &buffer, size_t first, const Budge
   return Room::Enough;
 }
 
-size_t TreeStore::bytes() const {
-  size_t total = roots.bytes();
-  for (const StateTable<1> &part : parts)
-    total += part.bytes();
+size_t VectorTree::bytes() const {
+  size_t total = 0;
+  for (const auto &part : parts)
+    total += part->bytes();
   return total;
 }
 
-bool TreeStore::beginGrowth(const Budget &budget) {
-  rootsGrow = roots.wantsGrowth();
-  bool good = !rootsGrow || roots.beginGrowth(budget);
-  for (size_t i = 0; i < parts.size(); ++i) {
-    growing[i] = parts[i].wantsGrowth();
-    good = good && (!growing[i] || parts[i].beginGrowth(budget));
+/// Each table is filled again before the next is emptied, so that a trace can be found after memory has run out.
+bool VectorTree::grow(const Budget &budget) {
+  for (const auto &part : parts) {
+    if (!part->wantsGrowth())
+      continue;
+    if (!part->beginGrowth(budget))
+      return false;
+    for (unsigned k = 0; k < workers; ++k)
+      whole &= part->growShare(k, budget);
   }
-  return good;
-}
-
-bool TreeStore::growShare(unsigned worker, const Budget &budget) {
-  bool good = !rootsGrow || roots.growShare(worker, budget);
-  for (size_t i = 0; i < parts.size() && good; ++i)
-    good = !growing[i] || parts[i].growShare(worker, budget);
-  return good;
+  return true;
 }
 
 } // namespace tenon::detail

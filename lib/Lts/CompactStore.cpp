@@ -1,0 +1,110 @@
+//===- CompactStore.cpp - States without numbers --------------------------===//
+
+#include "CompactStore.h"
+
+namespace tenon::detail {
+
+/// Shorter keys would save too little to pay for codes, or for rebuilding the table as they get longer.
+constexpr unsigned ShortKeyBits = 32;
+
+CompactStore::CompactStore(const Product &product, unsigned workers)
+    : words(product.words()), bits(bitsOfVectors(product)), keyBytes(llvm::divideCeil(std::min(bits, 64u), 8)),
+      keysInPage((PagePool::PageBytes - sizeof(uint64_t)) / keyBytes + 1), queues(workers),
+      table(pool, std::min(bits, ShortKeyBits), workers > 1) {
+  if (words >= CompressFrom)
+    tree.emplace(words, workers);
+  else if (bits > ShortKeyBits)
+    codes.emplace(product);
+}
+
+llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
+  size_t count = 0, n = buffer.size();
+  keys.resize_for_overwrite(n);
+  const uint64_t *all = tree ? tree->keys.data() : buffer.vector(0);
+  if (!tree && store.words > 1) {
+    store.codes->encode(all, n, keys.data());
+    all = keys.data();
+  }
+  for (size_t i = 0; i < n; ++i)
+    if (!buffer.isError(i))
+      keys[count++] = all[i];
+  keys.truncate(count);
+  buffer.clear();
+  if (tree)
+    tree->keys.clear();
+  return keys;
+}
+
+/// What the table knows the keys by.
+llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> whole) {
+  shortKeys.resize_for_overwrite(whole.size());
+  // A root is a pair of numbers. Pairs are counted in growing squares, so that small numbers give few bits.
+  auto count = [](uint64_t root) {
+    uint64_t left = static_cast<uint32_t>(root), right = root >> 32, side = std::max(left, right);
+    return side * side + side + left - right;
+  };
+  if (tree)
+    llvm::transform(whole, shortKeys.begin(), count);
+  else if (store.codes && store.words == 1)
+    store.codes->encode(whole.data(), whole.size(), shortKeys.data());
+  else
+    return whole;
+  return shortKeys;
+}
+
+bool CompactStore::Worker::insert(SuccessorBuffer &buffer, const Budget &budget) {
+  size_t count = drain(buffer).size();
+  isNew.resize_for_overwrite(count);
+  if (store.isExhausted() || !store.table.insert(shorten(keys), store.level, isNew.data(), budget))
+    return false;
+  size_t kept = 0;
+  for (size_t i = 0; i < count; ++i) {
+    keys[kept] = keys[i];
+    kept += isNew[i];
+  }
+  return store.enqueue(store.queues[number], {keys.data(), kept}, budget);
+}
+
+bool CompactStore::enqueue(Queue &queue, llvm::ArrayRef<uint64_t> keys, const Budget &budget) {
+  for (uint64_t key : keys) {
+    if (queue.next.empty() || queue.next.back().count == keysInPage) {
+      uint8_t *fresh = pool.allocate(PagePool::PageBytes, budget);
+      if (!fresh)
+        return false;
+      queue.next.push_back({fresh, 0});
+    }
+    Page &page = queue.next.back();
+    llvm::support::endian::write64le(page.keys + page.count++ * keyBytes, key);
+  }
+  queue.count.store(queue.count + keys.size(), std::memory_order_relaxed);
+  return true;
+}
+
+size_t CompactStore::size() const {
+  size_t total = 0;
+  for (const Queue &queue : queues)
+    total += queue.count;
+  return total;
+}
+
+void CompactStore::beginLevel() {
+  ++level;
+  for (Queue &queue : queues) {
+    queue.present.swap(queue.next);
+    queue.next.clear();
+    queue.begin = std::exchange(queue.end, queue.count);
+  }
+}
+
+void CompactStore::forget(unsigned worker, size_t first, size_t last) {
+  Queue &queue = queues[worker];
+  while (first < last) {
+    size_t at = first - queue.begin, done = std::min(last - first, keysInPage - at % keysInPage);
+    Page &page = queue.present[at / keysInPage];
+    if (__atomic_sub_fetch(&page.count, done, __ATOMIC_ACQ_REL) == 0)
+      pool.giveBack(page.keys);
+    first += done;
+  }
+}
+
+} // namespace tenon::detail

@@ -1,0 +1,278 @@
+//===- LevelTable.cpp - Keys in fewer bits than they have -----------------===//
+
+#include "LevelTable.h"
+
+#include "StateTable.h"
+
+#include "llvm/Support/Endian.h"
+
+#include <numeric>
+
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
+
+namespace tenon::detail {
+
+constexpr unsigned BucketBytes = 64, BucketsInPage = PagePool::PageBytes / BucketBytes;
+constexpr unsigned CountByte = BucketBytes - 1, MaxTags = 31, TagBits = 8;
+/// Attempt i to place an entry is made i * i buckets behind its home.
+constexpr unsigned AttemptBits = 2, BucketAttempts = 1 << AttemptBits;
+/// One load of a word reaches so many bits, wherever in a byte they begin.
+constexpr unsigned MaxFieldBits = 57;
+constexpr uint64_t KeyFactor = 0x9e3779b97f4a7c15, InverseKeyFactor = 0xf1de83e19937733d;
+static_assert(KeyFactor * InverseKeyFactor == 1);
+
+/// A bit for each byte in the second half of a bucket that equals the tag.
+static uint32_t matchingTags(const uint8_t *bucket, uint8_t tag) {
+  const uint8_t *tags = bucket + CountByte - MaxTags;
+#ifdef __SSE2__
+  auto quarter = [&](unsigned i) -> uint32_t {
+    return _mm_movemask_epi8(_mm_cmpeq_epi8(_mm_load_si128(reinterpret_cast<const __m128i *>(tags) + i),
+                                            _mm_set1_epi8(static_cast<char>(tag))));
+  };
+  return quarter(0) | quarter(1) << 16;
+#else
+  uint32_t matches = 0;
+  for (unsigned i = 0; i < MaxTags; ++i)
+    matches |= uint32_t(tags[i] == tag) << i;
+  return matches;
+#endif
+}
+
+inline uint8_t *LevelTable::Segment::bucketAt(uint64_t number) const {
+  return pages[number / BucketsInPage] + number % BucketsInPage * BucketBytes;
+}
+
+inline uint64_t LevelTable::Segment::field(const uint8_t *bucket, unsigned index) const {
+  unsigned at = index * fieldBits;
+  return llvm::support::endian::read64le(bucket + at / 8) >> at % 8 & fieldMask;
+}
+
+inline void LevelTable::Segment::flip(const Slot &slot, uint64_t bits) const {
+  unsigned at = slot.index * fieldBits;
+  uint8_t *word = slot.bucket + at / 8;
+  llvm::support::endian::write64le(word, llvm::support::endian::read64le(word) ^ bits << at % 8);
+}
+
+/// The hash is read as a fraction and multiplied by the number of buckets. The remainder has just enough of the digits
+/// behind the point to tell neighboring hashes apart.
+inline LevelTable::Segment::Place LevelTable::Segment::placeOf(uint64_t key) const {
+  Wide scaled = Wide(key * KeyFactor << (64 - keyBits)) * buckets;
+  return {static_cast<uint64_t>(scaled >> 64), static_cast<uint64_t>(scaled) >> (64 - remainderBits)};
+}
+
+inline uint64_t LevelTable::Segment::keyAt(Place place) const {
+  Wide scaled = Wide(place.home << remainderBits | place.remainder) * (uint64_t(1) << (keyBits - remainderBits));
+  return static_cast<uint64_t>((scaled + buckets - 1) / buckets) * InverseKeyFactor & ((uint64_t(1) << keyBits) - 1);
+}
+
+template <bool MayBeThere>
+[[gnu::always_inline]] inline LevelTable::Segment::Slot LevelTable::Segment::find(Place place) const {
+  uint64_t number = place.home;
+  for (unsigned attempt = 0; attempt < BucketAttempts; ++attempt) {
+    uint8_t *bucket = bucketAt(number);
+    unsigned used = bucket[CountByte];
+    uint64_t identity = place.remainder >> TagBits << AttemptBits | attempt;
+    if constexpr (MayBeThere) {
+      uint32_t matches = matchingTags(bucket, static_cast<uint8_t>(place.remainder)) >> (MaxTags - perBucket);
+      for (matches &= (uint32_t(1) << used) - 1; matches; matches &= matches - 1)
+        if (unsigned index = llvm::countr_zero(matches); field(bucket, index) >> levelBits == identity)
+          return {bucket, index, identity, true};
+    }
+    if (used < perBucket)
+      return {bucket, used, identity, false};
+    for (number += 2 * attempt + 1; number >= buckets;)
+      number -= buckets;
+  }
+  return {};
+}
+
+template <bool MayBeThere>
+[[gnu::always_inline]] inline bool LevelTable::Segment::insert(uint64_t key, uint64_t level) {
+  Place place = placeOf(key);
+  Slot slot = find<MayBeThere>(place);
+  if (slot.isFound)
+    return false;
+  if (slot.bucket) [[likely]] {
+    flip(slot, slot.identity << levelBits | level);
+    slot.bucket[CountByte - perBucket + slot.index] = static_cast<uint8_t>(place.remainder);
+    slot.bucket[CountByte] = slot.index + 1;
+  } else if (!overflow.try_emplace(key, level).second) {
+    return false;
+  }
+  ++count;
+  return true;
+}
+
+/// Finds the fewest buckets in which `limit` entries take at most seven slots in eight.
+void LevelTable::Segment::layOut() {
+  for (unsigned homeBits = llvm::Log2_64(limit / MaxTags | 1);; ++homeBits) {
+    keyBits = std::max(keyBits, homeBits + TagBits);
+    remainderBits = keyBits - homeBits;
+    fieldBits = remainderBits - TagBits + AttemptBits + levelBits;
+    perBucket = std::min(MaxTags, CountByte * 8 / (fieldBits + TagBits));
+    buckets = std::max<uint64_t>(limit * 8 / 7 / perBucket + 1, uint64_t(1) << homeBits);
+    if (fieldBits <= MaxFieldBits && buckets >> homeBits == 1)
+      break;
+  }
+  fieldMask = (uint64_t(1) << fieldBits) - 1;
+}
+
+void LevelTable::Segment::copyTo(Segment &other) const {
+  // A bucket is decoded before any of it is inserted, so that the divisions overlap.
+  std::array<std::pair<uint64_t, uint64_t>, MaxTags> entries;
+  for (uint64_t number = 0; number < buckets; ++number) {
+    const uint8_t *bucket = bucketAt(number);
+    unsigned used = bucket[CountByte];
+    for (unsigned i = 0; i < used; ++i) {
+      uint64_t content = field(bucket, i), identity = content >> levelBits, attempt = identity % BucketAttempts;
+      uint64_t home = number - attempt * attempt;
+      while (home >= buckets)
+        home += buckets;
+      entries[i] = {keyAt({home, identity >> AttemptBits << TagBits | bucket[CountByte - perBucket + i]}),
+                    content ^ identity << levelBits};
+    }
+    for (unsigned i = 0; i < used; ++i)
+      other.insert<false>(entries[i].first, entries[i].second);
+  }
+  for (auto [key, level] : overflow)
+    other.insert<false>(key, level);
+}
+
+LevelTable::LevelTable(PagePool &source, unsigned keyBits, bool isShared) : pool(source), needsLocks(isShared) {
+  for (Segment &segment : segments)
+    segment.keyBits = std::max(keyBits, SegmentBits) - SegmentBits;
+}
+
+/// The segment and the other bits of a key determine its lowest bits.
+inline unsigned LevelTable::segmentOf(uint64_t key) {
+  return (key ^ (key >> SegmentBits) * 0xd6e8feb86659fd93 >> (64 - SegmentBits)) % Segments;
+}
+
+/// Gives a segment room for one more entry, and bits enough for this one.
+bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Budget &budget) {
+  // Small segments grow fast, since their memory does not matter. The first limits are spread over one step of growth.
+  constexpr size_t First = 32, Small = 8192;
+  Segment &old = segments[number], fresh;
+  fresh.limit = old.limit;
+  if (old.limit == 0)
+    fresh.limit = First + First / 2 * number / Segments;
+  else if (old.count == old.limit)
+    fresh.limit = old.limit < Small ? old.limit * 4 : old.limit / 2 * 3;
+  fresh.keyBits = key >> old.keyBits ? std::min<unsigned>(llvm::bit_width(key) + 2, 64 - SegmentBits) : old.keyBits;
+  fresh.levelBits = llvm::bit_width(level + level / 4 + 16);
+  fresh.layOut();
+  size_t pageBytes = std::min<uint64_t>(fresh.buckets, BucketsInPage) * BucketBytes;
+  fresh.pages.resize(llvm::divideCeil(fresh.buckets, BucketsInPage));
+  for (uint8_t *&page : fresh.pages) {
+    page = pool.allocate(pageBytes, budget);
+    if (!page)
+      return false;
+    std::memset(page, 0, pageBytes);
+  }
+  old.copyTo(fresh);
+  if (old.buckets >= BucketsInPage)
+    pool.giveBack(old.pages);
+  old = std::move(fresh);
+  return true;
+}
+
+[[gnu::always_inline]] inline void LevelTable::prefetch(uint64_t key) const {
+  const Segment &segment = segments[segmentOf(key)];
+  if (segment.buckets == 0)
+    return;
+  const uint8_t *bucket = segment.bucketAt(segment.placeOf(key >> SegmentBits).home);
+  __builtin_prefetch(bucket);
+  __builtin_prefetch(bucket + BucketBytes);
+}
+
+template <typename IndexAt>
+bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
+                            const Budget &budget) {
+  constexpr size_t Ahead = 16;
+  for (size_t k = 0; k < count + Ahead; ++k) {
+    if (k < count)
+      prefetch(keys[indexAt(k)]);
+    if (k < Ahead)
+      continue;
+    size_t i = indexAt(k - Ahead);
+    unsigned number = segmentOf(keys[i]);
+    uint64_t key = keys[i] >> SegmentBits;
+    Segment &segment = segments[number];
+    if (segment.count == segment.limit || key >> segment.keyBits || level >> segment.levelBits) [[unlikely]]
+      if (!rebuild(number, key, level, budget))
+        return false;
+    isNew[i] = segment.insert<true>(key, level);
+  }
+  return true;
+}
+
+bool LevelTable::insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isNew, const Budget &budget) {
+  if (!needsLocks)
+    return insertSome(keys.data(), keys.size(), std::identity(), level, isNew, budget);
+  // The keys are sorted by segments, so that each is locked once.
+  std::array<uint32_t, Segments + 1> start{};
+  uint64_t waiting = 0;
+  for (uint64_t key : keys) {
+    ++start[segmentOf(key)];
+    waiting |= uint64_t(1) << segmentOf(key);
+  }
+  std::partial_sum(start.begin(), start.end(), start.begin());
+  std::vector<uint32_t> order(keys.size());
+  for (size_t i = keys.size(); i-- > 0;)
+    order[--start[segmentOf(keys[i])]] = i;
+  for (bool mustWait : {false, true})
+    for (uint64_t rest = waiting; rest; rest &= rest - 1) {
+      unsigned number = llvm::countr_zero(rest);
+      std::unique_lock guard(segments[number].lock, std::defer_lock);
+      if (mustWait)
+        guard.lock();
+      else if (!guard.try_lock())
+        continue;
+      waiting ^= uint64_t(1) << number;
+      auto indexAt = [own = order.data() + start[number]](size_t k) { return own[k]; };
+      if (!insertSome(keys.data(), start[number + 1] - start[number], indexAt, level, isNew, budget))
+        return false;
+    }
+  return true;
+}
+
+inline bool LevelTable::takeOne(uint64_t key, uint64_t level) {
+  Segment &segment = segments[segmentOf(key)];
+  key >>= SegmentBits;
+  if (segment.buckets == 0 || key >> segment.keyBits)
+    return false;
+  Segment::Slot slot = segment.find<true>(segment.placeOf(key));
+  if (!slot.bucket && segment.overflow.lookup(key) == level) {
+    segment.overflow[key] = 0;
+    return true;
+  }
+  if (!slot.isFound || (segment.field(slot.bucket, slot.index) ^ slot.identity << segment.levelBits) != level)
+    return false;
+  segment.flip(slot, level);
+  return true;
+}
+
+void LevelTable::take(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isTaken) {
+  for (uint64_t key : keys)
+    prefetch(key);
+  for (uint64_t key : keys)
+    *isTaken++ = takeOne(key, level);
+}
+
+size_t LevelTable::bytes() const {
+  size_t total = 0;
+  for (const Segment &segment : segments)
+    total += segment.pages.size() * sizeof(uint8_t *) + segment.overflow.getMemorySize();
+  return total;
+}
+
+size_t LevelTable::capacity() const {
+  size_t total = 0;
+  for (const Segment &segment : segments)
+    total += segment.buckets * segment.perBucket;
+  return total;
+}
+
+} // namespace tenon::detail
