@@ -67,6 +67,16 @@ inline uint64_t LevelTable::Segment::keyAt(Place place) const {
   return static_cast<uint64_t>((scaled + buckets - 1) / buckets) * InverseKeyFactor & ((uint64_t(1) << keyBits) - 1);
 }
 
+/// Whether the first entry with the right tag is the one sought, in its home. Reads ahead behind a full bucket.
+inline bool LevelTable::Segment::isFirstMatch(const uint8_t *bucket, uint64_t remainder) const {
+  unsigned used = bucket[CountByte];
+  __builtin_prefetch(bucket + size_t(used == perBucket) * BucketBytes);
+  uint32_t matches = matchingTags(bucket, static_cast<uint8_t>(remainder)) | uint32_t(1) << MaxTags;
+  unsigned index = __builtin_ctz(matches >> (MaxTags - perBucket));
+  bool isEqual = field(bucket, index) >> levelBits == remainder >> TagBits << AttemptBits;
+  return (index < used) & isEqual;
+}
+
 template <bool MayBeThere>
 [[gnu::always_inline]] inline LevelTable::Segment::Slot LevelTable::Segment::find(Place place) const {
   uint64_t number = place.home;
@@ -142,7 +152,7 @@ void LevelTable::Segment::copyTo(Segment &other) const {
 
 LevelTable::LevelTable(PagePool &source, unsigned keyBits, bool isShared) : pool(source), needsLocks(isShared) {
   for (Segment &segment : segments)
-    segment.keyBits = std::max(keyBits, SegmentBits) - SegmentBits;
+    segment.keyBits = std::max(keyBits, SegmentBits + TagBits) - SegmentBits;
 }
 
 /// The segment and the other bits of a key determine its lowest bits.
@@ -178,32 +188,43 @@ bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Bu
   return true;
 }
 
-[[gnu::always_inline]] inline void LevelTable::prefetch(uint64_t key) const {
-  const Segment &segment = segments[segmentOf(key)];
-  if (segment.buckets == 0)
-    return;
-  const uint8_t *bucket = segment.bucketAt(segment.placeOf(key >> SegmentBits).home);
-  __builtin_prefetch(bucket);
-  __builtin_prefetch(bucket + BucketBytes);
-}
-
 template <typename IndexAt>
 bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
                             const Budget &budget) {
-  constexpr size_t Ahead = 16;
-  for (size_t k = 0; k < count + Ahead; ++k) {
-    if (k < count)
-      prefetch(keys[indexAt(k)]);
-    if (k < Ahead)
-      continue;
-    size_t i = indexAt(k - Ahead);
-    unsigned number = segmentOf(keys[i]);
-    uint64_t key = keys[i] >> SegmentBits;
-    Segment &segment = segments[number];
-    if (segment.count == segment.limit || key >> segment.keyBits || level >> segment.levelBits) [[unlikely]]
-      if (!rebuild(number, key, level, budget))
-        return false;
-    isNew[i] = segment.insert<true>(key, level);
+  constexpr size_t Batch = 128;
+  struct Probe {
+    const Segment *segment;
+    const uint8_t *bucket;
+    uint64_t remainder;
+  };
+  for (size_t first = 0; first < count; first += Batch) {
+    std::array<Probe, Batch> probes;
+    std::array<size_t, Batch> open;
+    size_t size = std::min(Batch, count - first), openCount = 0;
+    for (size_t k = 0; k < size; ++k) {
+      uint64_t key = keys[indexAt(first + k)];
+      const Segment &segment = segments[segmentOf(key)];
+      Segment::Place place = segment.placeOf(key >> SegmentBits);
+      probes[k] = {&segment, segment.mayHold(key >> SegmentBits) ? segment.bucketAt(place.home) : nullptr,
+                   place.remainder};
+      __builtin_prefetch(probes[k].bucket);
+    }
+    // Most keys are known and at home. They are sorted out without branches, which nobody could predict.
+    for (size_t k = 0; k < size; ++k) {
+      auto [segment, bucket, remainder] = probes[k];
+      open[openCount] = indexAt(first + k);
+      isNew[open[openCount]] = false;
+      openCount += !bucket || !segment->isFirstMatch(bucket, remainder);
+    }
+    for (size_t i : llvm::ArrayRef(open.data(), openCount)) {
+      unsigned number = segmentOf(keys[i]);
+      uint64_t key = keys[i] >> SegmentBits;
+      Segment &segment = segments[number];
+      if (segment.count == segment.limit || key >> segment.keyBits || level >> segment.levelBits) [[unlikely]]
+        if (!rebuild(number, key, level, budget))
+          return false;
+      isNew[i] = segment.insert<true>(key, level);
+    }
   }
   return true;
 }
@@ -241,7 +262,7 @@ bool LevelTable::insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *
 inline bool LevelTable::takeOne(uint64_t key, uint64_t level) {
   Segment &segment = segments[segmentOf(key)];
   key >>= SegmentBits;
-  if (segment.buckets == 0 || key >> segment.keyBits)
+  if (!segment.mayHold(key))
     return false;
   Segment::Slot slot = segment.find<true>(segment.placeOf(key));
   if (!slot.bucket && segment.overflow.lookup(key) == level) {
@@ -256,7 +277,8 @@ inline bool LevelTable::takeOne(uint64_t key, uint64_t level) {
 
 void LevelTable::take(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isTaken) {
   for (uint64_t key : keys)
-    prefetch(key);
+    if (const Segment &segment = segments[segmentOf(key)]; segment.mayHold(key >> SegmentBits))
+      __builtin_prefetch(segment.bucketAt(segment.placeOf(key >> SegmentBits).home));
   for (uint64_t key : keys)
     *isTaken++ = takeOne(key, level);
 }

@@ -60,6 +60,8 @@ private:
     void flip(const Slot &slot, uint64_t bits) const;
     Place placeOf(uint64_t key) const;
     uint64_t keyAt(Place place) const;
+    bool mayHold(uint64_t key) const { return buckets != 0 && key >> keyBits == 0; }
+    bool isFirstMatch(const uint8_t *bucket, uint64_t remainder) const;
     template <bool MayBeThere> Slot find(Place place) const;
     template <bool MayBeThere> bool insert(uint64_t key, uint64_t level);
     void layOut();
@@ -67,7 +69,7 @@ private:
 
     std::vector<uint8_t *> pages;
     uint64_t buckets = 0, fieldMask = 0;
-    unsigned keyBits = 0, levelBits = 0, remainderBits = 0, fieldBits = 0, perBucket = 0;
+    unsigned keyBits = 0, levelBits = 0, remainderBits = 1, fieldBits = 0, perBucket = 0;
     size_t count = 0, limit = 0;
     llvm::DenseMap<uint64_t, uint64_t> overflow; ///< The levels of the few keys that found only full buckets.
   };
@@ -76,7 +78,6 @@ private:
   };
 
   static unsigned segmentOf(uint64_t key);
-  void prefetch(uint64_t key) const;
   bool takeOne(uint64_t key, uint64_t level);
   template <typename IndexAt>
   bool insertSome(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,

@@ -68,13 +68,16 @@ private:
 /// Lets a TraceFinder read uncompressed states as it reads a CompactStore. The keys are the numbers of the states.
 class NumberedLevels {
 public:
-  explicit NumberedLevels(Explorer<PlainStore<0>> &explorer) : table(explorer.store().states()) {
-    size_t numbers = 0;
-    for (unsigned k = 0; k < explorer.jobs(); ++k)
-      if (table.size(k) != 0)
-        numbers = std::max<size_t>(numbers, table.state(k, table.size(k) - 1) + 1);
-    levels.resize(numbers);
-    for (size_t level = 0; level < explorer.levelCount(); ++level)
+  /// The levels behind `deepest` are left out: they may have filled the memory.
+  NumberedLevels(Explorer<PlainStore<0>> &explorer, size_t deepest) : table(explorer.store().states()) {
+    std::atomic<StateId> largest{0};
+    for (size_t level = 0; level <= deepest; ++level)
+      explorer.forEachOfLevel(level, [&](unsigned, StateId s) {
+        for (StateId old = largest; old < s && !largest.compare_exchange_weak(old, s);)
+          ;
+      });
+    levels.resize(largest + size_t(1));
+    for (size_t level = 0; level <= deepest; ++level)
       explorer.forEachOfLevel(level, [&](unsigned, StateId s) { levels[s] = level; });
   }
   struct Worker {
@@ -93,7 +96,7 @@ public:
     }
     void take(llvm::ArrayRef<uint64_t> states, size_t level, uint8_t *isTaken) {
       for (uint64_t s : states)
-        *isTaken++ = s != ErrorState && levels[s] == level && std::exchange(levels[s], 0);
+        *isTaken++ = s < levels.size() && levels[s] == level && std::exchange(levels[s], 0);
     }
     const StateTable<0> &table;
     std::vector<uint32_t> &levels;
@@ -246,11 +249,11 @@ SafetySearch::Finding TraceFinder<Levels, Words>::findingAt(size_t node, std::op
   return finding;
 }
 
-NumberedLevels levelsOf(Explorer<PlainStore<0>> &explorer) {
-  return NumberedLevels(explorer);
+NumberedLevels levelsOf(Explorer<PlainStore<0>> &explorer, size_t deepest) {
+  return {explorer, deepest};
 }
 
-template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>> &explorer) {
+template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>> &explorer, size_t) {
   return explorer.store();
 }
 
@@ -273,7 +276,8 @@ std::optional<SafetySearch> searchWithStore(const Product &product, const Safety
   // A move to ERROR from a level is a step longer than a deadlock in it.
   if (options.stopAtFirst && visitor.deadlock != NotSighted)
     visitor.error = NotSighted;
-  auto &&levels = levelsOf(explorer);
+  auto [lower, higher] = std::minmax({visitor.error.load(), visitor.deadlock.load()});
+  auto &&levels = levelsOf(explorer, higher == NotSighted ? lower : higher);
   TraceFinder<std::remove_reference_t<decltype(levels)>, Store::VectorWords> finder(product, levels, budget);
   if (!finder.find(visitor.error, visitor.deadlock, result) && result.limit == Budget::Limit::None)
     result.limit = budget.causeOfFailure();

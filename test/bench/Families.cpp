@@ -17,6 +17,13 @@ FORK = (take -> drop -> FORK).
 ||SYSTEM = (forall [i:0..N-1] (guest[i]:GUEST || {guest[i].left, guest[(i + 1) % N].right}::FORK)).
 )",
                                            7, 9},
+                                          {"thinkers", R"(
+const N = 5
+THINKER = (think -> left.take -> right.take -> eat -> left.drop -> right.drop -> THINKER).
+FORK = (take -> drop -> FORK).
+||SYSTEM = (forall [i:0..N-1] (t[i]:THINKER || {t[i].left, t[(i + 1) % N].right}::FORK)).
+)",
+                                           8, 10},
                                           {"buffers", R"(
 const N = 5
 CELL = (in[b:0..1] -> out[b] -> CELL).

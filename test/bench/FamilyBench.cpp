@@ -34,8 +34,10 @@ Measurement explore(const Network &network, unsigned jobs, unsigned limitSeconds
         SafetyOptions options;
         options.wantDeadlock = false;
         options.jobs = jobs;
+        size_t before = Budget::residentBytes();
         SearchStatistics s = searchSafety(network, options, budget).statistics;
-        return Measurement{s.states, s.transitions, s.storageBytes, 0, 0, 0, true};
+        size_t bytes = std::max(s.storageBytes + before, Budget::peakResidentBytes()) - before;
+        return Measurement{s.states, s.transitions, bytes, 0, 0, 0, true};
       },
       limitSeconds);
 }
@@ -77,7 +79,7 @@ void printHeader() {
 
 void printFamilies() {
   std::printf("All reachable states by families, the fastest of five runs each. Mtrans/s: one job, by processor time;\n"
-              "ratio: elapsed times.\n\n");
+              "ratio: elapsed times; bytes/st: what the search adds to the resident memory, at its peak.\n\n");
   printHeader();
   for (const Family &family : families())
     for (unsigned size : {family.small, family.large})
@@ -205,8 +207,11 @@ void printSpin() {
     std::printf("\nmedian of the ratios: %.1f\n\n", ratios[ratios.size() / 2]);
 }
 
-BenchTable familyTable("families", printFamilies);
-BenchTable spinTable("spin", printSpin);
+BenchTable familyTable("families", [] {
+  printFamilies();
+  printSpin();
+});
+BenchTable spinTable("spin", printSpin, BenchTable::OnDemand);
 BenchTable largeTable("large", printLarge, BenchTable::OnDemand);
 
 } // namespace

@@ -2,11 +2,12 @@
 
 #include "RandomSystems.h"
 
-#include "../../../lib/Lts/StateStore.h"
+#include "../../../lib/Lts/CompactStore.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
+#include <random>
 
 using namespace tenon;
 using namespace tenon::test;
@@ -58,7 +59,7 @@ TEST(Engine, ThreadsDoNotChangeTheResult) {
     std::string one = outcome(network, safety, 1, true);
     EXPECT_EQ(one, outcome(network, safety, 2, true)) << "seed " << seed;
     if (seed % 4 == 0) {
-      EXPECT_EQ(one, outcome(network, safety, 5, true)) << "seed " << seed;
+      EXPECT_EQ(one, outcome(network, safety, 5, seed % 8 == 0)) << "seed " << seed;
     }
     Budget budget;
     large += searchSafety(network, {}, budget).statistics.states > 5000;
@@ -126,6 +127,68 @@ TEST(Engine, TreesGiveBackTheVectors) {
     }
     EXPECT_EQ(states.size(), store.states().size());
   }
+}
+
+/// Keys and levels get longer as the table fills, and many keys differ from another in one bit.
+TEST(Engine, LevelTableIsExact) {
+  for (unsigned bits : {5, 17, 41, 64}) {
+    std::mt19937_64 random(bits);
+    Budget budget;
+    detail::PagePool pool;
+    detail::LevelTable table(pool, 1, bits == 41);
+    std::map<uint64_t, uint64_t> known;
+    std::vector<uint64_t> all{0};
+    for (uint64_t round = 1; round <= 100; ++round) {
+      uint64_t width = std::min<uint64_t>(round, bits), level = round * round * round;
+      std::vector<uint8_t> isNew(600);
+      for (size_t i = 0; i < isNew.size(); ++i) {
+        uint64_t old = all[random() % all.size()];
+        all.push_back(i % 3 == 2 ? random() >> (64 - width) : old ^ i % 3 << random() % width);
+      }
+      llvm::ArrayRef<uint64_t> keys = llvm::ArrayRef(all).take_back(isNew.size());
+      ASSERT_TRUE(table.insert(keys, level, isNew.data(), budget));
+      for (size_t i = 0; i < keys.size(); ++i)
+        ASSERT_EQ(isNew[i], known.try_emplace(keys[i], level).second) << bits << " bits, key " << keys[i];
+    }
+    for (auto [key, level] : known) {
+      std::array<uint8_t, 3> isTaken;
+      table.take(key, level + 1, isTaken.data());
+      table.take({key, key}, level, &isTaken[1]);
+      ASSERT_EQ(isTaken, (std::array<uint8_t, 3>{0, 1, 0})) << bits << " bits, key " << key;
+    }
+  }
+}
+
+/// Counters that stop at their last value, each with copies that move in lockstep.
+Network counters(unsigned count, StateId values, unsigned copies) {
+  Network network;
+  network.table = std::make_shared<LabelTable>();
+  for (unsigned c = 0; c < count; ++c) {
+    LtsBuilder counter(network.table);
+    counter.reserveStates(values);
+    for (StateId s = 0; s + 1 < values; ++s)
+      counter.add(s, network.table->intern("up." + std::to_string(c)), s + 1);
+    network.components.insert(network.components.end(), copies, {"C", std::make_shared<const Lts>(counter.build("C"))});
+  }
+  return network;
+}
+
+/// The vectors have one word or two, fields longer than a piece, and too many values for codes.
+TEST(Engine, CodesDoNotChangeTheResult) {
+  for (const Network &network : {counters(4, 12, 4), counters(4, 12, 7), counters(1, 17000, 4), counters(2, 100, 16)}) {
+    std::string plain = outcome(network, {}, 1, false);
+    EXPECT_EQ(plain, outcome(network, {}, 1, true));
+    EXPECT_EQ(plain, outcome(network, {}, 2, true));
+  }
+}
+
+TEST(Engine, AStateTakesLessThanItsVector) {
+  Budget budget;
+  SafetySearch search = searchSafety(counters(3, 100, 2), {}, budget);
+  EXPECT_EQ(search.statistics.states, 1000000u);
+  EXPECT_LT(search.statistics.storageBytes, 8000000u);
+  ASSERT_TRUE(search.deadlock);
+  EXPECT_EQ(search.deadlock->trace.size(), 297u);
 }
 
 /// An observer that counts to three and then goes to ERROR, on networks of one component.
