@@ -93,19 +93,18 @@ struct SafetyOptions {
   uint64_t maxStates = 0;
   /// Number of threads. The findings and the counts do not depend on it.
   unsigned jobs = 1;
-  /// State vectors of more than 32 bytes are stored as trees with shared nodes.
+  /// Without it, state vectors are stored whole.
   bool compress = true;
 };
 
-/// Breadth-first search of the reachable product: packed state vectors, an open-addressing table, 32-bit state numbers.
+/// Breadth-first search of the reachable product, which keeps a few bits of each state and is still exact.
 /// Reports the shortest and among these the least trace (in compareLabels order, hidden labels by their names before
 /// hiding). Ends when everything wanted has been found; ERROR is not waited for if no component has a transition to it.
 ///
 /// Counts are those of the completed levels where the search ends with a finding.
 ///
-/// Time O(transitions), and once more as much at most for the traces, because no links to parents are kept. Space 8
-/// bytes a state for each word of the state vector, about 8 to 12 in all where it is compressed, plus 5 to 7 for the
-/// table.
+/// Time O(transitions), and once more as much at most for the traces, because no links to parents are kept. Space
+/// about 4 to 7 bytes a state where there are millions; docs/engine.md says where it is more.
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget);
 
 /// The reachable product as an LTS: priority, then hiding applied. All states in which the composition is at its END
