@@ -136,7 +136,7 @@ ChoiceListOption<EnginePart>
     without("without", cl::desc("Parts of the engine not to use"), cl::CommaSeparated,
             cl::values(clEnumValN(EnginePart::PartialOrder, "por", "partial-order reduction"),
                        clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
-                       clEnumValN(EnginePart::Compression, "compression", "of long state vectors")),
+                       clEnumValN(EnginePart::Compression, "compression", "of state vectors")),
             cl::sub(checkCommand), cl::cat(category));
 
 cl::opt<unsigned> unwind("unwind", cl::desc("C programs: the body of a loop is entered so often at most (5)"),
