@@ -532,9 +532,9 @@ llvm::Error tenon::closeChannels(std::vector<std::vector<Component>> &groups, co
   return llvm::Error::success();
 }
 
-llvm::Expected<Lts> tenon::composeOpen(Network network, const Budget &budget) {
+llvm::Expected<Lts> tenon::composeOpen(Network network, const Budget &budget, unsigned jobs) {
   if (!hasOpenChannels(network.components))
-    return compose(network, budget);
+    return compose(network, budget, nullptr, jobs);
   std::vector<LtsRef> machines;
   for (const Component &component : network.components)
     machines.push_back(component.lts);
@@ -543,7 +543,7 @@ llvm::Expected<Lts> tenon::composeOpen(Network network, const Budget &budget) {
   pairing.run();
   for (size_t m = 0; m < machines.size(); ++m)
     network.components[m].lts = machines[m];
-  llvm::Expected<Lts> composed = compose(network, budget);
+  llvm::Expected<Lts> composed = compose(network, budget, nullptr, jobs);
   if (!composed)
     return composed.takeError();
   return withoutNumbers(*composed);

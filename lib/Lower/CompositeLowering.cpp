@@ -244,7 +244,7 @@ bool CompositeLowering::relabel(Unit &unit, const Relabelling &relabelling) {
     network.components = std::move(unit.machines);
     network.ltsaEndRule = evaluator.languageOptions().ltsa;
     auto parts = std::make_shared<const Network>(network);
-    Expected<Lts> composed = composeOpen(std::move(network), lowering.theBudget());
+    Expected<Lts> composed = composeOpen(std::move(network), lowering.theBudget(), lowering.jobCount());
     if (!composed)
       return lowering.outOfBudget(composed.takeError()) != nullptr;
     unit.machines = {{unit.name, std::make_shared<const Lts>(std::move(*composed))}};

@@ -141,7 +141,7 @@ LtsRef Lowering::lts(const DefinitionRef &definition) {
     const FlatSystem *flat = lowerFlat(*system);
     if (!flat)
       return nullptr;
-    Expected<Lts> whole = compose(flat->network, budget);
+    Expected<Lts> whole = compose(flat->network, budget, nullptr, jobs);
     return whole ? std::make_shared<const Lts>(std::move(*whole)) : outOfBudget(whole.takeError());
   }
   switch (definition.kind) {
@@ -302,7 +302,7 @@ LtsRef Lowering::ltsNamed(StringRef name) {
   std::optional<Network> network = defaultNetwork();
   if (!network)
     return nullptr;
-  Expected<Lts> lts = compose(*network, budget);
+  Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
   if (!lts)
     return outOfBudget(lts.takeError());
   return std::make_shared<const Lts>(std::move(*lts));
@@ -419,7 +419,7 @@ LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> argu
   const ModifierSet &modifiers = composite.modifiers;
   bool isProduct = !modifiers.deterministic && !modifiers.property && !modifiers.minimal;
   auto parts = isProduct ? std::make_shared<const Network>(*network) : nullptr;
-  Expected<Lts> lts = composeOpen(std::move(*network), budget);
+  Expected<Lts> lts = composeOpen(std::move(*network), budget, jobs);
   if (!lts)
     return outOfBudget(lts.takeError());
   if (composite.modifiers.deterministic || composite.modifiers.property)

@@ -3,40 +3,73 @@
 #ifndef TENON_LIB_LTS_COMPONENTSEARCH_H
 #define TENON_LIB_LTS_COMPONENTSEARCH_H
 
-#include "Explorer.h"
+#include "OrderedSearch.h"
 #include "PartialOrder.h"
+
+#include "tenon/Lts/Liveness.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
 namespace tenon::detail {
 
+/// A long array in large pages, which grows without being copied.
+template <typename T> class PagedArray {
+public:
+  /// Makes room for so many elements; false if the system refuses.
+  bool reserve(size_t count) {
+    while (pages.size() * PageLength < count) {
+      PageBuffer page(PageLength * sizeof(T));
+      if (!page)
+        return false;
+      pages.push_back(std::move(page));
+    }
+    return true;
+  }
+  T &operator[](size_t i) { return pages[i / PageLength].template as<T>()[i % PageLength]; }
+  size_t bytes() const { return pages.size() * PageLength * sizeof(T); }
+
+private:
+  static constexpr size_t PageLength = (size_t(1) << 21) / sizeof(T);
+  std::vector<PageBuffer> pages;
+};
+
 /// The states seen, with their successors as numbers.
 template <unsigned Words> class NumberedProduct {
 public:
-  NumberedProduct(const Product &source, const Budget &limits, bool reduces = false)
-      : product(source), budget(limits), expander(source), table(source.words()), buffer(source.words()),
-        current(source.words()) {
-    if (reduces)
+  NumberedProduct(const Product &source, const Budget &limits, const LivenessOptions &options = {})
+      : product(source), budget(limits), expander(source), table(source.words(), options.jobs), buffer(source.words()),
+        jobs(options.jobs) {
+    if (options.partialOrder)
       stubborn.emplace(source);
-    if (table.reserve(1, budget)) {
-      std::vector<uint64_t> initial = product.initial();
-      uint64_t hash = table.hash(initial.data());
-      table.insertFrom(table.home(hash), hash, initial.data());
-    }
+    startTable(table, product.initial(), budget);
   }
 
   /// Sets successors() to those of a state; false if there is no room for them.
   bool expand(StateId s);
-  struct Successor {
-    Action action;
-    StateId target; ///< ErrorState for ERROR.
-  };
-  llvm::ArrayRef<Successor> successors() const { return row; }
+  llvm::ArrayRef<Transition> successors() const { return row; }
   /// The actions of a state, without the look-up of targets.
   template <typename Function> void forEachAction(StateId s, Function function);
 
+  /// Lets all jobs, if there are several, store the targets of the first `count` states in breadth-first order. It
+  /// ends earlier if more than `maxStates` are known or memory gets short.
+  Budget::Limit storeRows(uint64_t count, uint64_t maxStates);
+  /// Gives their memory back for good.
+  void dropRows() {
+    stored = {};
+    mayStore = false;
+  }
+  void prefetchRow(StateId s) {
+    if (s < stored.bound)
+      __builtin_prefetch(&stored.targets[stored.starts[s]]);
+  }
+  bool hasRows() const { return stored.bound != 0; }
+  /// As expand(), but the actions may be left out.
+  bool expandTargets(StateId s);
+
+  /// All numbers given out are less than this. With several jobs they have gaps, and differ from run to run.
+  size_t bound() const { return numberBound; }
   StateId size() const { return table.size(); }
-  size_t bytes() const { return table.bytes(); }
+  size_t bytes() const { return table.bytes() + stored.starts.bytes() + stored.targets.bytes(); }
   /// Of all expansions so far.
   uint64_t transitions() const { return transitionCount; }
   StateId observerState(StateId s) const { return product.observerState(table.vector(s)); }
@@ -52,12 +85,17 @@ public:
   }
 
 private:
+  static void generate(const Product &product, std::optional<StubbornSets> &sets, Expander<Words> &all,
+                       const uint64_t *vector, SuccessorBuffer &out) {
+    size_t first = out.size();
+    if (!sets || !sets->expand(vector, /*keepError=*/true, out))
+      all.expand(vector, out);
+    else if (product.network().observer)
+      all.observe(vector, first, out);
+  }
   /// Fills the empty buffer.
   size_t generate(const uint64_t *vector) {
-    if (!stubborn || !stubborn->expand(vector, /*keepError=*/true, buffer))
-      return expander.expand(vector, buffer);
-    if (product.network().observer)
-      expander.observe(vector, 0, buffer);
+    generate(product, stubborn, expander, vector, buffer);
     return buffer.size();
   }
 
@@ -67,38 +105,69 @@ private:
   Expander<Words> expander;
   StateTable<Words> table;
   SuccessorBuffer buffer;
-  std::vector<uint64_t> current; ///< The table may move while successors are inserted.
-  std::vector<uint64_t> hashes;
-  std::vector<uint32_t> slots;
-  std::vector<Successor> row;
+  unsigned jobs;
+  SuccessorLookup lookup;
+  std::vector<Transition> row;
+  size_t numberBound = 1;
   uint64_t transitionCount = 0;
+  struct StoredRows {
+    PagedArray<uint64_t> starts; ///< It is 0 for a state without a stored row.
+    PagedArray<StateId> targets; ///< Each row begins with its length.
+    size_t bound = 0, end = 1;
+    Frontier frontier;
+  } stored;
+  bool mayStore = true;
 };
+
+template <unsigned Words> Budget::Limit NumberedProduct<Words>::storeRows(uint64_t count, uint64_t maxStates) {
+  if (jobs == 1 || !mayStore || stored.frontier.queue.empty() || size() > maxStates)
+    return Budget::Limit::None;
+  auto function = [&source = product, sets = stubborn](Expander<Words> &all, const uint64_t *vector,
+                                                       SuccessorBuffer &out) mutable {
+    generate(source, sets, all, vector, out);
+  };
+  OrderedSearch<Words> search(product, table, budget, jobs, std::move(function));
+  return search.run(stored.frontier, [&](StateId s, llvm::ArrayRef<Transition> transitions, llvm::ArrayRef<StateId>) {
+    size_t end = stored.end + 1 + transitions.size();
+    numberBound = std::max(numberBound, stored.frontier.seen.size());
+    if (stored.targets.bytes() < end * sizeof(StateId) || stored.bound < numberBound) {
+      // Most of the memory is left to the depth-first search, which cannot do without it.
+      size_t used = stored.targets.bytes() + stored.starts.bytes() * (product.words() + 2);
+      mayStore = budget.allows(2 * used) && stored.targets.reserve(end) && stored.starts.reserve(numberBound);
+      if (!mayStore)
+        return false;
+      stored.bound = stored.starts.bytes() / sizeof(uint64_t);
+    }
+    stored.starts[s] = stored.end;
+    stored.targets[stored.end++] = transitions.size();
+    for (const Transition &t : transitions)
+      stored.targets[stored.end++] = t.target;
+    return stored.frontier.visited < count && stored.frontier.found <= maxStates;
+  });
+}
+
+template <unsigned Words> bool NumberedProduct<Words>::expandTargets(StateId s) {
+  uint64_t next = s < stored.bound ? stored.starts[s] : 0;
+  if (next == 0)
+    return expand(s);
+  row.resize(stored.targets[next]);
+  for (Transition &t : row) {
+    StateId target = t.target = stored.targets[++next];
+    if (target < stored.bound)
+      __builtin_prefetch(&stored.starts[target]);
+  }
+  return true;
+}
 
 template <unsigned Words> bool NumberedProduct<Words>::expand(StateId s) {
   buffer.clear();
-  row.clear();
-  std::copy_n(table.vector(s), product.words(), current.data());
-  size_t n = generate(current.data());
-  transitionCount += n;
-  if (!table.reserve(n, budget))
-    return false;
-  if (hashes.size() < n) {
-    hashes.resize(n);
-    slots.resize(n);
-  }
-  for (size_t i = 0; i < n; ++i) {
-    if (buffer.isError(i))
-      continue;
-    hashes[i] = table.hash(buffer.vector(i));
-    slots[i] = table.home(hashes[i]);
-    table.prefetchSlot(slots[i]);
-  }
-  for (size_t i = 0; i < n; ++i)
-    if (!buffer.isError(i))
-      slots[i] = table.probe(slots[i], hashes[i]);
-  for (size_t i = 0; i < n; ++i)
-    row.push_back(
-        {buffer.action(i), buffer.isError(i) ? ErrorState : table.insertFrom(slots[i], hashes[i], buffer.vector(i))});
+  transitionCount += generate(table.vector(s));
+  for (Room room; (room = lookup.run(table, 0, budget, buffer, row)) != Room::Enough;)
+    if (room == Room::OutOfMemory || !growTable(table, jobs, budget))
+      return false;
+  for (const Transition &t : row)
+    if (t.target != ErrorState)
+      numberBound = std::max(numberBound, t.target + size_t(1));
   return true;
 }
 
@@ -122,6 +191,8 @@ struct ComponentView {
 /// Finds the strongly connected components of what is reachable, in an order in which a component comes after all that
 /// it leads to. A visitor says what they are good for:
 ///
+///   static constexpr bool StopsEarly
+///     whether it may have its answer before all states have been visited;
 ///   bool isAccepting(StateId s)
 ///   bool grown(const ComponentView &part)
 ///     when a cycle was closed; true stops the search, and the members get tag 1;
@@ -131,19 +202,22 @@ template <unsigned Words> class ComponentSearch {
 public:
   ComponentSearch(NumberedProduct<Words> &source, const Budget &limits) : states(source), budget(limits) {}
 
-  template <typename Visitor> Budget::Limit run(Visitor &visitor, uint64_t maxStates);
+  template <typename Visitor> Budget::Limit run(Visitor &visitor, const LivenessOptions &options);
   /// The tag of a state; 0 if its component was not completed.
-  uint32_t tag(StateId s) const { return s < marks.size() && (marks[s] & Done) ? marks[s] & ~Done : 0; }
+  uint32_t tag(StateId s) const { return s < markCount() && (marks[s] & Done) ? marks[s] & ~Done : 0; }
   bool reachesError() const { return error; }
-  SearchStatistics statistics() const {
-    return {states.size(), transitions, maxDepth, states.bytes() + marks.capacity() * sizeof(uint32_t)};
-  }
+  SearchStatistics statistics() const { return {met, transitions, maxDepth, states.bytes() + markPages.bytes()}; }
   /// Gives back what only the search needs.
   void releaseStacks();
 
 private:
   static constexpr uint32_t Done = uint32_t(1) << 31;
+  static constexpr uint32_t Met = Done - 1;
   static constexpr uint64_t CheckInterval = 4096;
+  /// Rows are stored only after so many visits: a small search is fast as it is.
+  static constexpr uint64_t StoreFrom = 8 * CheckInterval;
+  /// Where the search may stop early, so many rows are stored for each visit, which limits the work done in vain.
+  static constexpr uint64_t RowsForVisit = 8;
 
   /// A state on the path and how many of its successors wait on the stack of pending ones.
   struct Frame {
@@ -156,6 +230,9 @@ private:
     bool accepting, leaves, cyclic;
   };
 
+  size_t markCount() const { return markPages.bytes() / sizeof(uint32_t); }
+  bool growMarks();
+  Budget::Limit lookAhead(bool stopsEarly, uint64_t maxStates);
   template <typename Visitor> bool visit(StateId s, Visitor &visitor);
   template <typename Visitor> void merge(uint32_t position, Visitor &visitor);
   template <typename Visitor> void finish(Visitor &visitor);
@@ -170,12 +247,14 @@ private:
 
   NumberedProduct<Words> &states;
   const Budget &budget;
-  /// 0: not visited; position on the stack of open states plus 1; or Done and the tag.
-  std::vector<uint32_t> marks;
+  /// 0: unknown; Met: pending; position on the stack of open states plus 1; or Done and the tag.
+  uint32_t *marks = nullptr;
+  PageBuffer markPages;
   std::vector<StateId> open, pending;
   std::vector<Frame> frames;
   std::vector<Root> roots;
   uint64_t transitions = 0, visited = 0, maxDepth = 0;
+  uint64_t met = 1; ///< The states with a mark. Those that only stored rows know of do not count.
   bool stopped = false, error = false;
 };
 
@@ -193,33 +272,64 @@ void ComponentSearch<Words>::merge(uint32_t position, Visitor &visitor) {
     stopWith(roots.back().position);
 }
 
+template <unsigned Words> bool ComponentSearch<Words>::growMarks() {
+  size_t bytes = std::max(states.bound(), 2 * markCount()) * sizeof(uint32_t);
+  if (bytes > (size_t(1) << 21) && !budget.allows(bytes))
+    return false;
+  PageBuffer larger(bytes);
+  if (!larger)
+    return false;
+  std::copy_n(marks, markCount(), larger.as<uint32_t>());
+  markPages = std::move(larger);
+  marks = markPages.as<uint32_t>();
+  return true;
+}
+
+/// Has rows stored or dropped as is due, and asks the budget. The course of the search is the same with and without
+/// them.
+template <unsigned Words> Budget::Limit ComponentSearch<Words>::lookAhead(bool stopsEarly, uint64_t maxStates) {
+  if (visited % StoreFrom == 0) {
+    Budget::Limit limit = states.storeRows(stopsEarly ? visited * RowsForVisit : UINT64_MAX, maxStates);
+    if (limit != Budget::Limit::None) {
+      met = states.size();
+      return limit;
+    }
+  }
+  // The stacks, the marks and the table must be able to grow before the next call.
+  size_t growing = (open.size() + pending.size() + states.size()) * sizeof(StateId) + frames.size() * sizeof(Frame) +
+                   roots.size() * sizeof(Root);
+  if (states.hasRows() && !budget.allows(2 * growing))
+    states.dropRows();
+  return budget.exceeded();
+}
+
 /// Expands a new state. What its known successors mean is settled at once; the others wait.
 template <unsigned Words> template <typename Visitor> bool ComponentSearch<Words>::visit(StateId s, Visitor &visitor) {
-  if (!states.expand(s) || open.size() >= Done - 1)
+  if (!states.expandTargets(s) || open.size() >= Met - 1 || (markCount() < states.bound() && !growMarks()))
     return false;
-  if (marks.size() < states.size()) {
-    if (size_t bytes = marks.capacity() * sizeof(uint32_t);
-        marks.capacity() < states.size() && bytes > (size_t(1) << 20) && !budget.allows(2 * bytes))
-      return false;
-    marks.resize(states.size());
-  }
+  for (const auto &successor : states.successors())
+    if (successor.target != ErrorState)
+      __builtin_prefetch(marks + successor.target);
   roots.push_back({static_cast<uint32_t>(open.size()), visitor.isAccepting(s), false, false});
   open.push_back(s);
   marks[s] = static_cast<uint32_t>(open.size());
   ++visited;
-  llvm::ArrayRef<typename NumberedProduct<Words>::Successor> row = states.successors();
+  llvm::ArrayRef<Transition> row = states.successors();
   transitions += row.size();
   size_t before = pending.size();
   for (size_t i = row.size(); i-- > 0;) {
     StateId target = row[i].target;
-    if (target == ErrorState)
+    if (target == ErrorState) {
       error = roots.back().leaves = true;
-    else if (marks[target] == 0)
+    } else if (marks[target] == 0 || marks[target] == Met) {
+      met += std::exchange(marks[target], Met) == 0;
       pending.push_back(target);
-    else if (marks[target] & Done)
+      states.prefetchRow(target);
+    } else if (marks[target] & Done) {
       roots.back().leaves = true;
-    else if (!stopped)
+    } else if (!stopped) {
       merge(marks[target] - 1, visitor);
+    }
   }
   frames.push_back({s, static_cast<uint32_t>(pending.size() - before)});
   maxDepth = std::max<uint64_t>(maxDepth, frames.size());
@@ -246,7 +356,8 @@ template <unsigned Words> template <typename Visitor> void ComponentSearch<Words
 
 template <unsigned Words>
 template <typename Visitor>
-Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, uint64_t maxStates) {
+Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, const LivenessOptions &options) {
+  uint64_t maxStates = options.maxStates != 0 ? options.maxStates : UINT64_MAX;
   if (states.size() == 0 || !visit(Lts::initial(), visitor))
     return Budget::Limit::Memory;
   while (!frames.empty() && !stopped) {
@@ -259,14 +370,14 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, uint64_t maxStates) 
     pending.pop_back();
     if (marks[next] & Done) {
       roots.back().leaves = true;
-    } else if (marks[next] != 0) {
+    } else if (marks[next] != Met) {
       merge(marks[next] - 1, visitor);
     } else {
-      if (maxStates != 0 && states.size() > maxStates)
+      if (met > maxStates)
         return Budget::Limit::States;
       if (visited % CheckInterval == 0) {
         budget.progress({states.size(), transitions, frames.size()});
-        if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+        if (Budget::Limit limit = lookAhead(Visitor::StopsEarly, maxStates); limit != Budget::Limit::None)
           return limit;
       }
       if (!visit(next, visitor))
@@ -277,6 +388,7 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, uint64_t maxStates) 
 }
 
 template <unsigned Words> void ComponentSearch<Words>::releaseStacks() {
+  states.dropRows();
   open = {};
   pending = {};
   frames = {};
@@ -349,8 +461,8 @@ Budget::Limit PathSearch<Words>::run(StateId start, Function enter) {
     }
     if (!collectEdges(first, last) || order.size() >= FirstOfGroup)
       return Budget::Limit::Memory;
-    if (seen.size() < states.size())
-      seen.resize(states.size() + states.size() / 2);
+    if (seen.size() < states.bound())
+      seen.resize(states.bound() + states.bound() / 2);
     Action groupAction = ~Action(0);
     for (const Edge &edge : edges) {
       if (seen[edge.target])
@@ -370,7 +482,7 @@ template <unsigned Words> std::vector<Step> PathSearch<Words>::pathTo(size_t pos
   for (; position != 0; position = order[position].parent & ~FirstOfGroup) {
     StateId from = order[order[position].parent & ~FirstOfGroup].state, to = order[position].state;
     states.expand(from);
-    llvm::ArrayRef<typename NumberedProduct<Words>::Successor> row = states.successors();
+    llvm::ArrayRef<Transition> row = states.successors();
     const auto *successor = std::find_if(row.begin(), row.end(), [&](const auto &s) { return s.target == to; });
     steps.push_back(states.step(from, successor->action, to));
   }

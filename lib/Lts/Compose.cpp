@@ -5,6 +5,7 @@
 #include "tenon/Lts/ComposedStates.h"
 
 #include "Explorer.h"
+#include "OrderedSearch.h"
 
 #include <deque>
 
@@ -21,14 +22,17 @@ public:
   explicit RowCollector(const Product &source) : product(source) {}
 
   Visit expanded(unsigned, StateId s, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
-    rowStart.push_back(rowStart.back() + successors.size() - first);
-    if (successors.size() == first && product.isEnd(vector)) {
+    beginRow(s, vector, successors.size() - first);
+    return Visit::Continue;
+  }
+  void beginRow(StateId s, const uint64_t *vector, size_t length) {
+    rowStart.push_back(rowStart.back() + length);
+    if (length == 0 && product.isEnd(vector)) {
       ends.push_back(s);
     } else if (product.isIdle(vector)) {
       idle.resize(s);
       idle.push_back(true);
     }
-    return Visit::Continue;
   }
   void transition(unsigned, Action action, StateId target) {
     if (pieces.back().size() == PieceSize)
@@ -117,15 +121,46 @@ Lts RowCollector::finish(LtsBuilder::Keep keep) {
                               isRenumbered ? keep : LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
 
-llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics, unsigned) {
+/// The threads of an Explorer would number the states in another way in each run.
+template <unsigned Words>
+static Budget::Limit collectInOrder(const Product &product, const Budget &budget, unsigned jobs, RowCollector &rows,
+                                    SearchStatistics &statistics) {
+  StateTable<Words> table(product.words(), jobs);
+  if (!startTable(table, product.initial(), budget))
+    return Budget::Limit::Memory;
+  Frontier frontier;
+  std::vector<StateId> numberOf;
+  StateId next = 1;
+  OrderedSearch<Words> search(product, table, budget, jobs, &Expander<Words>::expand);
+  Budget::Limit limit =
+      search.run(frontier, [&](StateId s, llvm::ArrayRef<Transition> row, llvm::ArrayRef<StateId> fresh) {
+        numberOf.resize(frontier.seen.size());
+        for (StateId target : fresh)
+          numberOf[target] = next++;
+        rows.beginRow(numberOf[s], table.vector(s), row.size());
+        for (const Transition &t : row)
+          rows.transition(0, t.action, t.target == ErrorState ? ErrorState : numberOf[t.target]);
+        return true;
+      });
+  statistics = {frontier.found, frontier.transitions, frontier.depth, table.bytes(), table.load()};
+  return limit;
+}
+
+llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics, unsigned jobs) {
   Product product(network);
   RowCollector rows(product);
-  Budget::Limit limit = withExplorer(product, budget, {}, [&](auto &explorer) {
-    Budget::Limit result = explorer.run(rows);
-    if (statistics)
-      *statistics = explorer.statistics();
-    return result;
-  });
+  SearchStatistics counts;
+  Budget::Limit limit = Budget::Limit::None;
+  if (jobs > 1)
+    limit =
+        withWords(product, [&](auto words) { return collectInOrder<words()>(product, budget, jobs, rows, counts); });
+  else
+    withExplorer(product, budget, {}, [&](auto &explorer) {
+      limit = explorer.run(rows);
+      counts = explorer.statistics();
+    });
+  if (statistics)
+    *statistics = counts;
   if (limit != Budget::Limit::None)
     return llvm::createStringError("composition of '" + network.name + "': " + budget.describe(limit));
   return rows.finish();

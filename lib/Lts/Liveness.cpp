@@ -60,6 +60,7 @@ public:
       compiled.emplace_back(source, requirement);
   }
 
+  static constexpr bool StopsEarly = false;
   bool isAccepting(StateId) const { return false; }
   bool grown(const ComponentView &) const { return false; }
   std::optional<uint32_t> complete(const ComponentView &component);
@@ -204,12 +205,12 @@ template <unsigned Words> Budget::Limit TerminalLister<Words>::run(ProgressSearc
 template <unsigned Words>
 ProgressSearch searchTerminal(const Product &product, llvm::ArrayRef<ProgressRequirement> requirements,
                               const Budget &budget, const LivenessOptions &options) {
-  NumberedProduct<Words> states(product, budget, options.partialOrder);
+  NumberedProduct<Words> states(product, budget, options);
   ComponentSearch<Words> components(states, budget);
   TerminalVisitor<Words> visitor(product, states, requirements, budget);
   ProgressSearch result;
   result.violations.resize(requirements.size());
-  result.limit = components.run(visitor, options.maxStates);
+  result.limit = components.run(visitor, options);
   if (result.limit == Budget::Limit::None)
     result.limit = visitor.limit;
   result.reachesError = components.reachesError();
@@ -225,6 +226,7 @@ public:
   AcceptanceVisitor(NumberedProduct<Words> &numbered, const std::vector<bool> &acceptingStates, Choice which)
       : states(numbered), accepting(acceptingStates), choice(which) {}
 
+  static constexpr bool StopsEarly = true;
   bool isAccepting(StateId s) const { return accepting[states.observerState(s)]; }
   bool grown(const ComponentView &part) { return hasFound = choice == Choice::Arbitrary && part.isAccepting; }
   std::optional<uint32_t> complete(const ComponentView &component) {
@@ -245,11 +247,11 @@ private:
 template <unsigned Words>
 AcceptanceSearch searchAccepting(const Product &product, const std::vector<bool> &accepting, Choice choice,
                                  const Budget &budget, const LivenessOptions &options) {
-  NumberedProduct<Words> states(product, budget, options.partialOrder);
+  NumberedProduct<Words> states(product, budget, options);
   ComponentSearch<Words> components(states, budget);
   AcceptanceVisitor<Words> visitor(states, accepting, choice);
   AcceptanceSearch result;
-  result.limit = components.run(visitor, options.maxStates);
+  result.limit = components.run(visitor, options);
   result.reachesError = components.reachesError();
   result.statistics = components.statistics();
   if (result.limit != Budget::Limit::None || !visitor.hasFound)

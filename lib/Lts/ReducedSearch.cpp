@@ -2,7 +2,7 @@
 
 #include "ReducedSearch.h"
 
-#include "StateTable.h"
+#include "OrderedSearch.h"
 #include "Symmetry.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -16,24 +16,17 @@ namespace {
 /// Breadth-first over representatives. Every state remembers its parent.
 template <unsigned Words> class ReducedExplorer {
 public:
-  ReducedExplorer(const Product &source, const SafetyOptions &wanted, const Budget &limits, StubbornSets *order,
-                  Symmetry *orbits)
+  ReducedExplorer(const Product &source, const SafetyOptions &wanted, const Budget &limits,
+                  std::optional<StubbornSets> &order, std::optional<Symmetry> &orbits)
       : product(source), options(wanted), budget(limits), partialOrder(order), symmetry(orbits), expander(source),
-        table(source.words()), buffer(source.words()), canError(wanted.wantError && source.hasError()) {}
+        table(source.words(), wanted.jobs), buffer(source.words()), canError(wanted.wantError && source.hasError()) {}
 
   void run(ReducedSearch &result);
 
 private:
-  static constexpr StateId CheckInterval = 1024;
-
   Budget::Limit explore();
-  bool insert(const uint64_t *vector, StateId parent);
-  void canonicalize(uint64_t *vector) {
-    if (symmetry)
-      symmetry->canonicalize(vector);
-  }
-  void expand(const uint64_t *state);
-  bool look(StateId s);
+  SuccessorFunction<Words> successorFunction() const;
+  bool look(StateId s, llvm::ArrayRef<Transition> row, llvm::ArrayRef<StateId> fresh);
   bool isSettled() const {
     if (!error && !deadlock)
       return false;
@@ -47,74 +40,60 @@ private:
   const Product &product;
   const SafetyOptions &options;
   const Budget &budget;
-  StubbornSets *partialOrder;
-  Symmetry *symmetry;
+  std::optional<StubbornSets> &partialOrder;
+  std::optional<Symmetry> &symmetry;
   Expander<Words> expander;
   StateTable<Words> table;
   SuccessorBuffer buffer;
   bool canError;
   std::vector<StateId> parents;
-  std::vector<StateId> levelStart;
-  uint64_t transitions = 0;
+  Frontier frontier;
+  uint64_t states = 1;                    ///< The successors of the state that ends the search do not count.
   std::optional<StateId> error, deadlock; ///< Where to.
 };
 
-/// False if there is no room.
-template <unsigned Words> bool ReducedExplorer<Words>::insert(const uint64_t *vector, StateId parent) {
-  if (!table.reserve(1, budget))
+template <unsigned Words> SuccessorFunction<Words> ReducedExplorer<Words>::successorFunction() const {
+  return [sets = partialOrder, orbits = symmetry,
+          keepError = canError && !error](Expander<Words> &all, const uint64_t *state, SuccessorBuffer &out) mutable {
+    size_t first = out.size();
+    if (!sets || !sets->expand(state, keepError, out))
+      all.expand(state, out);
+    for (size_t i = first; orbits && i < out.size(); ++i)
+      if (!out.isError(i))
+        orbits->canonicalize(out.vector(i));
+  };
+}
+
+/// Looks for violations among the successors. It is false if the search has found all it wants, and also at the first
+/// ERROR, because smaller stubborn sets will do from there on.
+template <unsigned Words>
+bool ReducedExplorer<Words>::look(StateId s, llvm::ArrayRef<Transition> row, llvm::ArrayRef<StateId> fresh) {
+  if (row.empty() && options.wantDeadlock && !deadlock && !product.mayRest(table.vector(s)))
+    deadlock = s;
+  if (canError && !error && llvm::any_of(row, [](const Transition &t) { return t.target == ErrorState; }))
+    error = s;
+  if (isSettled())
     return false;
-  uint64_t hash = table.hash(vector);
-  if (table.insertFrom(table.home(hash), hash, vector) == parents.size())
-    parents.push_back(parent);
-  return true;
-}
-
-template <unsigned Words> void ReducedExplorer<Words>::expand(const uint64_t *state) {
-  buffer.clear();
-  if (!partialOrder || !partialOrder->expand(state, canError && !error, buffer))
-    expander.expand(state, buffer);
-  transitions += buffer.size();
-}
-
-/// Looks for violations among the successors; false if the search has found all it wants.
-template <unsigned Words> bool ReducedExplorer<Words>::look(StateId s) {
-  if (buffer.size() == 0) {
-    if (options.wantDeadlock && !deadlock && !product.mayRest(table.vector(s)))
-      deadlock = s;
-  } else if (canError && !error) {
-    for (size_t i = 0; i < buffer.size() && !error; ++i)
-      if (buffer.isError(i))
-        error = s;
-  }
-  return !isSettled();
+  states = frontier.found;
+  parents.resize(frontier.seen.size());
+  for (StateId target : fresh)
+    parents[target] = s;
+  return error != s;
 }
 
 template <unsigned Words> Budget::Limit ReducedExplorer<Words>::explore() {
   std::vector<uint64_t> initial = product.initial();
-  canonicalize(initial.data());
-  if (!insert(initial.data(), 0))
+  if (symmetry)
+    symmetry->canonicalize(initial.data());
+  if (!startTable(table, initial, budget))
     return Budget::Limit::Memory;
-  for (StateId next = 0; next < table.size();) {
-    levelStart.push_back(next);
-    for (StateId levelEnd = table.size(); next < levelEnd; ++next) {
-      if (next % CheckInterval == 0) {
-        budget.progress({table.size(), transitions, levelStart.size() - 1});
-        if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
-          return limit;
-      }
-      expand(table.vector(next));
-      if (!look(next))
-        return Budget::Limit::None;
-      for (size_t i = 0; i < buffer.size(); ++i) {
-        if (buffer.isError(i))
-          continue;
-        canonicalize(buffer.vector(i));
-        if (!insert(buffer.vector(i), next))
-          return Budget::Limit::Memory;
-      }
-    }
-  }
-  return Budget::Limit::None;
+  Budget::Limit limit = Budget::Limit::None;
+  while (limit == Budget::Limit::None && !isSettled() && !frontier.queue.empty())
+    limit = OrderedSearch<Words>(product, table, budget, options.jobs, successorFunction())
+                .run(frontier, [&](StateId s, llvm::ArrayRef<Transition> row, llvm::ArrayRef<StateId> fresh) {
+                  return look(s, row, fresh);
+                });
+  return isSettled() ? Budget::Limit::None : limit;
 }
 
 /// A step between representatives is the step of the network from the state that the automorphisms applied so far,
@@ -174,7 +153,7 @@ template <unsigned Words> void ReducedExplorer<Words>::run(ReducedSearch &result
     result.error = findingAt(*error, true);
   if (deadlock)
     result.deadlock = findingAt(*deadlock, false);
-  result.statistics = {table.size(), transitions, levelStart.empty() ? 0 : levelStart.size() - 1,
+  result.statistics = {states, frontier.transitions, frontier.depth,
                        table.bytes() + parents.capacity() * sizeof(StateId), table.load()};
 }
 
@@ -212,9 +191,7 @@ ReducedSearch detail::searchReduced(const Network &network, const SafetyOptions 
     return result;
   }
   withWords(product, [&](auto words) {
-    ReducedExplorer<words()>(product, options, budget, partialOrder ? &*partialOrder : nullptr,
-                             symmetry ? &*symmetry : nullptr)
-        .run(result);
+    ReducedExplorer<words()>(product, options, budget, partialOrder, symmetry).run(result);
   });
   return result;
 }

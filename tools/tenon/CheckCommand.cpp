@@ -63,6 +63,7 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
   }
   Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), options.language);
   lowering.setMaxStates(session.options().maxStates);
+  lowering.setJobs(session.options().jobs);
   report.results = Checker(lowering, options).run();
   nameRepairs(*model, report);
   return !session.printDiagnostics(frontend);

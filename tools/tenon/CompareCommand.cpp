@@ -65,6 +65,7 @@ static bool load(const Session &session, ArrayRef<std::string> paths, std::deque
       continue;
     file.lowering.emplace(*model, file.frontend.diagnosticEngine(), session.budget(), session.language());
     file.lowering->setMaxStates(session.options().maxStates);
+    file.lowering->setJobs(session.options().jobs);
   }
   return isGood;
 }

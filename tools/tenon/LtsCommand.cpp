@@ -38,6 +38,7 @@ static ExitCode runStatistics(Session &session, Frontend &frontend, const Model 
   const Options &options = session.options();
   Lowering lowering(model, frontend.diagnosticEngine(), session.budget(), session.language());
   lowering.setMaxStates(session.options().maxStates);
+  lowering.setJobs(session.options().jobs);
   std::vector<DefinitionStatistics> rows;
   bool undecided = false;
   for (const DefinitionRef &definition : model.definitions)
@@ -86,6 +87,7 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
 static ExitCode emitPromela(Session &session, Frontend &frontend, const Model &model, StringRef name) {
   Lowering lowering(model, frontend.diagnosticEngine(), session.budget(), session.language());
   lowering.setMaxStates(session.options().maxStates);
+  lowering.setJobs(session.options().jobs);
   std::optional<Network> network = lowering.networkNamed(name);
   if (session.printDiagnostics(frontend))
     return ExitCode::BadInput;
@@ -138,6 +140,7 @@ ExitCode runLts(Session &session) {
     return emitPromela(session, frontend, *model, name);
   Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
   lowering.setMaxStates(session.options().maxStates);
+  lowering.setJobs(session.options().jobs);
   LtsRef lts = lowering.ltsNamed(name);
   if (session.printDiagnostics(frontend))
     return ExitCode::BadInput;

@@ -66,7 +66,7 @@ llvm::Error closeChannels(std::vector<std::vector<Component>> &groups, const std
 
 /// The composition of a network that others can still communicate with: as compose(), but labels of channels stay open,
 /// apart from those that the network hides.
-llvm::Expected<Lts> composeOpen(Network network, const Budget &budget);
+llvm::Expected<Lts> composeOpen(Network network, const Budget &budget, unsigned jobs = 1);
 
 /// A set of labels in which the name of a channel is replaced by those of its values that are among `occurring`; other
 /// labels stay, and so does a name without such values.

@@ -101,6 +101,9 @@ public:
   std::string describeLimit() const;
   /// How many states a component with data may have; more are Budget::Limit::States.
   void setMaxStates(uint64_t states) { maxStates = states; }
+  /// How many threads compose a definition; the result does not depend on it.
+  void setJobs(unsigned count) { jobs = count; }
+  unsigned jobCount() const { return jobs; }
   void setLimit(Budget::Limit limit) { limitReached = limit; }
   /// Asks the budget every few calls; `progress` is shown to the user as a number of states. False, with limit() set,
   /// at a limit.
@@ -159,6 +162,7 @@ private:
   Budget::Limit limitReached = Budget::Limit::None;
   std::string statesLimit; ///< Which component has too many states.
   uint64_t maxStates = DefaultMaxStates;
+  unsigned jobs = 1;
   bool ignoresProperties = false;
   uint64_t budgetCalls = 0;
   llvm::DenseSet<const void *> deferredReported;
