@@ -191,7 +191,7 @@ template <unsigned Words>
 void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable &news, Job &job) {
   for (std::unique_lock lock(mutex); !isDone;) {
     if (taken == issued) {
-      news.wait(lock);
+      news.wait(lock, [&] { return isDone || taken != issued; });
       continue;
     }
     Block &block = ring[taken++ % ring.size()];

@@ -9,7 +9,8 @@
 // twice. ERROR is not a state: a component that can move to ERROR is not terminal.
 //
 // Time O(transitions), and once more as much at most for traces. Space, beside the table of states, 4 bytes a state and
-// 20 for each state on the path of the search, with 4 for each successor still to be looked at.
+// 20 for each state on the path of the search, with 4 for each successor still to be looked at. Several jobs
+// compute the successors ahead of a large search, and keep them while memory allows: 12 bytes a state, 4 a transition.
 //
 //===----------------------------------------------------------------------===//
 
