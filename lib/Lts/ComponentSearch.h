@@ -3,8 +3,8 @@
 #ifndef TENON_LIB_LTS_COMPONENTSEARCH_H
 #define TENON_LIB_LTS_COMPONENTSEARCH_H
 
-#include "OrderedSearch.h"
 #include "PartialOrder.h"
+#include "RowSweeps.h"
 
 #include "tenon/Lts/Liveness.h"
 
@@ -12,33 +12,12 @@
 
 namespace tenon::detail {
 
-/// A long array in large pages, which grows without being copied.
-template <typename T> class PagedArray {
-public:
-  /// Makes room for so many elements; false if the system refuses.
-  bool reserve(size_t count) {
-    while (pages.size() * PageLength < count) {
-      PageBuffer page(PageLength * sizeof(T));
-      if (!page)
-        return false;
-      pages.push_back(std::move(page));
-    }
-    return true;
-  }
-  T &operator[](size_t i) { return pages[i / PageLength].template as<T>()[i % PageLength]; }
-  size_t bytes() const { return pages.size() * PageLength * sizeof(T); }
-
-private:
-  static constexpr size_t PageLength = (size_t(1) << 21) / sizeof(T);
-  std::vector<PageBuffer> pages;
-};
-
 /// The states seen, with their successors as numbers.
 template <unsigned Words> class NumberedProduct {
 public:
   NumberedProduct(const Product &source, const Budget &limits, const LivenessOptions &options = {})
       : product(source), budget(limits), expander(source), table(source.words(), options.jobs), buffer(source.words()),
-        jobs(options.jobs) {
+        jobs(options.jobs), stored(jobs) {
     if (options.partialOrder)
       stubborn.emplace(source);
     startTable(table, product.initial(), budget);
@@ -50,26 +29,25 @@ public:
   /// The actions of a state, without the look-up of targets.
   template <typename Function> void forEachAction(StateId s, Function function);
 
-  /// Lets all jobs, if there are several, store the targets of the first `count` states in breadth-first order. It
-  /// ends earlier if more than `maxStates` are known or memory gets short.
+  /// Calls StoredRows::extend() if there are several jobs.
   Budget::Limit storeRows(uint64_t count, uint64_t maxStates);
   /// Gives their memory back for good.
   void dropRows() {
-    stored = {};
+    stored = StoredRows(jobs);
     mayStore = false;
   }
   void prefetchRow(StateId s) {
-    if (s < stored.bound)
-      __builtin_prefetch(&stored.targets[stored.starts[s]]);
+    if (const StoredRows::Segment *segment = stored.find(s))
+      __builtin_prefetch(segment->data + (s - segment->first));
   }
-  bool hasRows() const { return stored.bound != 0; }
+  const StoredRows &rows() const { return stored; }
   /// As expand(), but the actions may be left out.
   bool expandTargets(StateId s);
 
   /// All numbers given out are less than this. With several jobs they have gaps, and differ from run to run.
   size_t bound() const { return numberBound; }
   StateId size() const { return table.size(); }
-  size_t bytes() const { return table.bytes() + stored.starts.bytes() + stored.targets.bytes(); }
+  size_t bytes() const { return table.bytes() + stored.bytes(); }
   /// Of all expansions so far.
   uint64_t transitions() const { return transitionCount; }
   StateId observerState(StateId s) const { return product.observerState(table.vector(s)); }
@@ -110,52 +88,31 @@ private:
   std::vector<Transition> row;
   size_t numberBound = 1;
   uint64_t transitionCount = 0;
-  struct StoredRows {
-    PagedArray<uint64_t> starts; ///< It is 0 for a state without a stored row.
-    PagedArray<StateId> targets; ///< Each row begins with its length.
-    size_t bound = 0, end = 1;
-    Frontier frontier;
-  } stored;
+  StoredRows stored;
   bool mayStore = true;
 };
 
 template <unsigned Words> Budget::Limit NumberedProduct<Words>::storeRows(uint64_t count, uint64_t maxStates) {
-  if (jobs == 1 || !mayStore || stored.frontier.queue.empty() || size() > maxStates)
+  if (jobs == 1 || !mayStore)
     return Budget::Limit::None;
   auto function = [&source = product, sets = stubborn](Expander<Words> &all, const uint64_t *vector,
                                                        SuccessorBuffer &out) mutable {
     generate(source, sets, all, vector, out);
   };
-  OrderedSearch<Words> search(product, table, budget, jobs, std::move(function));
-  return search.run(stored.frontier, [&](StateId s, llvm::ArrayRef<Transition> transitions, llvm::ArrayRef<StateId>) {
-    size_t end = stored.end + 1 + transitions.size();
-    numberBound = std::max(numberBound, stored.frontier.seen.size());
-    if (stored.targets.bytes() < end * sizeof(StateId) || stored.bound < numberBound) {
-      // Most of the memory is left to the depth-first search, which cannot do without it.
-      size_t used = stored.targets.bytes() + stored.starts.bytes() * (product.words() + 2);
-      mayStore = budget.allows(2 * used) && stored.targets.reserve(end) && stored.starts.reserve(numberBound);
-      if (!mayStore)
-        return false;
-      stored.bound = stored.starts.bytes() / sizeof(uint64_t);
-    }
-    stored.starts[s] = stored.end;
-    stored.targets[stored.end++] = transitions.size();
-    for (const Transition &t : transitions)
-      stored.targets[stored.end++] = t.target;
-    return stored.frontier.visited < count && stored.frontier.found <= maxStates;
-  });
+  Budget::Limit limit = stored.extend<Words>(product, table, std::move(function), budget, count, maxStates);
+  for (unsigned writer = 0; writer < jobs; ++writer)
+    if (size_t found = table.size(writer))
+      numberBound = std::max(numberBound, table.state(writer, found - 1) + size_t(1));
+  return limit;
 }
 
 template <unsigned Words> bool NumberedProduct<Words>::expandTargets(StateId s) {
-  uint64_t next = s < stored.bound ? stored.starts[s] : 0;
-  if (next == 0)
+  const StoredRows::Segment *segment = stored.find(s);
+  if (!segment)
     return expand(s);
-  row.resize(stored.targets[next]);
-  for (Transition &t : row) {
-    StateId target = t.target = stored.targets[++next];
-    if (target < stored.bound)
-      __builtin_prefetch(&stored.starts[target]);
-  }
+  row.resize(segment->row(s).size());
+  for (auto [t, target] : llvm::zip_first(row, segment->row(s)))
+    t.target = target;
   return true;
 }
 
@@ -193,6 +150,8 @@ struct ComponentView {
 ///
 ///   static constexpr bool StopsEarly
 ///     whether it may have its answer before all states have been visited;
+///   bool prove(RowSweeps &sweeps)
+///     whether the sweeps show that there is nothing to find, which ends the search;
 ///   bool isAccepting(StateId s)
 ///   bool grown(const ComponentView &part)
 ///     when a cycle was closed; true stops the search, and the members get tag 1;
@@ -217,7 +176,7 @@ private:
   /// Rows are stored only after so many visits: a small search is fast as it is.
   static constexpr uint64_t StoreFrom = 8 * CheckInterval;
   /// Where the search may stop early, so many rows are stored for each visit, which limits the work done in vain.
-  static constexpr uint64_t RowsForVisit = 8;
+  static constexpr uint64_t RowsForVisit = 16;
 
   /// A state on the path and how many of its successors wait on the stack of pending ones.
   struct Frame {
@@ -232,7 +191,7 @@ private:
 
   size_t markCount() const { return markPages.bytes() / sizeof(uint32_t); }
   bool growMarks();
-  Budget::Limit lookAhead(bool stopsEarly, uint64_t maxStates);
+  template <typename Visitor> Budget::Limit lookAhead(Visitor &visitor, uint64_t maxStates);
   template <typename Visitor> bool visit(StateId s, Visitor &visitor);
   template <typename Visitor> void merge(uint32_t position, Visitor &visitor);
   template <typename Visitor> void finish(Visitor &visitor);
@@ -255,7 +214,7 @@ private:
   std::vector<Root> roots;
   uint64_t transitions = 0, visited = 0, maxDepth = 0;
   uint64_t met = 1; ///< The states with a mark. Those that only stored rows know of do not count.
-  bool stopped = false, error = false;
+  bool stopped = false, error = false, hasSwept = false;
 };
 
 template <unsigned Words>
@@ -285,20 +244,34 @@ template <unsigned Words> bool ComponentSearch<Words>::growMarks() {
   return true;
 }
 
-/// Has rows stored or dropped as is due, and asks the budget. The course of the search is the same with and without
-/// them.
-template <unsigned Words> Budget::Limit ComponentSearch<Words>::lookAhead(bool stopsEarly, uint64_t maxStates) {
-  if (visited % StoreFrom == 0) {
-    Budget::Limit limit = states.storeRows(stopsEarly ? visited * RowsForVisit : UINT64_MAX, maxStates);
+/// Has rows stored, swept or dropped as is due, and asks the budget. Unless the sweeps end the search, its course is
+/// the same with and without rows.
+template <unsigned Words>
+template <typename Visitor>
+Budget::Limit ComponentSearch<Words>::lookAhead(Visitor &visitor, uint64_t maxStates) {
+  const StoredRows &rows = states.rows();
+  if (visited % StoreFrom == 0 && !hasSwept) {
+    Budget::Limit limit = states.storeRows(Visitor::StopsEarly ? visited * RowsForVisit : UINT64_MAX, maxStates);
     if (limit != Budget::Limit::None) {
       met = states.size();
       return limit;
+    }
+    if (rows.size() == states.size() && states.size() <= maxStates) {
+      RowSweeps sweeps(rows, budget);
+      hasSwept = true;
+      stopped = visitor.prove(sweeps);
+    }
+    if (stopped) {
+      met = rows.size();
+      transitions = rows.transitions();
+      error = rows.reachesError();
+      return Budget::Limit::None;
     }
   }
   // The stacks, the marks and the table must be able to grow before the next call.
   size_t growing = (open.size() + pending.size() + states.size()) * sizeof(StateId) + frames.size() * sizeof(Frame) +
                    roots.size() * sizeof(Root);
-  if (states.hasRows() && !budget.allows(2 * growing))
+  if (rows.size() != 0 && !budget.allows(2 * growing))
     states.dropRows();
   return budget.exceeded();
 }
@@ -332,7 +305,9 @@ template <unsigned Words> template <typename Visitor> bool ComponentSearch<Words
     }
   }
   frames.push_back({s, static_cast<uint32_t>(pending.size() - before)});
-  maxDepth = std::max<uint64_t>(maxDepth, frames.size());
+  // Only the beginning counts, which is searched depth first with any number of jobs.
+  if (visited <= StoreFrom)
+    maxDepth = std::max<uint64_t>(maxDepth, frames.size());
   return true;
 }
 
@@ -377,7 +352,7 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, const LivenessOption
         return Budget::Limit::States;
       if (visited % CheckInterval == 0) {
         budget.progress({states.size(), transitions, frames.size()});
-        if (Budget::Limit limit = lookAhead(Visitor::StopsEarly, maxStates); limit != Budget::Limit::None)
+        if (Budget::Limit limit = lookAhead(visitor, maxStates); stopped || limit != Budget::Limit::None)
           return limit;
       }
       if (!visit(next, visitor))

@@ -64,26 +64,31 @@ public:
   bool isAccepting(StateId) const { return false; }
   bool grown(const ComponentView &) const { return false; }
   std::optional<uint32_t> complete(const ComponentView &component);
+  bool prove(RowSweeps &sweeps);
 
   std::vector<Found> sets;
   Budget::Limit limit = Budget::Limit::None;
 
 private:
+  bool satisfyAll(llvm::ArrayRef<StateId> members);
+
   NumberedProduct<Words> &states;
   const Budget &budget;
   std::vector<Requirement> compiled;
   llvm::BitVector actions;
+  /// The last set without an exit that the sweeps asked about in vain, so that its actions are not collected twice.
+  Found suspect{};
+  StateId suspectMember = 0;
 };
 
-template <unsigned Words> std::optional<uint32_t> TerminalVisitor<Words>::complete(const ComponentView &component) {
-  if (!component.isTerminal)
-    return 0;
+/// Collects the actions of the states. It is true if that ends early because no further action can violate anything.
+template <unsigned Words> bool TerminalVisitor<Words>::satisfyAll(llvm::ArrayRef<StateId> members) {
   actions.reset();
   bool hasNews = true;
-  for (auto [count, s] : llvm::enumerate(component.members)) {
+  for (auto [count, s] : llvm::enumerate(members)) {
     if (hasNews &&
         llvm::all_of(compiled, [&](const Requirement &requirement) { return requirement.isSatisfiedBy(actions); }))
-      return 0;
+      return true;
     hasNews = false;
     states.forEachAction(s, [&](Action action) {
       hasNews |= !actions[action];
@@ -92,9 +97,35 @@ template <unsigned Words> std::optional<uint32_t> TerminalVisitor<Words>::comple
     if (count % 4096 == 4095) {
       limit = budget.exceeded();
       if (limit != Budget::Limit::None)
-        return std::nullopt;
+        return false;
     }
   }
+  return false;
+}
+
+template <unsigned Words> bool TerminalVisitor<Words>::prove(RowSweeps &sweeps) {
+  auto isViolated = [&](const Requirement &requirement) { return requirement.isViolatedBy(actions); };
+  auto isHarmless = [&](llvm::ArrayRef<StateId> members, bool isWhole) {
+    if (satisfyAll(members) || (isWhole && limit == Budget::Limit::None && llvm::none_of(compiled, isViolated)))
+      return true;
+    if (isWhole && !members.empty()) {
+      suspect = {actions, members.size(), {}};
+      suspectMember = members.front();
+    }
+    return false;
+  };
+  return sets.empty() && sweeps.clearTerminalSets(isHarmless({}, true), isHarmless);
+}
+
+template <unsigned Words> std::optional<uint32_t> TerminalVisitor<Words>::complete(const ComponentView &component) {
+  if (!component.isTerminal)
+    return 0;
+  if (component.members.size() == suspect.states && llvm::is_contained(component.members, suspectMember))
+    actions = suspect.actions;
+  else if (satisfyAll(component.members))
+    return 0;
+  if (limit != Budget::Limit::None)
+    return std::nullopt;
   Found found{actions, component.members.size(), {}};
   for (auto [number, requirement] : llvm::enumerate(compiled))
     if (requirement.isViolatedBy(actions))
@@ -234,6 +265,10 @@ public:
       return 0;
     hasFound = true;
     return std::nullopt;
+  }
+  bool prove(RowSweeps &sweeps) const {
+    auto test = [&](StateId s) { return isAccepting(s); };
+    return choice == Choice::Fair ? sweeps.excludeAcceptingSets(test) : sweeps.excludeAcceptingCycles(test);
   }
 
   bool hasFound = false;

@@ -27,7 +27,7 @@ namespace tenon::detail {
 template <unsigned Words>
 using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *, SuccessorBuffer &)>;
 
-/// How far a search has come from state 0; another one can go on from there.
+/// How far a search has come from state 0.
 struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
@@ -82,6 +82,17 @@ private:
   uint32_t slots[Batch] = {};
 };
 
+/// What one thread needs to expand states.
+template <unsigned Words> struct alignas(64) SuccessorJob {
+  SuccessorJob(const Product &source, unsigned number, SuccessorFunction<Words> function)
+      : writer(number), successors(std::move(function)), expander(source), buffer(source.words()) {}
+  unsigned writer;
+  SuccessorFunction<Words> successors;
+  Expander<Words> expander;
+  SuccessorBuffer buffer;
+  SuccessorLookup lookup;
+};
+
 template <unsigned Words> class OrderedSearch {
 public:
   /// The table must have a writer for each job.
@@ -105,15 +116,7 @@ private:
     std::vector<size_t> rowEnds;
     bool isReady = false;
   };
-  struct alignas(64) Job {
-    Job(const Product &source, unsigned number, SuccessorFunction<Words> function)
-        : writer(number), successors(std::move(function)), expander(source), buffer(source.words()) {}
-    unsigned writer;
-    SuccessorFunction<Words> successors;
-    Expander<Words> expander;
-    SuccessorBuffer buffer;
-    SuccessorLookup lookup;
-  };
+  using Job = SuccessorJob<Words>;
 
   void hire();
   void issue(const Frontier &frontier);

@@ -89,6 +89,17 @@ TEST(OrderedSearch, FindsTheSameTerminalSets) {
   }
 }
 
+TEST(OrderedSearch, CountsAlikeWhereProgressHolds) {
+  for (uint64_t seed = 0; seed < systemsToTry(1); ++seed) {
+    Network network = largeNetwork(seed, 40);
+    ProgressRequirement again{false, {}, {network.table->intern("again")}};
+    ProgressSearch one = searchProgress(network, again, Budget());
+    ProgressSearch many = searchProgress(network, again, Budget(), {.jobs = 3});
+    EXPECT_TRUE(many.sets.empty() && many.reachesError) << seed;
+    EXPECT_EQ(textOf(one.statistics), textOf(many.statistics)) << seed;
+  }
+}
+
 TEST(OrderedSearch, EndsItsThreadsWhenCancelled) {
   Budget budget;
   budget.onProgress = [&](const SearchProgress &progress) {

@@ -1,0 +1,150 @@
+//===- RowSweeps.cpp - Proofs of liveness that jobs can share -------------===//
+
+#include "RowSweeps.h"
+
+#include <random>
+
+namespace tenon::detail {
+
+inline bool RowSweeps::leadsTo(Row row, Mark value) const {
+  return std::ranges::any_of(row, [&](StateId target) { return mark(target) == value; });
+}
+
+/// Gives each state with the mark `from` the mark `rule(s, row)`, and counts the changes.
+template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
+  hasGivenUp = hasGivenUp || work > MaxReadings * marks.size() || budget.exceeded() != Budget::Limit::None;
+  if (hasGivenUp)
+    return 0;
+  std::atomic<uint64_t> allRead = 0, allChanged = 0;
+  rows.forEach(backwards, [&](StoredRows::Segment segment) {
+    uint64_t read = 0, changed = 0;
+    for (StateId k = 0; k < segment.count; ++k) {
+      StateId s = segment.first + (backwards ? segment.count - 1 - k : k);
+      if (mark(s) != from)
+        continue;
+      ++read;
+      if (Mark next = rule(s, segment.row(s)); next != from) {
+        set(s, next);
+        ++changed;
+      }
+    }
+    if (read != 0) {
+      allRead += read;
+      allChanged += changed;
+    }
+  });
+  // Passing over a state costs something, too.
+  work += allRead + marks.size() / 8;
+  return allChanged;
+}
+
+/// Sweeps until nothing changes. The direction alternates, so that long paths of either direction take few sweeps.
+template <typename Rule> void RowSweeps::repeat(Mark from, Rule rule) {
+  for (backwards = true; sweep(from, rule) != 0;)
+    backwards = !backwards;
+}
+
+/// A terminal set has all successors of its states. So what leads to a cleared state is in no violating one.
+void RowSweeps::clearPredecessors() {
+  repeat(Open, [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Open; });
+}
+
+/// Marks the waiting states as reached, and all that they reach through open ones.
+void RowSweeps::spread() {
+  repeat(Waiting, [&](StateId, Row row) {
+    // A race can make a state wait once more, which does no harm.
+    for (StateId target : row)
+      if (mark(target) == Open)
+        set(target, Waiting);
+    return Reached;
+  });
+}
+
+/// Clears the states without a path of open states from an accepting one.
+void RowSweeps::clearUnlessBehind(StateTest isAccepting) {
+  sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Open; });
+  spread();
+  sweep(Open, [](StateId, Row) { return Cleared; });
+  sweep(Reached, [](StateId, Row) { return Open; });
+}
+
+/// Clears the states without a path of open states to an accepting one.
+void RowSweeps::clearUnlessAhead(StateTest isAccepting) {
+  sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Open : Waiting; });
+  repeat(Waiting, [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Waiting; });
+  sweep(Waiting, [](StateId, Row) { return Cleared; });
+}
+
+std::optional<StateId> RowSweeps::findOpen() const {
+  for (StateId s = 0; s < marks.size(); ++s)
+    if (mark(s) == Open && rows.find(s))
+      return s;
+  return std::nullopt;
+}
+
+/// A random path, which is likely to enter a terminal set. Neither a dead end nor ERROR may be reachable.
+std::vector<StateId> RowSweeps::walk(StateId start) const {
+  std::minstd_rand random(start);
+  std::vector<StateId> path{start};
+  while (path.size() < 2 + rows.size() / 256) {
+    Row row = rows.find(path.back())->row(path.back());
+    path.push_back(row[random() % row.size()]);
+  }
+  return path;
+}
+
+/// All that a state reaches, which must be open.
+std::vector<StateId> RowSweeps::closure(StateId start) {
+  set(start, Waiting);
+  spread();
+  std::vector<StateId> members;
+  for (StateId s = 0; s < marks.size(); ++s) {
+    if (mark(s) == Reached) {
+      members.push_back(s);
+      set(s, Open);
+    }
+  }
+  return members;
+}
+
+/// If a pivot is in a terminal set at all, that set is its closure. A path from it often shows enough of that.
+bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
+  bool stops = sweep(Open, [](StateId, Row row) { return row.empty() ? Cleared : Open; }) != 0;
+  if (stops && !mayStop)
+    return false;
+  if (stops || rows.reachesError())
+    clearPredecessors();
+  while (!hasGivenUp) {
+    std::optional<StateId> start = findOpen();
+    if (!start)
+      return true;
+    std::vector<StateId> path = walk(*start);
+    if (!isHarmless(walk(path.back()), false)) {
+      std::vector<StateId> members = closure(path.back());
+      if (hasGivenUp || !isHarmless(members, true))
+        return false;
+      work += 8 * members.size();
+    }
+    for (StateId s : path)
+      set(s, Cleared);
+    clearPredecessors();
+  }
+  return false;
+}
+
+bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
+  clearUnlessAhead(isAccepting);
+  clearPredecessors();
+  return !hasGivenUp && !findOpen();
+}
+
+/// This is OWCTY (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?", 2001).
+bool RowSweeps::excludeAcceptingCycles(StateTest isAccepting) {
+  auto trim = [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Cleared; };
+  clearUnlessBehind(isAccepting);
+  for (clearUnlessAhead(isAccepting); sweep(Open, trim) != 0; clearUnlessAhead(isAccepting))
+    repeat(Open, trim);
+  return !hasGivenUp && !findOpen();
+}
+
+} // namespace tenon::detail
