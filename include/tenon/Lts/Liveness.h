@@ -10,7 +10,7 @@
 //
 // Time O(transitions), and once more as much at most for traces. Space, beside the table of states, 4 bytes a state and
 // 20 for each state on the path of the search, with 4 for each successor still to be looked at. Several jobs
-// compute the successors ahead of a large search, and keep them while memory allows: 12 bytes a state, 4 a transition.
+// compute the successors ahead of a large search, and keep them while memory allows: 5 bytes a state, 4 a transition.
 //
 //===----------------------------------------------------------------------===//
 
