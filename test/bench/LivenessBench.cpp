@@ -42,7 +42,7 @@ static void printGoal(StringRef name, StringRef question, const std::string &tex
     return fail(name.str() + ": the methods do not agree");
   StringRef over = direct.completed ? "" : "> ";
   double seconds = direct.completed ? direct.cpuSeconds : DirectSeconds;
-  outs() << formatv("| {0} | {1} | {2} | {3} | {4}{5:f3} | {6} | {7:f3} | {4}{8:f1} |\n", name, question,
+  outs() << formatv("| {0} | {1} | {2} | {3} | {4}{5:f3} | {6} | {7:f3} | {4}{8:f2} |\n", name, question,
                     verdictName(static_cast<Verdict>(composed.figures[0])),
                     direct.completed ? std::to_string(direct.states) : "", over, seconds,
                     composed.figures[1] ? std::to_string(composed.states) : "does not apply", composed.cpuSeconds,
@@ -60,7 +60,7 @@ static void printLiveness() {
   };
   std::string reversed = R"(
 GUEST(I=0) = (sit -> if (I == 0) then (left.get -> right.get -> EAT) else (right.get -> left.get -> EAT)),
-  EAT = (eat -> left.put -> right.put -> leave -> GUEST).
+  EAT = (eat -> left.put -> right.put -> GUEST).
 FORK = (get -> put -> FORK).
 ||SYSTEM = forall [i:0..9] (g[i]:GUEST(i) || {g[i].left, g[(i+1)%10].right}::FORK).
 )";
@@ -72,9 +72,10 @@ FORK = (get -> put -> FORK).
       {"dining", "{guest[0].eat}"}, {"buffers", "[](cell[1].in[0] -> <>cell[N].out[0])"}, {"readers", "{w[1].change}"},
       {"ring", "[]<>s[0].take[1]"}, {"token", "[](c[0].want -> <>c[0].enter)"},           {"sorter", "{bin[3].empty}"}};
   for (const Family &family : families())
-    ask(family.name + " " + std::to_string(family.small),
-        family.source.substr(family.source.find('\n', 1)).insert(0, "const N = " + std::to_string(family.small)),
-        goals[family.name]);
+    if (goals.contains(family.name))
+      ask(family.name + " " + std::to_string(family.small),
+          family.source.substr(family.source.find('\n', 1)).insert(0, "const N = " + std::to_string(family.small)),
+          goals[family.name]);
 
   const char *corpus = std::getenv("TENON_CORPUS");
   for (auto [file, question, goal] : std::initializer_list<std::array<StringRef, 3>>{
