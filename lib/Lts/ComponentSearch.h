@@ -36,6 +36,7 @@ public:
   template <typename Function> void forEachAction(StateId s, Function function);
 
   StateId size() const { return table.size(); }
+  const uint64_t *vector(StateId s) const { return table.vector(s); }
   size_t bytes() const { return table.bytes(); }
   /// Of all expansions so far.
   uint64_t transitions() const { return transitionCount; }

@@ -1,0 +1,115 @@
+//===- tenon/Control/Synthesis.h - Controllers for plants -----------------===//
+
+#ifndef TENON_CONTROL_SYNTHESIS_H
+#define TENON_CONTROL_SYNTHESIS_H
+
+#include "tenon/Lts/Compose.h"
+
+namespace tenon {
+
+/// Something that actions make true and false.
+struct PlantFluent {
+  std::vector<LabelId> starting, ending;
+  bool initially = false;
+  bool isInstant = false; ///< Every other action ends it, and its labels do not become actions of the plant.
+};
+
+/// A condition on a state. It is given the value of each fluent of the problem by its index.
+struct StateCondition {
+  std::string name;
+  std::function<bool(llvm::function_ref<bool(uint32_t fluent)>)> holds;
+};
+
+/// A controller forbids controllable actions so that the plant never reaches ERROR, never stands still, and reaches its
+/// goals. Where the plant has silent steps or choices between equal labels, the controller knows only the trace.
+struct ControlProblem {
+  Network plant;                 ///< Without priority, hiding and observer.
+  std::vector<Component> safety; ///< Composed with the plant. They count as goals.
+  std::vector<PlantFluent> fluents;
+  llvm::DenseSet<LabelId> controllable;
+
+  /// Every run has `buchi` again and again, and each of `liveness` too, if it has each assumption again and again.
+  /// Where an uncontrollable action is possible, it may come before any controllable one.
+  std::vector<StateCondition> assumptions, liveness;
+  std::optional<StateCondition> buchi;
+
+  /// Instead of these: such a state always stays reachable. Under partial information this is asked of what the
+  /// controller knows, which is necessary but not enough; the closed loop has to be checked.
+  std::optional<StateCondition> marking;
+  bool mayEndMarked = false;            ///< A marked state in which the plant has no move is fine.
+  llvm::DenseSet<LabelId> disturbances; ///< Uncontrollable, and not to be waited for if the controller has a move.
+
+  /// Allow one controllable action at a time, also where there is a most permissive controller.
+  bool wantsDirector = false;
+};
+
+/// The plant's components, then those of `safety`, then one for each fluent, which blocks nothing. An action that only
+/// a fluent has can happen at any time.
+Network gameNetwork(const ControlProblem &problem);
+
+/// How the environment wins: a graph that begins at position 0. No run that stays in it for ever reaches the goals.
+struct LosingPlay {
+  enum class Turn {
+    Environment, ///< It makes the one move; tau stands for silent steps without end.
+    Controller,  ///< It has to allow one of the moves. If there is none, this is a deadlock.
+    Blocked,     ///< These are all moves, and only positions of a lower rank lead on to a marked state.
+    Error,
+  };
+  struct Move {
+    LabelId label;
+    uint32_t target;
+  };
+  struct Position {
+    Turn turn = Turn::Error;
+    std::vector<Move> moves;
+    uint64_t rank = 0; ///< With a marking: it falls with each move, but may stay where the position is blocked.
+    std::vector<StateId> plantState; ///< For each component of the plant; empty if it is not known, or ERROR.
+  };
+  std::vector<Position> positions;
+};
+
+struct Synthesis {
+  /// Deterministic, minimal, and over all actions of gameNetwork().
+  std::optional<Lts> controller;
+  /// For each of its states, one of each component of the plant that goes with it; empty where that is not known. Only
+  /// for controllers of up to 10,000 states.
+  std::vector<std::vector<StateId>> plantStates;
+  bool isMostPermissive = false;
+  /// Indices of goals in `liveness` that become unreachable after some run: there it wins only because an assumption
+  /// fails.
+  std::vector<size_t> abandoned;
+
+  std::optional<LosingPlay> play;            ///< If there is no controller.
+  Budget::Limit limit = Budget::Limit::None; ///< If there is neither.
+  SearchStatistics statistics;               ///< Of the part of the game that was explored.
+};
+
+/// Decides whether there is a controller. The game is explored in growing portions, the first of `firstStates` states,
+/// and solved after each with the rest counted as lost and as won, until both agree.
+///
+/// Safety takes time linear in the game. Marking (Ramadge and Wonham's supremal nonblocking supervisor) and GR(1)
+/// (Zielonka's recursion on attractors) take that for each round of their fixed points, of which there are mostly few.
+/// Partial information is exponential in the worst case.
+Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64_t firstStates = 1 << 16);
+
+/// Whether from no reachable state a controller can make an assumption fail for ever. Nullopt if the budget ends.
+std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budget &budget);
+
+/// What would give a problem a controller. A list is empty if nothing of its kind helps, or if it takes too long to
+/// find out.
+struct Remedy {
+  std::vector<std::string> names; ///< None of them can be left out.
+  bool isSmallest = false;        ///< No shorter list will do either.
+};
+/// Each solves variants of the problem, with about half a million states in all. `states`: those that its own game
+/// took.
+Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget);
+Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget);
+
+/// Whether a play shows that there is no controller. It is replayed by Lts/Interpreter.h, and shares nothing with the
+/// solver. Nullopt if the budget ends.
+std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CONTROL_SYNTHESIS_H

@@ -1,0 +1,193 @@
+//===- Arena.cpp - A plant as a game of two players -----------------------===//
+
+#include "Arena.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/SetVector.h"
+
+#include <numeric>
+
+using namespace llvm;
+
+namespace tenon {
+
+Network gameNetwork(const ControlProblem &problem) {
+  Network network = problem.plant;
+  append_range(network.components, problem.safety);
+  std::vector<LabelId> all;
+  for (const Component &component : network.components)
+    append_range(all, component.lts->alphabet().labels());
+  for (const PlantFluent &fluent : problem.fluents)
+    if (!fluent.isInstant)
+      append_range(all, concat<const LabelId>(fluent.starting, fluent.ending));
+  for (const PlantFluent &fluent : problem.fluents) {
+    // The fluent has its initial value in state 0.
+    LtsBuilder builder(network.table);
+    builder.reserveStates(2);
+    std::vector<LabelId> labels = fluent.ending;
+    append_range(labels, fluent.isInstant ? all : fluent.starting);
+    for (LabelId label : labels)
+      for (StateId from : {0, 1})
+        builder.add(from, label, is_contained(fluent.starting, label) == fluent.initially ? 0 : 1);
+    network.components.push_back(
+        {"fluent", std::make_shared<const Lts>(builder.build("fluent", LtsBuilder::Keep::All))});
+  }
+  return network;
+}
+
+Arena::Arena(const ControlProblem &problem, const Budget &budget)
+    : problem(problem), budget(budget), network(gameNetwork(problem)), product(network, budget),
+      hasTau(any_of(network.components, [](const Component &c) { return c.lts->hasTau(); })) {
+  controllable.resize(alphabet().size() + 1);
+  for (Action action = 1; action <= alphabet().size(); ++action)
+    controllable[action] = problem.controllable.contains(alphabet().label(action));
+  addNode({}, /*isDemand=*/true); // ERROR is a demand that nothing meets.
+  initial = nodeOf(Lts::initial());
+}
+
+Arena::Node Arena::addNode(ArrayRef<StateId> states, bool isDemand) {
+  members.push_back(states.copy(storage));
+  rows.emplace_back();
+  ofController.push_back(isDemand);
+  unexplored.push_back(!isDemand);
+  return size() - 1;
+}
+
+/// The node of these states and of those that silent steps lead to.
+Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
+  if (states.size() == 1 && !hasTau && states.front() != ErrorState) {
+    if (states.front() >= nodeOfState.size())
+      nodeOfState.resize(2 * size_t(states.front()) + 1, ErrorNode);
+    Node &node = nodeOfState[states.front()];
+    return node != ErrorNode ? node : node = addNode(states, /*isDemand=*/false);
+  }
+  SetVector<uint64_t> closure(states.begin(), states.end());
+  for (size_t i = 0; i < closure.size(); ++i) {
+    if (closure[i] == ErrorState)
+      return ErrorNode;
+    load(closure[i]);
+    for (const Transition &t : row)
+      if (t.action == TauAction)
+        closure.insert(t.target);
+  }
+  std::vector<StateId> sorted(closure.begin(), closure.end());
+  llvm::sort(sorted);
+  auto [entry, isNew] = nodeOfSet.try_emplace(sorted, size());
+  return isNew ? addNode(sorted, /*isDemand=*/false) : entry->second;
+}
+
+bool Arena::diverges(ArrayRef<StateId> states) {
+  Components silent = findComponents(states.size(), [&](uint32_t member, size_t i) -> std::optional<uint32_t> {
+    load(states[member]);
+    if (i >= row.size() || row[i].action != TauAction)
+      return std::nullopt;
+    return lower_bound(states, row[i].target) - states.begin();
+  });
+  return is_contained(silent.trivial, false);
+}
+
+void Arena::expand(Node node) {
+  SmallVector<Transition, 64> steps, found;
+  SmallVector<SmallVector<Action, 32>, 1> demands;
+  for (StateId state : members[node]) {
+    load(state);
+    append_range(steps, row);
+    SmallVector<Action, 32> offered;
+    bool waits = true;
+    for (const Transition &t : row)
+      if (controllable[t.action])
+        offered.push_back(t.action);
+      else
+        waits = waits && problem.disturbances.contains(alphabet().label(t.action));
+    bool isDemanding = row.empty() ? !(problem.mayEndMarked && problem.marking && holds(*problem.marking, node))
+                                   : waits && !offered.empty();
+    if (isDemanding && !is_contained(demands, offered))
+      demands.push_back(offered);
+  }
+  llvm::sort(steps, std::less<>());
+  steps.erase(llvm::unique(steps), steps.end());
+  SmallVector<StateId, 4> targets;
+  for (auto [i, step] : enumerate(steps)) {
+    targets.push_back(step.target);
+    if (i + 1 < steps.size() && steps[i + 1].action == step.action)
+      continue;
+    if (step.action != TauAction || diverges(members[node]))
+      found.push_back({step.action, step.action == TauAction ? node : nodeOf(targets)});
+    targets.clear();
+  }
+  ++statistics.states;
+  statistics.transitions += found.size();
+  for (const auto &demand : demands) {
+    SmallVector<Transition, 32> meeting;
+    copy_if(found, std::back_inserter(meeting), [&](const Transition &t) { return binary_search(demand, t.action); });
+    if (demands.size() == 1 && meeting.size() == found.size()) {
+      ofController.set(node);
+    } else {
+      found.push_back({TauAction, addNode(members[node].take_front(), /*isDemand=*/true)});
+      rows.back() = ArrayRef(meeting).copy(storage);
+    }
+  }
+  rows[node] = ArrayRef(found).copy(storage);
+  unexplored.reset(node);
+}
+
+Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
+  BitVector isQueued = lost;
+  std::vector<Node> queue{initial};
+  for (size_t next = 0; next < queue.size() && count > 0; ++next) {
+    if (next % 1024 == 1023) {
+      budget.progress({statistics.states, statistics.transitions, 0});
+      if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+        return limit;
+    }
+    if (unexplored[queue[next]]) {
+      expand(queue[next]);
+      --count;
+    }
+    if (!hasMemory)
+      return Budget::Limit::Memory;
+    if (isQueued.size() < size())
+      isQueued.resize(size() + size() / 4);
+    for (const Transition &edge : edges(queue[next]))
+      if (!isQueued[edge.target])
+        isQueued.set(queue.emplace_back(edge.target));
+  }
+  reverseEdges();
+  return Budget::Limit::None;
+}
+
+void Arena::reverseEdges() {
+  reversedStart.assign(size() + size_t(1), 0);
+  for (ArrayRef<Transition> outgoing : rows)
+    for (const Transition &edge : outgoing)
+      ++reversedStart[edge.target];
+  std::partial_sum(reversedStart.begin(), reversedStart.end(), reversedStart.begin());
+  reversed.assign(reversedStart.back(), {});
+  for (Node node = size(); node-- > 0;)
+    for (const Transition &edge : rows[node])
+      reversed[--reversedStart[edge.target]] = {edge.action, node};
+}
+
+bool Arena::holds(const StateCondition &condition, Node node) const {
+  size_t first = network.components.size() - problem.fluents.size();
+  return condition.holds([&](uint32_t fluent) {
+    return (product.componentState(members[node].front(), first + fluent) == 0) == problem.fluents[fluent].initially;
+  });
+}
+
+BitVector Arena::where(const StateCondition &condition) const {
+  BitVector nodes(size());
+  for (Node node = ErrorNode + 1; node < size(); ++node)
+    nodes[node] = holds(condition, node);
+  return nodes;
+}
+
+std::vector<StateId> Arena::plantState(Node node) const {
+  std::vector<StateId> states(members[node].size() == 1 ? problem.plant.components.size() : 0);
+  for (size_t component = 0; component < states.size(); ++component)
+    states[component] = product.componentState(members[node].front(), component);
+  return states;
+}
+
+} // namespace tenon

@@ -1,0 +1,156 @@
+//===- SolvedGame.cpp - Who wins where, and how ---------------------------===//
+
+#include "SolvedGame.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SolvedGame::SolvedGame(const Arena &arena, Player beyond, const Budget &budget)
+    : arena(arena), blocked(arena.size()), budget(budget) {
+  const ControlProblem &problem = arena.problem;
+  for (const StateCondition &goal : problem.liveness)
+    aims[Controller].push_back(arena.where(goal));
+  if (const std::optional<StateCondition> &last = problem.marking ? problem.marking : problem.buchi)
+    aims[Controller].push_back(arena.where(*last));
+  for (const StateCondition &assumption : problem.assumptions)
+    aims[Environment].push_back(arena.where(assumption));
+  for (Player player : {Controller, Environment})
+    ranks[player].assign(std::max<size_t>(aims[player].size(), 1), std::vector<Rank>(arena.size()));
+
+  BitVector region(arena.size(), true), stuck(arena.size());
+  for (Node node = 0; node < arena.size(); ++node)
+    stuck[node] =
+        arena.unexplored[node] ? beyond == Environment : arena.ofController[node] && arena.edges(node).empty();
+  attract(Environment, stuck, region);
+  (lost = region).flip();
+  if (!problem.marking) {
+    if (beyond == Controller)
+      attract(Controller, arena.unexplored, region);
+    lost |= region.reset(regionOf(Controller, objective(), region));
+    return;
+  }
+  aims[Controller].front() |= arena.unexplored;
+  while (stuck.any() && hasBudget()) {
+    std::vector<uint32_t> distances = distancesTo(0);
+    for (Node node = 0; node < arena.size(); ++node)
+      stuck[node] = region[node] && distances[node] == Far;
+    blocked |= stuck;
+    setRanks(Environment, stuck, ++clock);
+    attract(Environment, stuck, region);
+    (lost = region).flip();
+  }
+}
+
+bool SolvedGame::hasBudget() {
+  if (limit == Budget::Limit::None)
+    limit = budget.exceeded();
+  return limit == Budget::Limit::None;
+}
+
+SolvedGame::Objective SolvedGame::objective() const {
+  Objective spoiling, assumed{.isOfAims = true}, whole{.isOfAims = true};
+  if (arena.problem.buchi)
+    spoiling = {{&aims[Controller].back()}, {Objective()}};
+  for (const BitVector &assumption : aims[Environment]) {
+    assumed.sets.push_back(&assumption);
+    assumed.otherwise.push_back(spoiling);
+  }
+  for (const BitVector &goal : aims[Controller]) {
+    whole.sets.push_back(&goal);
+    whole.otherwise.push_back(whole.sets.size() <= arena.problem.liveness.size() ? assumed : Objective());
+  }
+  return whole;
+}
+
+/// Ranks are written again in each round, so that those of the round that has settled a node stay.
+BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVector region) {
+  Player other = player == Controller ? Environment : Controller;
+  size_t count = objective.sets.size();
+  if (count == 0)
+    setRanks(player, region, ++clock);
+  for (size_t i = 0, unchanged = 0; unchanged < count && region.any() && hasBudget(); i = (i + 1) % count) {
+    if (objective.isOfAims)
+      currentAim[player] = i;
+    BitVector targets = *objective.sets[i], avoiding = region;
+    targets &= region;
+    uint64_t start = ++clock;
+    attract(player, targets, avoiding);
+    BitVector given = regionOf(other, objective.otherwise[i], std::move(avoiding));
+    setRanks(player, targets, start);
+    attract(other, given, region);
+    unchanged = given.any() ? 0 : unchanged + 1;
+  }
+  if (objective.isOfAims)
+    currentAim[player].reset();
+  return region;
+}
+
+void SolvedGame::attract(Player player, const BitVector &targets, BitVector &region) {
+  std::vector<Node> level(targets.set_bits_begin(), targets.set_bits_end());
+  if (level.empty())
+    return;
+  const BitVector before = region;
+  region.reset(targets);
+  std::vector<uint32_t> escapes(arena.size()); // They are counted when the first one goes.
+  for (size_t left = region.count(); !level.empty() && left > 0; left -= level.size()) {
+    ++clock;
+    for (Node node : std::exchange(level, {}))
+      for (const Transition &edge : arena.incoming(node)) {
+        Node from = edge.target;
+        if (!region[from] || !arena.isMove(from, edge.action))
+          continue;
+        if (arena.ofController[from] != (player == Controller)) {
+          if (escapes[from] == 0)
+            escapes[from] = count_if(arena.edges(from), [&](const Transition &t) {
+              return before[t.target] && arena.isMove(from, t.action);
+            });
+          if (--escapes[from] > 0)
+            continue;
+        }
+        region.reset(level.emplace_back(from));
+        setRank(player, from, {clock, clock - 1});
+      }
+  }
+}
+
+void SolvedGame::setRank(Player player, Node node, Rank rank) {
+  if (currentAim[player])
+    ranks[player][*currentAim[player]][node] = rank;
+  else
+    for (std::vector<Rank> &ofAim : ranks[player])
+      ofAim[node] = rank;
+}
+
+/// From these nodes the player may go to all that it has won so far.
+void SolvedGame::setRanks(Player player, const BitVector &nodes, uint64_t own) {
+  for (Node node : nodes.set_bits())
+    setRank(player, node, {own, clock});
+}
+
+size_t SolvedGame::nextAim(Player player, size_t aim, Node node) const {
+  for (size_t passed = 0; passed < aims[player].size(); ++passed, aim = (aim + 1) % aims[player].size())
+    if (!aims[player][aim][node])
+      return aim;
+  return 0;
+}
+
+std::vector<uint32_t> SolvedGame::distancesTo(size_t goal) const {
+  std::vector<uint32_t> distances(arena.size(), Far);
+  std::vector<Node> queue;
+  BitVector isSettled = lost;
+  auto reach = [&](Node node, uint32_t distance) {
+    distances[queue.emplace_back(node)] = distance;
+    isSettled.set(node);
+  };
+  for (Node node : aims[Controller][goal].set_bits())
+    if (!lost[node])
+      reach(node, 0);
+  for (size_t next = 0; next < queue.size();)
+    for (Node node = queue[next++]; const Transition &edge : arena.incoming(node))
+      if (!isSettled[edge.target] && keepsWinning(Controller, goal, edge.target, node))
+        reach(edge.target, distances[node] + 1);
+  return distances;
+}
+
+} // namespace tenon
