@@ -13,6 +13,7 @@ tokens {
   Channel, Component, Observer, Accept, Reject,
   IntType, RealType, BoolType, BitsType, Void, While, Do, Select, Or, Break, Continue, Return, Assume,
   Atomic, Idle, Operation, Struct, Buffer, Lossy, Duplicating, Reordering, Crash, Given,
+  ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,
   FunctionMark, ListMark, CallMark
 }
 

@@ -28,6 +28,8 @@ definition
     | goalDef=goalDefinition
     | structDef=structDefinition
     | functionDef=functionDefinition
+    | macroDef=macroDefinition
+    | specDef=specDefinition
     )
   ;
 
@@ -38,6 +40,11 @@ constDefinition : Const name=(Upper | Next | Until | WeakUntil) Equal value=addi
 rangeDefinition : Range name=(Upper | Next | Until | WeakUntil) Equal low=additive DotDot high=additive ;
 
 setDefinition : Set name=(Upper | Next | Until | WeakUntil) Equal value=braces ;
+
+macroDefinition
+  : Def name=(Upper | Next | Until | WeakUntil) LeftParen (formals+=Lower (Comma formals+=Lower)*)? RightParen
+    Equal value=expr
+  ;
 
 //===-- Processes ---------------------------------------------------------===//
 
@@ -193,8 +200,9 @@ simpleStatement
 //===-- Composites --------------------------------------------------------===//
 
 compositeDefinition
-  : BarBar name=(Upper | Next | Until | WeakUntil) params=parameters? Equal content=compositeBody
-    (priority=(ShiftRight | ShiftLeft) priorityLabels=set)? hide=hiding? Dot
+  : control=ControlWord?
+    BarBar name=(Upper | Next | Until | WeakUntil) params=parameters? Equal content=compositeBody
+    (priority=(ShiftRight | ShiftLeft) priorityLabels=set)? hide=hiding? use=specUse? Dot
   ;
 
 compositeBody
@@ -212,6 +220,19 @@ compositeOperand
     renaming=relabeling?
   ;
 
+//===-- Controllers -------------------------------------------------------===//
+
+specUse : (Bang before=set)? Tilde LeftBrace name=(Upper | Next | Until | WeakUntil) RightBrace (Bar after=set)? ;
+
+specDefinition : ControllerSpec name=(Upper | Next | Until | WeakUntil) Equal LeftBrace members+=specMember* RightBrace ;
+
+specMember
+  : word=NamesWord Equal LeftBrace
+    (items+=(Upper | Next | Until | WeakUntil) (Comma items+=(Upper | Next | Until | WeakUntil))* Comma?)? RightBrace
+  | word=LabelsWord Equal sets+=set (Backslash sets+=set)*
+  | word=Lower (Equal (items+=Integer | LeftBrace items+=Integer Comma items+=Integer RightBrace))?
+  ;
+
 //===-- Properties of runs ------------------------------------------------===//
 
 progressDefinition
@@ -225,8 +246,8 @@ fluentDefinition
   ;
 
 formulaDefinition
-  : kind=(Assert | Constraint) name=(Upper | Next | Until | WeakUntil) params=parameters? Equal content=formula
-    (Plus extension=set)?
+  : kind=(Assert | Constraint | LtlProperty) name=(Upper | Next | Until | WeakUntil) params=parameters?
+    Equal content=formula (Plus extension=set)?
   ;
 
 formula : prefixes+=formulaPrefix* content=formulaAtom ;
@@ -330,6 +351,7 @@ expr
     ( ops+=( BarBar | AmpAmp | Bar | Caret | Ampersand | EqualEqual | NotEqual | Less | LessEqual | Greater
            | GreaterEqual | ShiftLeft | ShiftRight | Plus | Minus | Star | Slash | Percent )
       operands+=operand )*
+    (Question whenTrue=expr Colon whenFalse=expr)?
   ;
 
 // What may stand where nothing marks the end of the expression.
@@ -338,6 +360,7 @@ additive : operands+=operand (ops+=(Plus | Minus | Star | Slash | Percent) opera
 operand
   : sign=(Plus | Minus | Bang)?
     ( integer=Integer
+    | macro=(Upper | Next | Until | WeakUntil) args=dataArguments
     | name=(Lower | Upper | Next | Until | WeakUntil)
     | LeftParen inner=dataExpr RightParen
     | Quote constant=constantLabel

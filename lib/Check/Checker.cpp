@@ -48,8 +48,9 @@ StringRef systemOf(const Goal &goal) {
 }
 
 StringRef checkKindName(CheckKind kind) {
-  static constexpr const char *Names[] = {"deadlock",   "safety",    "progress", "ltl",        "refinement",
-                                          "simulation", "interface", "repair",   "equivalence"};
+  static constexpr const char *Names[] = {"deadlock",    "safety",     "progress",     "ltl",
+                                          "refinement",  "simulation", "interface",    "repair",
+                                          "equivalence", "controller", "compatibility"};
   return Names[static_cast<size_t>(kind)];
 }
 
@@ -121,6 +122,13 @@ std::vector<Checker::Target> Checker::targets() const {
     for (const auto &name : own)
       used.insert(name.getKey());
   }
+  // A controller has a verdict of its own, and a game or a goal is not meant to be free of ERROR.
+  for (const CompositeModel &composite : model.composites)
+    if (composite.control != ControlKind::None)
+      used.insert(composite.name.text);
+  for (const SpecModel &spec : model.specs)
+    for (const Name &name : spec.safety)
+      used.insert(name.text);
   for (const ProcessModel &process : model.processes)
     for (const LocalModel &local : process.locals)
       collectCalls(local.body, used);
@@ -130,9 +138,9 @@ std::vector<Checker::Target> Checker::targets() const {
   return chosen;
 }
 
-/// So that errors in definitions that no target needs are found too. LTSA compiles only what the target needs.
+/// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
 bool Checker::compileEverything() {
-  if (options.language.ltsa)
+  if (options.language.ltsa || !lowering.theModel().specs.empty())
     return true;
   unsigned errors = lowering.theDiagnostics().errorCount();
   for (const DefinitionRef &definition : lowering.theModel().definitions)
@@ -268,6 +276,11 @@ void Checker::add(CheckResult result, double seconds, const Goal *goal) {
 //===----------------------------------------------------------------------===//
 
 void Checker::diagnose() {
+  lowering.tolerateMissingControllers();
+  for (const CompositeModel &composite : lowering.theModel().composites)
+    if (composite.control != ControlKind::None)
+      lowering.controlTask(composite);
+  lowering.warnOfDeferred();
   if (!compileEverything())
     return;
   Review review(lowering, options);
@@ -281,6 +294,7 @@ void Checker::diagnose() {
 
 std::vector<CheckResult> Checker::run() {
   const Model &model = lowering.theModel();
+  lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
   Review review(lowering, options);
@@ -309,6 +323,11 @@ std::vector<CheckResult> Checker::run() {
   else
     for (const Target &target : targets())
       answer(nullptr, &target);
+  if (options.review) {
+    std::vector<CheckResult> controllers = checkControllers(!useGoals && options.system.empty());
+    all.insert(all.begin(), controllers.begin(), controllers.end());
+    lowering.warnOfDeferred();
+  }
   if (all.empty() && !lowering.theDiagnostics().hasErrors())
     lowering.theDiagnostics().error(SMRange(), "there is nothing to check: the model has no process");
   return all;
@@ -400,7 +419,8 @@ void Checker::checkLiveness(const Target &target, const std::optional<Network> &
     tests.push_back(&test);
   bool isUnexplored = network ? known.method != SafetyMethod::Direct && !known.search.deadlock && known.search.error
                               : model.findSystem(target.name) != nullptr;
-  if (!tests.empty() || !isUnexplored) {
+  // It is the purpose of a controller that some actions do not happen.
+  if (!tests.empty() || (!isUnexplored && model.specs.empty())) {
     if (network)
       checkProgress(*network, target.name, tests, nullptr, &known);
     else
@@ -408,7 +428,8 @@ void Checker::checkLiveness(const Target &target, const std::optional<Network> &
         add(unknown(CheckKind::Progress, target.name, tests.empty() ? "" : tests[i]->name, obstacle), 0);
   }
   for (const AssertionModel &assertion : model.assertions) {
-    if (assertion.constraint)
+    // Beside a spec, an assertion without temporal operators is the name of a condition.
+    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
       continue;
     if (!network)
       add(unknown(CheckKind::Ltl, target.name, assertion.name.text, obstacle), 0);
@@ -518,8 +539,11 @@ void Checker::checkSatisfies(const Goal &goal, StringRef system) {
   Stopwatch watch;
   const Model &model = lowering.theModel();
   StringRef property = goal.property.text;
-  bool isSafety = model.findProcess(property) || model.findComposite(property);
-  const AssertionModel *assertion = isSafety ? nullptr : model.findAssertion(property);
+  const AssertionModel *formula = model.findAssertion(property);
+  bool isSafety = model.findProcess(property) || model.findComposite(property) || (formula && formula->property);
+  const AssertionModel *assertion = isSafety ? nullptr : formula;
+  if (assertion && lowering.reportDeferred(assertion->deferredErrors))
+    return;
   CheckKind kind = isSafety ? CheckKind::Safety : assertion ? CheckKind::Ltl : CheckKind::Progress;
   if (!goal.method.empty() && goal.method != "direct" && goal.method != "auto" && goal.kind == Goal::Kind::Satisfies) {
     CheckResult result = unknown(kind, system, property, "this version does not have the method '" + goal.method + "'");

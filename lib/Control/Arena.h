@@ -36,6 +36,7 @@ public:
   /// Whether the player of the node can choose this edge.
   bool isMove(Node node, Action action) const { return ofController[node] || !controllable[action]; }
   static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
+  bool holds(const StateCondition &condition, Node node) const;
   llvm::BitVector where(const StateCondition &condition) const;
   std::vector<StateId> plantState(Node node) const;
   const Alphabet &alphabet() const { return product.alphabet(); }
@@ -52,7 +53,6 @@ private:
   void expand(Node node);
   void load(StateId state) { hasMemory &= product.expand(state, row); }
   bool diverges(llvm::ArrayRef<StateId> states);
-  bool holds(const StateCondition &condition, Node node) const;
   void reverseEdges();
 
   const Budget &budget;

@@ -31,23 +31,34 @@ public:
   }
 
 private:
-  /// Where the plant may be; empty if that includes ERROR.
-  using Knowledge = std::set<Configuration>;
+  /// Where the plant may be, sorted; empty if that includes ERROR.
+  using Knowledge = SmallVector<Configuration, 1>;
+  using Moves = std::vector<Interpreter::Move>;
   using Turn = LosingPlay::Turn;
 
-  Knowledge after(const Knowledge &before, LabelId label) {
-    Knowledge result;
-    for (const Configuration &c : before)
-      for (const Interpreter::Move &move : interpreter.moves(c))
+  SmallVector<Moves, 1> movesOf(const Knowledge &here) const {
+    SmallVector<Moves, 1> all;
+    for (const Configuration &c : here)
+      all.push_back(interpreter.moves(c));
+    return all;
+  }
+
+  /// Adds where a label leads.
+  static Knowledge after(ArrayRef<Moves> all, LabelId label, Knowledge result = {}) {
+    for (const Moves &moves : all)
+      for (const Interpreter::Move &move : moves)
         if (move.label == label)
-          result.insert(move.target);
+          result.push_back(move.target);
+    llvm::sort(result);
+    result.erase(llvm::unique(result), result.end());
     return result;
   }
 
-  Knowledge closed(Knowledge all) {
-    for (size_t size = 0; std::exchange(size, all.size()) != all.size(); all.merge(after(all, LabelTable::Tau)))
-      if (any_of(all, isInError))
-        return {};
+  Knowledge closed(Knowledge all) const {
+    for (size_t size = 0; hasTau && std::exchange(size, all.size()) != all.size();)
+      all = after(movesOf(all), LabelTable::Tau, all);
+    if (any_of(all, isInError))
+      all.clear();
     return all;
   }
 
@@ -59,8 +70,7 @@ private:
   }
 
   /// Whether the position lists all that a configuration offers to whoever has the turn.
-  bool covers(size_t at, const Configuration &c) {
-    std::vector<Interpreter::Move> moves = interpreter.moves(c);
+  bool covers(size_t at, const Moves &moves) {
     auto isControllable = [&](const Interpreter::Move &move) { return problem.controllable.contains(move.label); };
     bool isBlocked = positions[at].turn == Turn::Blocked;
     if (!isBlocked && (moves.empty() ? problem.mayEndMarked && problem.marking && holds(*problem.marking, at)
@@ -77,28 +87,29 @@ private:
   bool isFaithful(size_t at) {
     const LosingPlay::Position &position = positions[at];
     const Knowledge &here = *known[at];
+    SmallVector<Moves, 1> offered = movesOf(here);
     for (const LosingPlay::Move &move : position.moves) {
       // As many silent steps as there are configurations need a cycle.
-      Knowledge next = here;
-      for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 0; --steps)
-        next = after(next, move.label);
+      Knowledge next = after(offered, move.label);
+      for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
+        next = after(movesOf(next), move.label);
       if (next.empty())
         return false;
-      next = move.label == LabelTable::Tau ? here : closed(next);
+      next = move.label == LabelTable::Tau ? here : closed(std::move(next));
       if (!known[move.target])
         known[move.target] = next;
       if (known[move.target] != next ||
           (problem.marking && positions[move.target].rank >= position.rank + (position.turn == Turn::Blocked ? 1 : 0)))
         return false;
     }
-    auto isCovered = [&](const Configuration &c) { return covers(at, c); };
+    auto isCovered = [&](const Moves &moves) { return covers(at, moves); };
     switch (position.turn) {
     case Turn::Environment:
       return position.moves.size() == 1 && !problem.controllable.contains(position.moves.front().label);
     case Turn::Controller:
-      return any_of(here, isCovered);
+      return any_of(offered, isCovered);
     case Turn::Blocked:
-      return problem.marking && !holds(*problem.marking, at) && all_of(here, isCovered);
+      return problem.marking && !holds(*problem.marking, at) && all_of(offered, isCovered);
     case Turn::Error:
       return here.empty();
     }
@@ -137,6 +148,7 @@ private:
   ArrayRef<LosingPlay::Position> positions;
   Network network;
   Interpreter interpreter;
+  bool hasTau = any_of(network.components, [](const Component &c) { return c.lts->hasTau(); });
   std::vector<std::optional<Knowledge>> known;
 };
 

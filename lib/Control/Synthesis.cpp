@@ -4,6 +4,8 @@
 
 #include "tenon/Lts/Minimize.h"
 
+#include "llvm/ADT/Sequence.h"
+
 #include <set>
 
 using namespace llvm;
@@ -164,6 +166,11 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   Synthesis result;
   std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
   result.statistics = arena.statistics;
+  for (auto [number, goal] : enumerate(problem.liveness))
+    if (game && arena.unexplored.none() &&
+        none_of(seq(Arena::ErrorNode + 1, arena.size()),
+                [&, &wanted = goal](Arena::Node node) { return arena.holds(wanted, node); }))
+      result.neverTrue.push_back(number);
   if (game && game->lost[arena.initial])
     result.play = losingPlayOf(*game);
   else if (game)

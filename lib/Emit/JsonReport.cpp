@@ -181,6 +181,35 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
   });
 }
 
+static void writeControl(json::OStream &json, const ControlReport &report) {
+  if (report.automaton)
+    return json.attributeObject("controller", [&] {
+      json.attribute("name", utf8(report.automaton->name));
+      json.attribute("states", report.automaton->states);
+      json.attribute("transitions", report.automaton->transitions);
+      writeNames(json, "alphabet", report.automaton->alphabet);
+      json.attribute("most_permissive", report.isMostPermissive);
+      writeNames(json, "abandoned", report.abandoned);
+      if (!report.automaton->source.empty())
+        json.attribute("source", utf8(report.automaton->source));
+    });
+  writeNames(json, "goals_to_drop", report.goalsToDrop);
+  writeNames(json, "actions_to_control", report.actionsToControl);
+  json.attribute("position_count", report.positionCount);
+  json.attributeArray("play", [&] {
+    for (const ControlReport::Position &position : report.play)
+      json.object([&] {
+        json.attribute("turn", position.turn);
+        if (!position.state.empty())
+          json.attribute("state", utf8(position.state));
+        json.attributeArray("moves", [&] {
+          for (const auto &[action, target] : position.moves)
+            json.value(json::Object{{"action", utf8(action)}, {"to", target}});
+        });
+      });
+  });
+}
+
 static void writeRepair(json::OStream &json, const RepairReport &report) {
   json.attributeObject("repaired", [&] {
     json.attribute("component", report.component);
@@ -254,6 +283,8 @@ static void writeResult(json::OStream &json, const CheckResult &result, StringRe
       json.attributeArray("tree", [&] { writeBranches(json, *result.tree); });
     if (!result.terminalSets.empty())
       writeTerminalSets(json, result);
+    if (result.control)
+      writeControl(json, *result.control);
     if (result.interface)
       writeInterface(json, *result.interface);
     if (result.kind == CheckKind::Equivalence && !result.notes.empty())

@@ -26,6 +26,8 @@ static std::string question(const CheckResult &result) {
     return result.without.empty() ? "no deadlock" : "no deadlock without " + join(result.without, ", ");
   case CheckKind::Equivalence:
     return (result.method + " equivalence to " + result.property);
+  case CheckKind::Controller:
+    return "controller for " + result.property;
   case CheckKind::Refinement:
     return "refines " + result.property;
   case CheckKind::Simulation:
@@ -383,8 +385,12 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     }
     if (result.counterexample)
       writeCounterexample(result, printed, options, os);
-    if (result.tree)
+    if (result.tree && result.control) {
+      os << "  how the environment wins (`!` marks what cannot be forbidden):\n";
+      writeBranches(*result.tree, "    ", true, os);
+    } else if (result.tree) {
       writeTree(*result.tree, os);
+    }
   }
 }
 
@@ -405,6 +411,8 @@ static void writeAsSource(ArrayRef<FileReport> reports, const ReportOptions &opt
   }
   for (const FileReport &file : reports)
     for (const CheckResult &result : file.results) {
+      if (result.control && result.control->automaton)
+        os << (options.quiet ? "" : "\n") << result.control->automaton->source;
       if (!result.interface)
         continue;
       const InterfaceReport &interface = *result.interface;

@@ -1,1 +1,1 @@
-tenon_add_library(Lower OPTIMIZE 2 DEPENDS Support Sema Lts Program)
+tenon_add_library(Lower OPTIMIZE 2 DEPENDS Support Sema Lts Control Program)

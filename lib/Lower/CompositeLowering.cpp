@@ -15,13 +15,16 @@ namespace tenon {
 
 bool needsComposition(const CompositeModel &composite) {
   const ModifierSet &m = composite.modifiers;
-  return composite.hiding || composite.prioritySet || m.minimal || m.deterministic || m.property || m.compose;
+  return composite.hiding || composite.prioritySet || m.minimal || m.deterministic || m.property || m.compose ||
+         composite.control != ControlKind::None;
 }
 
 LtsRef asPart(LtsRef lts, StringRef name, const Model &model) {
   const ProcessModel *process = model.findProcess(name);
   const CompositeModel *composite = model.findComposite(name);
   bool isProperty = process ? process->modifiers.property : composite && composite->modifiers.property;
+  if (const AssertionModel *formula = model.findAssertion(name))
+    isProperty |= formula->property;
   auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
   if (!isProperty || (!model.hasIdle && none_of(model.imports, importsIdle)))
     return lts;
@@ -221,6 +224,7 @@ bool CompositeLowering::instantiateReference(const CompositeBodyModel &body, con
 void CompositeLowering::replace(Component &machine, Lts lts) {
   LtsRef old = std::exchange(machine.lts, std::make_shared<const Lts>(std::move(lts)));
   lowering.rememberParts(machine.lts, lowering.partsOf(*old));
+  lowering.rememberNames(machine.lts, lowering.stateNames(*old));
 }
 
 void CompositeLowering::prefix(Unit &unit, StringRef label) {

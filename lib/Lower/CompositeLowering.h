@@ -59,6 +59,9 @@ bool needsComposition(const CompositeModel &composite);
 /// a model with idle states.
 LtsRef asPart(LtsRef lts, llvm::StringRef name, const Model &model);
 
+/// A process without actions.
+LtsRef bystander(const Model &model, const std::string &name);
+
 } // namespace tenon
 
 #endif // TENON_LIB_LOWER_COMPOSITELOWERING_H

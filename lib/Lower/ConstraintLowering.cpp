@@ -1,5 +1,7 @@
 //===- ConstraintLowering.cpp - A safety formula as a process -------------===//
 
+#include "CompositeLowering.h"
+
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Sema/FormulaExpander.h"
@@ -10,6 +12,12 @@ namespace tenon {
 
 LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments) {
   std::string name = instanceName(constraint.name.text, arguments);
+  // An assertion comes here from the `safety` of a spec.
+  bool isProperty = constraint.property || !constraint.constraint;
+  if (ignoresProperties && isProperty)
+    return bystander(model, name);
+  if (reportDeferred(constraint.deferredErrors))
+    return nullptr;
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;
   AssertionModel instance = constraint;
@@ -22,7 +30,7 @@ LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> ar
       return nullptr;
   }
   if (!isSafety(model, *instance.formula)) {
-    diagnostics.error(constraint.name.range, "constraint '" + name +
+    diagnostics.error(constraint.name.range, (isProperty ? "'" : "constraint '") + name +
                                                  "' must be a safety property: it may not demand that something "
                                                  "eventually happens");
     return nullptr;
@@ -34,7 +42,7 @@ LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> ar
       limitReached = Budget::Limit::Memory; // A table that would not fit was not allocated.
     return nullptr;
   }
-  return processCache[name] = std::make_shared<const Lts>(std::move(*lts));
+  return processCache[name] = std::make_shared<const Lts>(isProperty ? completedProperty(*lts) : std::move(*lts));
 }
 
 } // namespace tenon

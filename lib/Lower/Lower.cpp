@@ -29,17 +29,19 @@ Lowering Lowering::withoutProperties(DiagnosticEngine &ownDiagnostics, const Bud
   Lowering unwatched(model, ownDiagnostics, ownBudget, options);
   unwatched.maxStates = maxStates;
   unwatched.ignoresProperties = true;
+  unwatched.tasks = tasks;
   return unwatched;
 }
 
 void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
   for (auto cache : {&Lowering::processCache, &Lowering::compositeCache, &Lowering::componentCache})
     for (const auto &[instance, lts] : other.*cache)
-      if (!changed.contains(instance.split('(').first))
+      // A controller also depends on what its spec names.
+      if (!changed.contains(instance.split('(').first) && (model.specs.empty() || cache != &Lowering::compositeCache))
         (this->*cache)[instance] = lts;
 }
 
-static LtsRef bystander(const Model &model, const std::string &name) {
+LtsRef bystander(const Model &model, const std::string &name) {
   LtsBuilder builder(model.labels);
   builder.addState();
   return std::make_shared<const Lts>(builder.build(name));
@@ -239,7 +241,8 @@ std::optional<std::vector<Operand>> Lowering::operands(const DefinitionRef &defi
   if (const SystemModel *system = flatSystem(definition)) {
     if (const std::vector<Operand> &all = lowerFlat(*system)->operands; all.size() > 1)
       return all;
-  } else if (definition.kind == DefinitionKind::Composite) {
+  } else if (definition.kind == DefinitionKind::Composite &&
+             model.composites[definition.index].control == ControlKind::None) {
     const CompositeModel &composite = model.composites[definition.index];
     CompositeLowering lowering(*this, composite, environmentFor(composite.parameters, {}, composite.slotCount));
     std::optional<std::vector<Operand>> all = lowering.operands();
@@ -366,6 +369,11 @@ LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
 //===----------------------------------------------------------------------===//
 
 std::optional<Network> Lowering::compositeNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
+  return composite.control == ControlKind::None ? bodyNetwork(composite, arguments)
+                                                : controlledNetwork(composite, arguments);
+}
+
+std::optional<Network> Lowering::bodyNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
   std::string name = instanceName(composite.name.text, arguments);
   if (reportDeferred(composite.deferredErrors))
     return std::nullopt;

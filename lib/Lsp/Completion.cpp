@@ -49,6 +49,7 @@ static int64_t itemKind(SymbolKind kind) {
   case SymbolKind::Assertion:
   case SymbolKind::Progress:
   case SymbolKind::Fluent:
+  case SymbolKind::Spec:
   case SymbolKind::Menu:
     return 8; // Interface
   case SymbolKind::Record:
@@ -164,9 +165,9 @@ void Completer::completeC() {
 
 /// Words that a definition begins with, wherever they stand.
 static bool startsDefinition(const TextToken &token, const TextToken *previous) {
-  static const StringSet<> Always = {"const",     "range",         "set",     "progress",   "menu",
-                                     "animation", "fluent",        "assert",  "import",     "include",
-                                     "property",  "deterministic", "minimal", "constraint", "compose"};
+  static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
+                                     "fluent",  "assert",     "import",  "include",     "property", "deterministic",
+                                     "minimal", "constraint", "compose", "ltl_property"};
   static const StringSet<> Contextual = {"component", "observer", "channel", "struct", "operation", "given"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
@@ -354,7 +355,7 @@ Place Completer::placeFromTokens() const {
     return Place::Component;
   if (!open.empty() && open.back() == "[")
     return Place::Values;
-  if (first == "assert" || first == "constraint")
+  if (first == "assert" || first == "constraint" || first == "ltl_property")
     return Place::Formula;
   if (first == "const" || first == "range")
     return last == "=" || before.size() > 3 ? Place::Values : Place::Nowhere;
@@ -383,6 +384,8 @@ void Completer::offerDefinitions() {
                                                                {"fluent", "fluent F = <{a}, {b}>"},
                                                                {"assert", "assert A = [](a -> <>b)"},
                                                                {"constraint", "constraint C = []!a"},
+                                                               {"controller", "controller ||C = (P)~{G}."},
+                                                               {"controllerSpec", "controllerSpec G = { … }"},
                                                                {"menu", "menu M = {a, b}"},
                                                                {"minimal", "minimal ||S = (P || Q)."},
                                                                {"deterministic", "deterministic P = …"},

@@ -121,6 +121,7 @@ static int64_t outlineKind(SymbolKind kind) {
     return 2; // Module
   case SymbolKind::Property:
   case SymbolKind::Assertion:
+  case SymbolKind::Spec:
   case SymbolKind::Progress:
     return 11; // Interface
   case SymbolKind::Menu:

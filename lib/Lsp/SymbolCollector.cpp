@@ -60,6 +60,7 @@ private:
   void visitProcess(const ast::ProcessDefinition &definition);
   void visitComposite(const ast::CompositeDefinition &definition);
   void visitFormulaDefinition(const ast::FormulaDefinition &definition);
+  void visitSpec(const ast::SpecDefinition &definition);
   void visitGoal(const ast::GoalDefinition &definition);
   void visitComponent(const ast::ComponentDefinition &definition);
   void parameters(llvm::ArrayRef<ast::Parameter> items);
@@ -93,7 +94,8 @@ private:
   std::optional<SymbolId> variableOf(SymbolId component, llvm::StringRef name) const;
 
   SymbolTable table;
-  Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions, records, functions;
+  Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions, records, functions,
+      specs;
   llvm::StringMap<const ast::SetDefinition *> setDefinitions;
   llvm::StringSet<> values;                      ///< The members of sets.
   std::map<SymbolId, llvm::StringRef> typeNames; ///< Of variables and of the members of records.
@@ -209,6 +211,10 @@ void SymbolCollector::declare(const ast::Definition &definition) {
   case ast::Definition::Kind::Menu:
   case ast::Definition::Kind::Animation:
     return enter(menus, SymbolKind::Menu);
+  case ast::Definition::Kind::Spec:
+    return enter(specs, SymbolKind::Spec);
+  case ast::Definition::Kind::Macro:
+    return enter(functions, SymbolKind::Function);
   case ast::Definition::Kind::Fluent:
     return enter(fluents, SymbolKind::Fluent);
   case ast::Definition::Kind::Formula:
@@ -271,6 +277,13 @@ void SymbolCollector::visit(const ast::Definition &definition) {
     visit(fluent->initially);
   } else if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition)) {
     visitFormulaDefinition(*formula);
+  } else if (const auto *spec = dyn_cast<ast::SpecDefinition>(&definition)) {
+    visitSpec(*spec);
+  } else if (const auto *macro = dyn_cast<ast::MacroDefinition>(&definition)) {
+    owner = functions.lookup(macro->name.name);
+    for (const ast::Identifier &formal : macro->formals)
+      bind(SymbolKind::Variable, formal, formal.range);
+    visit(macro->value);
   } else if (const auto *goal = dyn_cast<ast::GoalDefinition>(&definition)) {
     visitGoal(*goal);
   } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
@@ -334,6 +347,8 @@ void SymbolCollector::visitComposite(const ast::CompositeDefinition &definition)
   owner = composites.lookup(definition.name.name);
   parameters(definition.parameters);
   visit(definition.body);
+  if (definition.spec)
+    useFirst(definition.spec->name, {&specs});
   if (definition.priority)
     visit(definition.priority->set);
   if (definition.hiding)
@@ -345,6 +360,15 @@ void SymbolCollector::visitFormulaDefinition(const ast::FormulaDefinition &defin
   parameters(definition.parameters);
   visit(definition.formula);
   visit(definition.extension);
+}
+
+void SymbolCollector::visitSpec(const ast::SpecDefinition &definition) {
+  for (const ast::SpecDefinition::Member &member : definition.members) {
+    visit(member.labels);
+    for (const ast::Identifier &item : member.items)
+      if (member.word.name != "safety" || !useFirst(item, {&processes, &composites}))
+        useFirst(item, {&formulas, &fluents});
+  }
 }
 
 void SymbolCollector::visitGoal(const ast::GoalDefinition &definition) {
@@ -707,9 +731,9 @@ void SymbolCollector::useVariable(SymbolId variable, ArrayRef<ast::Identifier> n
 
 /// A function of the component goes before one of the file, and that before an operation.
 void SymbolCollector::callee(const ast::LabelElement *label) {
-  if (label && owner && label->parts.size() == 1) {
+  if (label && label->parts.size() == 1) {
     ast::Identifier name{label->parts.front().name, label->range};
-    if (std::optional<SymbolId> own = variableOf(*owner, name.name);
+    if (std::optional<SymbolId> own = owner ? variableOf(*owner, name.name) : std::nullopt;
         own && table.all[*own].kind == SymbolKind::Function)
       return use(name, *own);
     if (useFirst(name, {&functions}))

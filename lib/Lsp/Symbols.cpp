@@ -11,11 +11,11 @@ using namespace llvm;
 namespace tenon::lsp {
 
 StringRef symbolKindName(SymbolKind kind) {
-  static constexpr const char *Names[] = {"constant", "range",         "set",       "parameter",        "variable",
-                                          "process",  "local process", "composite", "property",         "progress test",
-                                          "menu",     "fluent",        "assertion", "imported process", "component",
-                                          "variable", "function",      "channel",   "action",           "operation",
-                                          "record",   "member"};
+  static constexpr const char *Names[] = {
+      "constant",  "range",          "set",           "parameter", "variable", "process",   "local process",
+      "composite", "property",       "progress test", "menu",      "fluent",   "assertion", "imported process",
+      "component", "variable",       "function",      "channel",   "action",   "operation", "record",
+      "member",    "controller spec"};
   return Names[static_cast<size_t>(kind)];
 }
 

@@ -180,6 +180,8 @@ private:
   FspOptions options;
   std::vector<LabelParts> spelling; ///< Per action; tau's is the fresh label.
   std::string freshLabel;
+  std::vector<std::string> spelledAlone; ///< Per action.
+  std::string row;                       ///< The alternatives of the state that is being written.
   std::string localPrefix = "Q";
   llvm::DenseMap<StateId, llvm::StringRef> acceptName; ///< The state marked `NAME@`, which gives it the label @NAME.
   std::vector<StateId> reached;                        ///< Ascending.
@@ -269,15 +271,18 @@ void FspWriter::chooseReadableNames() {
     taken.insert(mark.second);
   llvm::StringMap<unsigned> lastNumber;
   readableName.resize(lts.stateCount());
-  auto take = [&](StateId s, const std::string &wanted) {
+  auto take = [&](StateId s, const std::string &wanted, const char *joint = "") {
     unsigned &number = lastNumber[wanted];
     do {
       ++number;
-      readableName[s] = number == 1 ? wanted : wanted + std::to_string(number);
+      readableName[s] = number == 1 ? wanted : wanted + joint + std::to_string(number);
     } while (!taken.insert(readableName[s]).second);
   };
+  for (StateId s : llvm::drop_begin(reached))
+    if (s < options.stateNames.size() && isIdentifier(options.stateNames[s], true))
+      take(s, options.stateNames[s], "_v");
   auto sink = llvm::find_if(reached, [&](StateId s) { return s != Lts::initial() && canDoAnything(s); });
-  if (sink != reached.end())
+  if (sink != reached.end() && readableName[*sink].empty())
     take(*sink, "Anything");
   for (StateId s : reached)
     if (readableName[s].empty())
@@ -310,6 +315,7 @@ llvm::Error FspWriter::prepare() {
   if (llvm::Error error = findAccepting())
     return error;
   chooseFreshNames();
+  llvm::transform(spelling, std::back_inserter(spelledAlone), spell);
   if (options.readableNames)
     chooseReadableNames();
   llvm::sort(reached);
@@ -336,10 +342,11 @@ void FspWriter::writeState(StateId s, llvm::raw_ostream &os) {
   if (lts.isIdle(s) && !options.property)
     head = "idle " + head;
   os << head;
-  llvm::MapVector<uint64_t, std::vector<LabelParts>> labelsTo; // ErrorState cannot be a key of 32 bits.
+  // ErrorState cannot be a key of 32 bits.
+  llvm::SmallMapVector<uint64_t, llvm::SmallVector<Action, 2>, 32> labelsTo;
   for (const Transition &t : lts.successors(s))
     if (t.action == TauAction || !isAccept(t.action))
-      labelsTo[t.target].push_back(spelling[t.action]);
+      labelsTo[t.target].push_back(t.action);
   if (labelsTo.empty()) {
     // A marked state needs a choice to carry the mark; a false guard leaves it without transitions.
     if (isAccepting)
@@ -348,16 +355,27 @@ void FspWriter::writeState(StateId s, llvm::raw_ostream &os) {
       os << (s == lts.end() ? "END" : "STOP");
     return;
   }
-  std::vector<std::string> alternatives;
-  size_t width = head.size();
-  for (auto &[target, labels] : labelsTo) {
-    alternatives.push_back(spellSet(std::move(labels)) + " -> " + reference(target));
-    width += alternatives.back().size() + 3;
+  row.clear();
+  llvm::SmallVector<size_t, 32> ends{0};
+  for (auto &[target, actions] : labelsTo) {
+    if (actions.size() == 1) {
+      row += spelledAlone[actions.front()];
+    } else {
+      auto labels = llvm::map_range(actions, [&](Action action) { return spelling[action]; });
+      row += spellSet({labels.begin(), labels.end()});
+    }
+    ends.push_back(row.append(" -> ").append(reference(target)).size());
   }
+  size_t width = head.size() + row.size() + 3 * labelsTo.size();
   std::string separator = width <= LineWidth ? " | " : "\n" + std::string(head.size() - 1, ' ') + "| ";
-  os << '(';
-  llvm::interleave(
-      alternatives, [&](const std::string &text) { os << folded(text, head.size() + 1); }, [&] { os << separator; });
+  for (size_t i = 1; i < ends.size(); ++i) {
+    llvm::StringRef text = llvm::StringRef(row).slice(ends[i - 1], ends[i]);
+    os << (i == 1 ? llvm::StringRef("(") : separator);
+    if (head.size() + text.size() < LineWidth)
+      os << text;
+    else
+      os << folded(text, head.size() + 1);
+  }
   os << ')';
 }
 

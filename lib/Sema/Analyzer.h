@@ -1,9 +1,10 @@
 //===- Analyzer.h - The state of one semantic analysis --------------------===//
 //
-// One class, six files: names and definitions (Sema.cpp), expressions and labels
+// One class, seven files: names and definitions (Sema.cpp), expressions and labels
 // (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
 // traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), goals (ResolveGoals.cpp). Elaborators of components, observers and systems work on it.
+// (ResolveComponents.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components,
+// observers and systems work on it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -153,6 +154,13 @@ private:
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
 
+  // ResolveSpecs.cpp
+  void defineMacro(const ast::MacroDefinition &definition);
+  const Expression *resolveCall(const ast::CallExpr &call);
+  void defineSpec(const ast::SpecDefinition &definition);
+  void checkSpecCondition(const Name &name);
+  void resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite);
+
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
   bool checkSystemName(const ast::Identifier &name);
@@ -174,7 +182,15 @@ private:
   llvm::StringMap<Signature> operations;
   llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Into Model::channels.
   std::vector<unsigned> libraryBuffers;
-  llvm::StringMap<llvm::SMRange> progressNames, menuNames;
+  llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, macroNames;
+  struct Macro {
+    const Expression *body;
+    size_t formals;
+    Slot slots;
+    uint64_t cost; ///< The length of its text with all calls written out.
+  };
+  llvm::StringMap<Macro> macros; ///< Those defined so far.
+  uint64_t callCost = 0;         ///< Of the calls in the macro at work.
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;
   llvm::StringMap<const ast::CompositeDefinition *> composites;

@@ -3,6 +3,7 @@
 #include "DataSyntax.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -50,7 +51,9 @@ bool isDataOnly(const ast::Expr &e) {
     return unary->op == ast::UnaryOperator::Complement;
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
     return binary->op == ast::BinaryOperator::Power;
-  return isa<ast::PathExpr, ast::CallExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr>(e);
+  if (const auto *call = dyn_cast<ast::CallExpr>(&e))
+    return !llvm::isUpper(call->callee.name.front()); // The others are calls of a `def`.
+  return isa<ast::PathExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr>(e);
 }
 
 static bool isConstraint(const ast::Action &action) {

@@ -54,6 +54,20 @@ std::optional<Value> Evaluator::evaluate(const Expression &e, const Environment 
   }
   case ExprOp::SetElement:
     return evaluateSetElement(e, env);
+  case ExprOp::Conditional: {
+    std::optional<bool> condition = evaluateCondition(*e.arguments.front(), env);
+    return condition ? evaluate(*condition ? *e.lhs : *e.rhs, env) : std::nullopt;
+  }
+  case ExprOp::Call: {
+    Environment inner(e.slot);
+    for (size_t i = 0; i < e.arguments.size(); ++i) {
+      std::optional<Value> argument = evaluate(*e.arguments[i], env);
+      if (!argument)
+        return std::nullopt;
+      inner[i] = *argument;
+    }
+    return evaluate(*e.lhs, inner);
+  }
   case ExprOp::Plus:
   case ExprOp::Minus:
   case ExprOp::Not: {

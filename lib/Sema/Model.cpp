@@ -43,6 +43,12 @@ static void indexEntries(const std::vector<Entry> &entries, llvm::StringMap<uint
     numbers.try_emplace(entries[i].name.text, static_cast<uint32_t>(i));
 }
 
+bool isPropositional(const TemporalFormula &formula) {
+  using Op = TemporalFormula::Op;
+  return !llvm::is_contained({Op::Next, Op::Eventually, Op::Always, Op::Until, Op::WeakUntil}, formula.op) &&
+         (!formula.lhs || isPropositional(*formula.lhs)) && (!formula.rhs || isPropositional(*formula.rhs));
+}
+
 void Model::indexNames() {
   indexEntries(processes, processNumbers);
   indexEntries(imports, importNumbers);

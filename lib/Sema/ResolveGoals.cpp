@@ -50,7 +50,7 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
     return false;
   }
   if (auto formula = formulas.find(name.name); formula != formulas.end()) {
-    if (!formula->second->constraint)
+    if (!formula->second->constraint || formula->second->property)
       return true;
     diagnostics.error(name.range, "'" + name.name + "' is a constraint, which is a process, not a property")
         .note(formula->second->name.range, "it is defined here; 'assert' in place of 'constraint' makes it a property");

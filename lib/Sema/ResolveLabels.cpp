@@ -93,11 +93,19 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
   case ast::Expr::Kind::Path:
     return refuseData(expr, "a variable of a component");
   case ast::Expr::Kind::Call:
+    if (const auto &call = cast<ast::CallExpr>(expr); isUpper(call.callee.name))
+      return resolveCall(call);
     return refuseData(expr, "a call");
   case ast::Expr::Kind::List:
     return refuseData(expr, "a record");
-  case ast::Expr::Kind::Conditional:
-    return refuseData(expr, "a conditional expression");
+  case ast::Expr::Kind::Conditional: {
+    const auto &conditional = cast<ast::ConditionalExpr>(expr);
+    e->op = ExprOp::Conditional;
+    e->arguments = model->copy(ArrayRef<const Expression *>(resolve(*conditional.condition)));
+    e->lhs = resolve(*conditional.whenTrue);
+    e->rhs = resolve(*conditional.whenFalse);
+    return e;
+  }
   }
   llvm_unreachable("all kinds of expression are covered");
 }

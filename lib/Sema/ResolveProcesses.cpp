@@ -213,6 +213,7 @@ void Analyzer::defineComposite(const ast::CompositeDefinition &definition) {
     composite.priorityListsLow = definition.priority->low;
   }
   composite.hiding = resolve(definition.hiding);
+  resolveSpecUse(definition, composite);
   composite.slotCount = scope.slotCount();
   model->definitions.push_back({DefinitionKind::Composite, static_cast<uint32_t>(model->composites.size())});
   model->composites.push_back(std::move(composite));

@@ -109,7 +109,7 @@ void Analyzer::defineFormula(const ast::FormulaDefinition &definition) {
     earlier = composite->second->name.range;
   else if (auto component = componentDefinitions.find(name); component != componentDefinitions.end())
     earlier = component->second->name.range;
-  if (earlier.isValid()) {
+  if (earlier.isValid() && (specNames.empty() || definition.constraint)) {
     diagnostics.error(definition.name.range, "'" + name + "' is the name of a process already")
         .note(earlier, "it is defined here");
     return;
@@ -117,11 +117,19 @@ void Analyzer::defineFormula(const ast::FormulaDefinition &definition) {
   AssertionModel assertion;
   assertion.name = nameOf(definition.name);
   assertion.constraint = definition.constraint;
+  assertion.property = definition.property;
+  size_t mark = diagnostics.all().size();
   assertion.declaration = declarationOf(definition);
   FormulaExpander expander(*model, evaluator);
   assertion.formula = expander.expand(*assertion.declaration, {});
-  if (!expander.expandExtension(*assertion.declaration, {}, assertion.extension) || !assertion.formula)
-    return;
+  if (!expander.expandExtension(*assertion.declaration, {}, assertion.extension) || !assertion.formula) {
+    if (specNames.empty())
+      return;
+    if (diagnostics.all().size() == mark)
+      diagnostics.error(definition.name.range, "'" + name + "' or a formula that it uses has an error");
+    assertion.deferredErrors = diagnostics.takeSince(mark);
+    assertion.formula = std::make_shared<TemporalFormula>();
+  }
   if (assertion.constraint)
     model->definitions.push_back({DefinitionKind::Constraint, static_cast<uint32_t>(model->assertions.size())});
   model->assertions.push_back(std::move(assertion));

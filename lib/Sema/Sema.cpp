@@ -30,6 +30,11 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
         model->library.insert(definition->name.name);
     }
   }
+  // MTSA evaluates a process when it has read the whole file.
+  if (any_of(definitions, IsaPred<ast::SpecDefinition>))
+    std::stable_partition(
+        definitions.begin(), definitions.end(),
+        IsaPred<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>);
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);
@@ -40,13 +45,18 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     size_t mark = diagnostics.all().size();
     unsigned errors = diagnostics.errorCount();
     define(*definition);
-    // LTSA compiles only what its target needs: elsewhere an error stays hidden.
-    if (options.language.ltsa && diagnostics.errorCount() != errors) {
+    // LTSA and MTSA compile only what the target needs: elsewhere an error stays hidden.
+    if ((options.language.ltsa || !specNames.empty()) && diagnostics.errorCount() != errors) {
       const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
       if (process && !isObserver(*process))
         model->processes.back().deferredErrors = diagnostics.takeSince(mark);
       else if (isa<ast::CompositeDefinition>(definition))
         model->composites.back().deferredErrors = diagnostics.takeSince(mark);
+      else if (isa<ast::FluentDefinition>(definition) && !specNames.empty())
+        for (Diagnostic &diagnostic : diagnostics.takeSince(mark)) {
+          diagnostic.severity = Severity::Warning;
+          diagnostics.add(diagnostic.note("this fluent cannot be used"));
+        }
     }
   }
   // Formulas, components and goals may mention what is defined after them.
@@ -60,12 +70,15 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     else if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition))
       defineGoal(*goal);
   }
+  model->indexNames();
+  for (const ast::Definition *definition : definitions)
+    if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
+      defineSpec(*spec);
   checkOverrides();
   if (options.values)
     copyValues(*options.values);
   if (diagnostics.hasErrors())
     return nullptr;
-  model->indexNames();
   return std::move(model);
 }
 
@@ -151,6 +164,10 @@ void Analyzer::collect(const ast::Definition &definition) {
     return enter(composites, cast<ast::CompositeDefinition>(&definition), "composite process");
   case ast::Definition::Kind::Progress:
     return declareUnique(progressNames, name, "progress property");
+  case ast::Definition::Kind::Spec:
+    return declareUnique(specNames, name, "controllerSpec");
+  case ast::Definition::Kind::Macro:
+    return declareUnique(macroNames, name, "def");
   case ast::Definition::Kind::Menu:
   case ast::Definition::Kind::Animation:
     return declareUnique(menuNames, name, "menu or animation");
@@ -198,6 +215,9 @@ void Analyzer::define(const ast::Definition &definition) {
     return defineFluent(cast<ast::FluentDefinition>(definition));
   case ast::Definition::Kind::Struct:
     return defineRecord(cast<ast::StructDefinition>(definition));
+  case ast::Definition::Kind::Macro:
+    return defineMacro(cast<ast::MacroDefinition>(definition));
+  case ast::Definition::Kind::Spec:
   case ast::Definition::Kind::Function:
   case ast::Definition::Kind::Animation: // For the animator only; its names may be in other files.
   case ast::Definition::Kind::Include:

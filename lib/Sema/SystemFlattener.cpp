@@ -109,7 +109,8 @@ void SystemFlattener::nameLeaves() {
   std::map<std::string, unsigned> used;
   for (SystemLeaf &leaf : system.leaves) {
     leaf.isProperty =
-        leaf.kind == DefinitionKind::Composite
+        leaf.kind == DefinitionKind::Constraint ? !analyzer && model.findAssertion(leaf.definition)->property
+        : leaf.kind == DefinitionKind::Composite
             ? model.findComposite(leaf.definition)->modifiers.property
             : leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property;
     bool short_ = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
@@ -201,7 +202,9 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
                                              : "a composition of components with data cannot be '" + modifier + "'");
     return false;
   }
-  if (!analyzer && !definition.deferredErrors.empty())
+  if (analyzer && definition.control != ControlKind::None)
+    diagnostics.error(definition.name.range, "a plant cannot have components with data");
+  if (definition.control != ControlKind::None || (!analyzer && !definition.deferredErrors.empty()))
     return false;
   Environment env(std::max<size_t>(definition.slotCount, definition.parameters.size()));
   for (size_t i = 0; i < definition.parameters.size(); ++i)

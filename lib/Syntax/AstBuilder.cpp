@@ -41,6 +41,10 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     return fluentDefinition(rule->fluentDef);
   if (rule->formulaDef)
     return formulaDefinition(rule->formulaDef);
+  if (rule->macroDef)
+    return macroDefinition(rule->macroDef);
+  if (rule->specDef)
+    return specDefinition(rule->specDef);
   if (rule->goalDef)
     return goalDefinition(rule->goalDef);
   if (rule->channelDef)
@@ -127,7 +131,8 @@ Definition *AstBuilder::fluentDefinition(P::FluentDefinitionContext *rule) {
 
 Definition *AstBuilder::formulaDefinition(P::FormulaDefinitionContext *rule) {
   auto *definition = context.create<FormulaDefinition>(range(rule), identifier(rule->name));
-  definition->constraint = token(rule->kind).type == TokenType::Constraint;
+  definition->constraint = token(rule->kind).type != TokenType::Assert;
+  definition->property = token(rule->kind).type == TokenType::LtlProperty;
   definition->parameters = parameters(rule->params);
   definition->formula = formula(rule->content);
   if (rule->extension)
@@ -299,6 +304,10 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
     }
   } else if (rule->name) {
     result = context.create<NameExpr>(identifier(rule->name));
+  } else if (rule->macro) {
+    auto *call = context.create<CallExpr>(where, identifier(rule->macro), nullptr, exprs(rule->args->items));
+    call->label = calleeLabel(call->callee, {});
+    result = call;
   }
   if (result)
     ;
@@ -325,7 +334,7 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
 }
 
 const Expr *AstBuilder::expr(P::ExprContext *rule) {
-  return operators(rule->operands, rule->ops);
+  return conditionalExpr(rule);
 }
 
 const Expr *AstBuilder::expr(P::AdditiveContext *rule) {
@@ -344,13 +353,16 @@ const Expr *AstBuilder::expr(P::DataExprContext *rule) {
   for (const antlr4::Token *op : rule->ops)
     if (token(op).type == TokenType::StarStar)
       refuseOutsideData(range(op), "the operator `**`");
+  return conditionalExpr(rule);
+}
+
+template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *rule) {
   const Expr *condition = operators(rule->operands, rule->ops);
   if (!rule->whenTrue)
     return condition;
   DepthScope scope(*this, 1, rule->start);
   if (scope.exceeded())
     return condition;
-  refuseOutsideData(range(rule), "a conditional expression");
   const Expr *whenTrue = expr(rule->whenTrue);
   return context.create<ConditionalExpr>(range(rule), condition, whenTrue, expr(rule->whenFalse));
 }
@@ -370,7 +382,8 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
   }
   if (rule->args) {
     bool isBits = root.name == "bits" && steps.size() == 1 && steps[0].index;
-    refuseOutsideData(where, "a call");
+    if (!steps.empty() || token(rule->name).type == TokenType::Lower)
+      refuseOutsideData(where, "a call");
     auto *call = context.create<CallExpr>(where, root, isBits ? steps[0].index : nullptr, exprs(rule->args->items));
     if (!isBits && !(steps.empty() && (root.name == "int" || root.name == "real")))
       call->label = calleeLabel(root, steps);
@@ -736,6 +749,11 @@ Definition *AstBuilder::composite(P::CompositeDefinitionContext *rule, Modifiers
   definition->modifiers = modifiers;
   definition->parameters = parameters(rule->params);
   definition->body = compositeBody(rule->content);
+  if (rule->control)
+    definition->control = identifier(rule->control);
+  if (P::SpecUseContext *use = rule->use)
+    definition->spec = {identifier(use->name), use->before ? set(use->before) : nullptr,
+                        use->after ? set(use->after) : nullptr};
   if (rule->priority)
     definition->priority =
         PriorityClause{span(rule->priority, rule->priorityLabels->stop),

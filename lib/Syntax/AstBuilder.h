@@ -36,6 +36,9 @@ private:
   ast::Definition *fluentDefinition(P::FluentDefinitionContext *rule);
   ast::Definition *formulaDefinition(P::FormulaDefinitionContext *rule);
   ast::Definition *goalDefinition(P::GoalDefinitionContext *rule);
+  ast::Definition *macroDefinition(P::MacroDefinitionContext *rule);
+  ast::Definition *specDefinition(P::SpecDefinitionContext *rule);
+  llvm::ArrayRef<ast::Identifier> identifiers(const std::vector<antlr4::Token *> &names);
   llvm::ArrayRef<ast::Parameter> parameters(P::ParametersContext *rule);
   std::optional<ast::HidingClause> hiding(P::HidingContext *rule);
 
@@ -81,6 +84,7 @@ private:
   template <typename OperandRule>
   const ast::Expr *operators(const std::vector<OperandRule *> &operands, const std::vector<antlr4::Token *> &ops);
   template <typename OperandRule> const ast::Expr *operand(OperandRule *rule);
+  template <typename ExprRule> const ast::Expr *conditionalExpr(ExprRule *rule);
   const ast::Expr *path(P::DataOperandContext *rule, llvm::SMRange where);
   const ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);
   void refuseOutsideData(llvm::SMRange where, const llvm::Twine &what);

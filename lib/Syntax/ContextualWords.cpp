@@ -137,11 +137,14 @@ private:
       }
       if (type(i - 1) == T::Dot && touchesPrevious(i))
         markAsName(i);
-      if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && isDefinitionStart(tokens, i)) {
+      if (depth == 0 && i != operand && type(i) == T::Lower && mayBeControlWord(i, kind))
+        markControlWord(tokens, i);
+      if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && type(i - 1) != T::LtlProperty &&
+          isDefinitionStart(tokens, i)) {
         depth = 0;
         kind = type(i);
       }
-      if (is(i, {T::Forall, T::Exists}) || (type(i) == T::Next && (kind == T::Assert || kind == T::Constraint)))
+      if (is(i, {T::Forall, T::Exists}) || (type(i) == T::Next && isFormulaWord(kind)))
         operand = depth == 0 ? behindIndices(i + 1) : operand;
       if (depth == 0 && i != operand && followsDefinition(i))
         markStart(i);
@@ -164,6 +167,17 @@ private:
            (mayStart(i) &&
             (isUpper(i - 1) || closes(i - 1) ||
              is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater, T::Crash, T::Given})));
+  }
+
+  static bool isFormulaWord(size_t kind) {
+    return kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
+  }
+
+  /// A word may touch the full stop before it, unless the definition there, of this `kind`, can end in a label.
+  bool mayBeControlWord(size_t i, size_t kind) const {
+    bool mayEndInLabel = isFormulaWord(kind) || kind == T::Menu || kind == T::Progress || kind == T::Const;
+    return followsDefinition(i) || is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property}) ||
+           (type(i - 1) == T::Dot && !mayEndInLabel);
   }
 
   bool isLocalHeader(size_t i) const {

@@ -12,6 +12,9 @@ namespace tenon {
 /// what follows shows that it is a channel, a label or a variable (`accept?x`, `or = 1`). Linear.
 void markComponentWords(TokenBuffer &tokens);
 
+/// The same for a word of MTSA at token `i`, where a definition can begin, and for the members of a spec behind it.
+void markControlWord(TokenBuffer &tokens, size_t i);
+
 } // namespace tenon
 
 #endif // TENON_LIB_SYNTAX_CONTEXTUALWORDS_H

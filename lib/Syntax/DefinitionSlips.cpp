@@ -36,7 +36,7 @@ llvm::StringRef unterminatedKind(size_t kind) {
 }
 
 bool SyntaxErrorReporter::topLevelOperator() {
-  bool formula = previous == T::Assert || previous == T::Constraint;
+  bool formula = previous == T::Assert || previous == T::Constraint || previous == T::LtlProperty;
   if (formula && is(at, {T::BarBar, T::AmpAmp, T::Arrow, T::Iff, T::Until, T::WeakUntil, T::Bar, T::Ampersand})) {
     error(at, "a formula with the operator " + quoted(at) + " must stand in parentheses")
         .note("write `" + unterminatedKind(previous) + " A = (… " + text(at) + " …)`");

@@ -209,7 +209,7 @@ void DocumentBuilder::fluent(const FluentDefinition &fluent) {
 
 void DocumentBuilder::formulaDefinition(const FormulaDefinition &definition) {
   auto group = out.group();
-  header(definition.constraint ? "constraint" : "assert", definition.name);
+  header(definition.property ? "ltl_property" : definition.constraint ? "constraint" : "assert", definition.name);
   parameters(definition.parameters);
   out.space();
   out.text("=");
@@ -219,6 +219,65 @@ void DocumentBuilder::formulaDefinition(const FormulaDefinition &definition) {
     out.fill();
     word("+");
     set(*definition.extension);
+  }
+}
+
+void DocumentBuilder::names(StringRef open, ArrayRef<Identifier> items, StringRef close) {
+  out.text(open);
+  auto align = out.align();
+  auto group = out.group();
+  for (const Identifier &item : items) {
+    if (&item != items.begin()) {
+      out.terminator(",");
+      out.fill();
+    }
+    out.text(item.name);
+  }
+  out.text(close);
+}
+
+void DocumentBuilder::macro(const MacroDefinition &macro) {
+  header("def", macro.name);
+  names("(", macro.formals, ")");
+  out.space();
+  word("=");
+  expr(*macro.value);
+}
+
+void DocumentBuilder::spec(const SpecDefinition &spec) {
+  using Form = SpecDefinition::Member::Form;
+  out.loose = {","};
+  auto group = out.group();
+  equation("controllerSpec", spec.name);
+  out.text("{");
+  for (auto indent = out.indent(2); const SpecDefinition::Member &member : spec.members) {
+    out.line(ItemLine);
+    out.text(member.word.name);
+    if (member.form == Form::Flag)
+      continue;
+    out.space();
+    word("=");
+    if (member.labels)
+      set(*member.labels);
+    else if (member.form == Form::Number)
+      out.text(member.items.front().name);
+    else
+      names("{", member.items, "}");
+  }
+  out.line(BodyLine);
+  out.text("}");
+}
+
+void DocumentBuilder::specUse(const SpecUse &use) {
+  if (use.before) {
+    out.text("!");
+    set(*use.before);
+  }
+  out.text("~");
+  names("{", use.name, "}");
+  if (use.after) {
+    out.text("|");
+    set(*use.after);
   }
 }
 
@@ -298,6 +357,8 @@ void DocumentBuilder::definition(const Definition &definition) {
     return this->composite(*composite);
   if (const auto *component = dyn_cast<ComponentDefinition>(&definition))
     return this->component(*component);
+  if (const auto *spec = dyn_cast<SpecDefinition>(&definition))
+    return this->spec(*spec);
   auto indent = out.indent(2);
   switch (definition.kind()) {
   case Definition::Kind::Const:
@@ -334,6 +395,9 @@ void DocumentBuilder::definition(const Definition &definition) {
     return goal(cast<GoalDefinition>(definition));
   case Definition::Kind::Channel:
     return channel(cast<ChannelDefinition>(definition));
+  case Definition::Kind::Macro:
+    return macro(cast<MacroDefinition>(definition));
+  case Definition::Kind::Spec:
   case Definition::Kind::Component:
   case Definition::Kind::Struct:
   case Definition::Kind::Function:
@@ -876,6 +940,8 @@ void DocumentBuilder::composite(const CompositeDefinition &composite) {
   {
     auto group = out.group();
     modifiers(composite.modifiers);
+    if (!composite.control.name.empty())
+      word(composite.control.name);
     out.text("||");
     out.text(composite.name.name);
     parameters(composite.parameters);
@@ -899,6 +965,8 @@ void DocumentBuilder::composite(const CompositeDefinition &composite) {
       set(*composite.priority->set);
     }
     hiding(composite.hiding);
+    if (composite.spec)
+      specUse(*composite.spec);
   }
   out.terminator(".");
 }

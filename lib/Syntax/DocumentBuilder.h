@@ -87,6 +87,10 @@ private:
   void animation(const ast::AnimationDefinition &animation);
   void fluent(const ast::FluentDefinition &fluent);
   void formulaDefinition(const ast::FormulaDefinition &definition);
+  void names(llvm::StringRef open, llvm::ArrayRef<ast::Identifier> items, llvm::StringRef close);
+  void macro(const ast::MacroDefinition &macro);
+  void spec(const ast::SpecDefinition &spec);
+  void specUse(const ast::SpecUse &use);
   void goal(const ast::GoalDefinition &goal);
   void method(llvm::StringRef spelling);
 

@@ -48,8 +48,7 @@ bool isGoalStart(const TokenBuffer &tokens, size_t i) {
          afterNext == "simulates" || afterNext == "in" || afterNext == "for";
 }
 
-/// Whether a process's name, its parameters perhaps and `=` stand at token `i`.
-static bool isHeader(const TokenBuffer &tokens, size_t i) {
+bool isHeader(const TokenBuffer &tokens, size_t i) {
   if (!isUpperType(tokens.at(i).type))
     return false;
   size_t next = tokens.at(i + 1).type;
@@ -81,12 +80,16 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Property:
     return isUpperType(next) || next == TokenType::BarBar || next == TokenType::Deterministic ||
            next == TokenType::Minimal || next == TokenType::Compose || next == TokenType::Property ||
-           tokens.spelling(tokens.at(i + 1)) == "idle";
+           next == TokenType::ControlWord || tokens.spelling(tokens.at(i + 1)) == "idle";
   case TokenType::Channel:
   case TokenType::Component:
   case TokenType::Struct:
   case TokenType::FunctionMark:
   case TokenType::Given:
+  case TokenType::ControllerSpec:
+  case TokenType::ControlWord:
+  case TokenType::LtlProperty:
+  case TokenType::Def:
   case TokenType::Observer:
     return true;
   case TokenType::Idle:
@@ -137,7 +140,7 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   mended = false;
 
   // The order matters: what is certain comes first.
-  bool known = misspeltComparison() || component();
+  bool known = specSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||

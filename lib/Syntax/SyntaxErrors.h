@@ -39,6 +39,9 @@ public:
   void reportError(antlr4::Parser *parser, const antlr4::RecognitionException &e) override;
 };
 
+/// Whether a process's name, its parameters perhaps and `=` stand at token `i`.
+bool isHeader(const TokenBuffer &tokens, size_t i);
+
 /// Whether a definition begins at token `i`, as far as the next few tokens tell.
 bool isDefinitionStart(const TokenBuffer &tokens, size_t i);
 
@@ -124,6 +127,7 @@ private:
   bool unaryOperators();
   bool labelSlips();
   bool indexSlips();
+  bool specSlips();
   bool setSlips();
   bool relabelSlips();
   bool formulaSlips();

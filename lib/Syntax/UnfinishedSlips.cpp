@@ -105,7 +105,7 @@ bool SyntaxErrorReporter::needlessDot() {
 static llvm::StringRef missingAfter(size_t i, size_t kind) {
   using T = TokenType;
   bool value = kind == T::Const || kind == T::Range || kind == T::Fluent;
-  bool formula = kind == T::Assert || kind == T::Constraint;
+  bool formula = kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
   switch (i) {
   case T::Equal:
     return value                                    ? "a value"

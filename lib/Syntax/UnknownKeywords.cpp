@@ -14,21 +14,25 @@
 namespace tenon {
 
 static constexpr llvm::StringRef DefinitionKeywords[] = {
-    "const",     "range",     "set",     "property",      "progress", "fluent", "assert",    "constraint",
-    "menu",      "animation", "minimal", "deterministic", "compose",  "import", "include",   "check",
-    "interface", "repair",    "channel", "component",     "observer", "struct", "operation", "given"};
+    "const",      "range",     "set",       "property",       "progress",      "fluent",    "assert",
+    "constraint", "menu",      "animation", "minimal",        "deterministic", "compose",   "import",
+    "include",    "check",     "interface", "repair",         "channel",       "component", "observer",
+    "struct",     "operation", "given",     "controllerSpec", "controller",    "heuristic", "ltl_property"};
 
 /// What a definition that begins with this word is for in MTSA, or nothing.
 static llvm::StringRef purposeInMtsa(llvm::StringRef word) {
   return llvm::StringSwitch<llvm::StringRef>(word)
-      .Cases("controllerSpec", "controller", "gr", "syncGR", "heuristic", "monolithicDirector", "controller synthesis")
-      .Cases("checkCompatibility", "plant", "controlled_det", "starenv", "controlstack", "controller synthesis")
-      .Cases("updatingController", "graphUpdate", "exploration", "controller synthesis")
-      .Cases("optimistic", "pessimistic", "abstract", "clousure", "distribution", "modal transition systems")
-      .Cases("eTS", "uTS", "condition", "scenarios")
-      .Cases("probabilistic", "mdp", "probabilistic models")
-      .Case("ltl_property", "properties from formulas")
-      .Case("def", "macros")
+      .Cases("syncGR", "rtc",
+             "controllers that take turns; write `controller`, and the turns as a process of the plant")
+      .Cases("compositional", "partialOrderReduction", "other solvers; write `controller` or `heuristic`")
+      .Case("starenv", "star environments; write the environment as a process")
+      .Case("controlstack", "stacks of controllers; write a `controller` for each tier")
+      .Cases("updatingController", "graphUpdate", "updates of controllers; write a `controller` for each spec")
+      .Case("exploration", "exploration of unknown plants; write the plant as a process")
+      .Cases("optimistic", "pessimistic", "abstract", "clousure", "distribution",
+             "modal transition systems; write one implementation as a process")
+      .Cases("eTS", "uTS", "condition", "scenarios; write a `property` or an `assert`")
+      .Cases("probabilistic", "mdp", "probabilistic models; write a choice without probabilities")
       .Default("");
 }
 
@@ -38,7 +42,8 @@ bool SyntaxErrorReporter::followsModifier(size_t i) const {
 
 /// Whether token `i`, which is outside of brackets, is a name where only the keyword of a definition can stand.
 bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
-  if (!is(i, {T::Lower, T::Upper}) || llvm::is_contained(DefinitionKeywords, text(i)) ||
+  if (!is(i, {T::Lower, T::Upper}) ||
+      (llvm::is_contained(DefinitionKeywords, text(i)) && text(i) != "controller" && text(i) != "heuristic") ||
       !foreignAdvice(text(i)).empty())
     return false;
   bool afterEnd = i == 0 || followsModifier(i) || is(i - 1, {T::Dot, T::Semicolon, T::RightBrace});
@@ -50,7 +55,7 @@ bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
   if (type(i - 1) == T::Dot && adjacent(i - 1))
     return false;
   bool isHeader = headerEnd(i + 1 + (type(i + 1) == T::BarBar)) != 0;
-  if (!isHeader && !isUpper(i + 1) && !is(i + 1, {T::Lower, T::String}) && !followsModifier(i + 2))
+  if (!isHeader && !isUpper(i + 1) && !is(i + 1, {T::Lower, T::ControlWord, T::String}) && !followsModifier(i + 2))
     return false;
   if (!purposeInMtsa(text(i)).empty())
     return true;
@@ -61,9 +66,9 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
   std::string message = "unknown keyword " + quoted(i), meant = suggestion(text(i), DefinitionKeywords);
   std::replace(meant.begin(), meant.end(), '\'', '`');
   if (llvm::StringRef purpose = purposeInMtsa(text(i)); !purpose.empty()) {
-    Diagnostic &found = error(i, message + ": Tenon does not have MTSA's " + purpose);
-    if (text(i) == "ltl_property")
-      found.note("to check the formula, write `assert` instead");
+    error(i, message + ": Tenon does not have MTSA's " + purpose);
+  } else if (text(i) == "controller" || text(i) == "heuristic") {
+    error(i, quoted(i) + " stands right before a composite: `" + text(i) + " ||C = (PLANT)~{GOAL}.`");
   } else if (!meant.empty()) {
     error(i, message + meant);
   } else {
@@ -76,7 +81,7 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
 /// The token behind the definition that begins with the unknown keyword at token `i`.
 size_t SyntaxErrorReporter::unknownDefinitionEnd(size_t i) const {
   ++i;
-  while (is(i, {T::Lower, T::BarBar}) || followsModifier(i + 1))
+  while (is(i, {T::Lower, T::ControlWord, T::BarBar}) || followsModifier(i + 1))
     ++i;
   do {
     i = (is(i, {T::LeftParen, T::LeftBrace, T::LeftBracket}) ? bracketEnd(i) : i) + 1;
@@ -85,7 +90,7 @@ size_t SyntaxErrorReporter::unknownDefinitionEnd(size_t i) const {
 }
 
 bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
-  llvm::StringSet<> reported, macros;
+  llvm::StringSet<> reported;
   auto isNew = [&](size_t i) { return reported.insert(text(i)).second; };
   bool hasData = false;
   for (size_t i = 0; !atEnd(i); ++i)
@@ -97,17 +102,15 @@ bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
       // Each slip of the pen has to be mended, so each is reported.
       if (isNew(i) || purposeInMtsa(text(i)).empty())
         unknownKeyword(i);
-      if (text(i) == "def")
-        macros.insert(text(i + 1));
       size_t end = unknownDefinitionEnd(i);
       while (i > begin && followsModifier(i))
         --i;
       erase(i, end - i);
-    } else if (type(i) == T::LeftParen && macros.contains(text(i - 1))) {
-      erase(i, bracketEnd(i) + 1 - i);
-    } else if (!hasData && type(i) == T::Question && is(i + 1, {T::Arrow, T::LeftBracket, T::Comma, T::RightBrace})) {
+    } else if (!hasData && type(i) == T::Question &&
+               is(i + 1, {T::Arrow, T::Dot, T::LeftBracket, T::Comma, T::RightBrace})) {
       if (isNew(i))
-        error(i, "`?` after an action: Tenon does not have MTSA's maybe transitions");
+        error(i, "`?` after an action: Tenon does not have MTSA's maybe transitions")
+            .note("partial models are not supported: leave out the `?`, or the transition");
       erase(i);
     } else if (size_t end = foreachEnd(i)) {
       if (isNew(i))

@@ -213,6 +213,8 @@ bool checkArguments(const Options &options) {
     if (options.system.empty() || options.property.empty())
       return usageError("the system and the property are needed: --system NAME --property NAME");
     return checkRuleOptions(options);
+  case Command::Synthesize:
+    return count == 1 || count == 2 ? true : usageError("a file is needed, and at most the name of one controller");
   case Command::Lts:
     return checkLts(options);
   case Command::Animate:

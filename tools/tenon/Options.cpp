@@ -40,6 +40,7 @@ cl::SubCommand checkCommand("check", "Verdicts for the goals of a file, or for t
 cl::SubCommand interfaceCommand("interface", "What every environment of a component has to keep to");
 cl::SubCommand verifyCommand("verify", "Whether a system satisfies a safety property, by a method of choice");
 cl::SubCommand repairCommand("repair", "A component or a C program, changed so that it does what it should");
+cl::SubCommand synthesizeCommand("synthesize", "A controller with which a plant reaches its goals, or why none exists");
 cl::SubCommand ltsCommand("lts", "The labelled transition system of a definition, or sizes of all");
 cl::SubCommand compareCommand("compare", "Whether two definitions are equivalent, and what tells them apart");
 cl::SubCommand fmtCommand("fmt", "The standard layout of a source file");
@@ -63,6 +64,7 @@ ArrayRef<CommandRow> commandTable() {
       {Command::Verify, {&verifyCommand, "FILE --system S --property P", ""}},
       {Command::Interface, {&interfaceCommand, "FILE --component M", ""}},
       {Command::Repair, {&repairCommand, "FILE | PROGRAM.c...", ""}},
+      {Command::Synthesize, {&synthesizeCommand, "FILE [CONTROLLER]", ""}},
       {Command::Lts, {&ltsCommand, "FILE [DEFINITION]", ""}},
       {Command::Compare, {&compareCommand, "FILE P Q | FILE FILE [--system NAME]", ""}},
       {Command::Animate, {&animateCommand, "FILE [SYSTEM]", ""}},

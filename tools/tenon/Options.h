@@ -24,7 +24,22 @@ struct ProgramEntry;
 
 namespace tenon::driver {
 
-enum class Command { None, Check, Verify, Interface, Repair, Lts, Compare, Fmt, Animate, View, Lsp, Completion, Man };
+enum class Command {
+  None,
+  Check,
+  Verify,
+  Interface,
+  Repair,
+  Synthesize,
+  Lts,
+  Compare,
+  Fmt,
+  Animate,
+  View,
+  Lsp,
+  Completion,
+  Man
+};
 enum class EmitFormat { Fsp, Aut, Dot, Hoa, Svg, Json, Promela };
 
 /// The command line, parsed and checked.

@@ -86,8 +86,8 @@ Error Outcome::write(function_ref<Error(raw_ostream &)> print) {
 std::vector<FileReport> Outcome::knownReports() const {
   std::vector<FileReport> all;
   std::vector<std::string> together;
-  bool hasNames =
-      options.command == Command::Lts || (options.command == Command::Compare && options.arguments.size() > 2);
+  bool hasNames = options.command == Command::Lts || options.command == Command::Synthesize ||
+                  (options.command == Command::Compare && options.arguments.size() > 2);
   for (const std::string &file : ArrayRef(options.arguments).take_front(hasNames ? 1 : options.arguments.size()))
     if (options.command == Command::Check && !file.ends_with(".c"))
       all.push_back({file, {}});

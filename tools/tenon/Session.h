@@ -66,6 +66,7 @@ ExitCode runCheck(Session &session);
 ExitCode runInterface(Session &session);
 ExitCode runRepairProgram(Session &session);
 ExitCode runRepair(Session &session);
+ExitCode runSynthesize(Session &session);
 ExitCode runVerify(Session &session);
 ExitCode runLts(Session &session);
 ExitCode runCompare(Session &session);

@@ -22,6 +22,8 @@ static ExitCode run(Session &session) {
     return runVerify(session);
   case Command::Repair:
     return options.isProgramRepair() ? runRepairProgram(session) : runRepair(session);
+  case Command::Synthesize:
+    return runSynthesize(session);
   case Command::Lts:
     return runLts(session);
   case Command::Compare:

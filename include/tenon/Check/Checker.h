@@ -65,6 +65,8 @@ private:
   };
   std::vector<Target> targets() const;
   bool compileEverything();
+  /// The verdicts on the controllers that other checks have needed, or on all.
+  std::vector<CheckResult> checkControllers(bool wantsAll);
 
   void checkTarget(const Target &target);
   /// What is left of the default checks of a system with data: those that need transition systems.

@@ -20,7 +20,19 @@ namespace tenon {
 enum class Verdict { Holds, Violated, Unknown };
 
 /// What was asked; the names are those of the JSON output.
-enum class CheckKind { Deadlock, Safety, Progress, Ltl, Refinement, Simulation, Interface, Repair, Equivalence };
+enum class CheckKind {
+  Deadlock,
+  Safety,
+  Progress,
+  Ltl,
+  Refinement,
+  Simulation,
+  Interface,
+  Repair,
+  Equivalence,
+  Controller,
+  Compatibility
+};
 
 /// What a goal in the model expects; without an expectation a goal should hold.
 enum class Expectation { None, Holds, Violated };
@@ -144,6 +156,22 @@ struct RepairReport {
   std::vector<std::string> details;      ///< Methods and counts, for --verbose.
 };
 
+/// A controller, or why there is none (ControlCheck.h).
+struct ControlReport {
+  std::optional<AutomatonReport> automaton;
+  bool isMostPermissive = false;
+  std::vector<std::string> abandoned; ///< Goals that it can give up, because an assumption fails then.
+
+  struct Position {
+    std::string turn;  ///< `environment`, `controller`, `blocked`, `deadlock` or `error`.
+    std::string state; ///< The local processes of the plant, if they are known.
+    std::vector<std::pair<std::string, uint32_t>> moves; ///< Each is an action and the position after it.
+  };
+  std::vector<Position> play; ///< How the environment wins: the first positions, breadth first.
+  uint64_t positionCount = 0;
+  std::vector<std::string> goalsToDrop, actionsToControl; ///< Either would give a controller.
+};
+
 /// The answer to one goal.
 struct CheckResult {
   CheckKind kind = CheckKind::Deadlock;
@@ -155,11 +183,12 @@ struct CheckResult {
   Expectation expectation = Expectation::None;
   std::string reason; ///< Unknown: why. Violated: a remark, if any.
   std::optional<Counterexample> counterexample;
-  std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot.
+  std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   std::vector<TerminalSetReport> terminalSets; ///< Progress: shortest trace first; the first is the counterexample.
   uint64_t terminalSetCount = 0;               ///< How many there are, also those that are not listed.
   std::optional<InterfaceReport> interface;
   std::optional<RepairReport> repair;
+  std::shared_ptr<const ControlReport> control;
   std::vector<AssumptionReport> assumptions;  ///< Of a rule: that about the most sides first.
   std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
   std::optional<uint64_t> membershipQueries;  ///< Learning.

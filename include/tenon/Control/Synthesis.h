@@ -78,6 +78,7 @@ struct Synthesis {
   /// Indices of goals in `liveness` that become unreachable after some run: there it wins only because an assumption
   /// fails.
   std::vector<size_t> abandoned;
+  std::vector<size_t> neverTrue; ///< Those that hold in no state, if the whole game was explored.
 
   std::optional<LosingPlay> play;            ///< If there is no controller.
   Budget::Limit limit = Budget::Limit::None; ///< If there is neither.
@@ -94,6 +95,11 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
 
 /// Whether from no reachable state a controller can make an assumption fail for ever. Nullopt if the budget ends.
 std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budget &budget);
+
+/// What a controller knows of a plant: sets of its states, with a controllable action only where all members that have
+/// no silent step offer it. Exponential in the worst case. Nullopt if the budget ends.
+std::optional<Lts> determinizedForControl(const Lts &plant, const llvm::DenseSet<LabelId> &controllable,
+                                          const Budget &budget);
 
 /// What would give a problem a controller. A list is empty if nothing of its kind helps, or if it takes too long to
 /// find out.

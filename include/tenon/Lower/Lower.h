@@ -25,6 +25,7 @@
 
 namespace tenon {
 
+struct ControlTask;
 struct ProgramOptions;
 
 /// One operand of a composite, with the components of the network that it consists of.
@@ -74,6 +75,19 @@ public:
   /// Remembers that `lts` was composed of these, if they are some.
   void rememberParts(LtsRef lts, std::shared_ptr<const Network> parts);
   std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  /// What a composite with a `controllerSpec` asks for (ControlTask.h). It is not solved by this.
+  ControlTask *controlTask(const CompositeModel &composite, llvm::ArrayRef<Value> arguments = {});
+  /// Those that have been asked for, in that order.
+  llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
+  /// From now on a controller that does not exist is no error but a limit(), so that what needs it is unknown.
+  void tolerateMissingControllers() { toleratesMissing = true; }
+  /// The local process of each state, `LEVEL_3`, or an empty text. Known for small processes of models with a spec.
+  llvm::ArrayRef<std::string> stateNames(const Lts &lts) const;
+  void rememberNames(const LtsRef &lts, std::vector<std::string> names);
+  /// Reports errors that Sema kept back, once; whether there are any.
+  bool reportDeferred(const std::vector<Diagnostic> &deferred);
+  /// In a model with a spec, reports those that nothing has needed as warnings.
+  void warnOfDeferred();
   /// The global process that a sequential composition names.
   LtsRef callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
@@ -134,8 +148,8 @@ public:
 private:
   /// Marks an instance as being lowered and finds cycles.
   class InProgress;
-  /// Reports errors that Sema kept back, once; whether there are any.
-  bool reportDeferred(const std::vector<Diagnostic> &deferred);
+  std::optional<Network> bodyNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  std::optional<Network> controlledNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
 
   /// Decides who communicates with whom; false with limit() set if that fails.
   bool close(std::vector<std::vector<Component>> &groups);
@@ -159,12 +173,15 @@ private:
   Budget::Limit limitReached = Budget::Limit::None;
   std::string statesLimit; ///< Which component has too many states.
   uint64_t maxStates = DefaultMaxStates;
-  bool ignoresProperties = false;
+  bool ignoresProperties = false, toleratesMissing = false;
   uint64_t budgetCalls = 0;
   llvm::DenseSet<const void *> deferredReported;
   llvm::DenseSet<const char *> slipsReported; ///< Places in the source.
   llvm::StringMap<LtsRef> processCache, compositeCache, componentCache;
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
+  llvm::DenseMap<const Lts *, std::pair<LtsRef, std::vector<std::string>>> namesOf;
+  std::vector<std::shared_ptr<ControlTask>> tasks;
+  llvm::StringSet<> tasksInProgress;
   llvm::StringMap<FlatSystem> flatCache;
   ChannelValues channelValues;                                 ///< Of all networks that were closed.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.

@@ -44,6 +44,7 @@ enum class SymbolKind {
   Operation,
   Record,
   Member, ///< Of a record.
+  Spec,
 };
 
 /// What a kind is called, in lower case.

@@ -39,6 +39,7 @@ struct FspOptions {
   /// States are named after the action that leads to them on the least shortest path, `Send`, `Send2`, …, rather than
   /// `Q1`, `Q2`, …; a state other than the first that can do everything for ever is called `Anything`.
   bool readableNames = false;
+  llvm::ArrayRef<std::string> stateNames = {}; ///< With `readableNames`: better ones, where they are not empty.
 };
 
 /// An FSP process that denotes the LTS up to strong bisimilarity, with its alphabet. Each reachable state becomes a

@@ -43,6 +43,8 @@ enum class ExprOp {
   Label,
   SetSize,
   SetElement,
+  Conditional,
+  Call,
   Plus,
   Minus,
   Not,
@@ -76,6 +78,9 @@ struct Expression {
   const SetPattern *set = nullptr;     ///< SetSize, SetElement
   const Expression *lhs = nullptr;     ///< Operand of unary operators; position of SetElement
   const Expression *rhs = nullptr;
+  /// Conditional: the condition, which chooses `lhs` or `rhs`. Call: the first of the `slot` variables of the body
+  /// `lhs`.
+  llvm::ArrayRef<const Expression *> arguments;
 };
 
 /// Values that an index ranges over; binds `slot` if there is one.
@@ -251,6 +256,9 @@ struct CompositeBodyModel {
   llvm::ArrayRef<const Expression *> arguments; ///< Empty: the defaults.
 };
 
+/// What a composite makes of its body and a `controllerSpec`.
+enum class ControlKind { None, Controller, Heuristic, Director, Compatibility, Plant, Determinized };
+
 struct CompositeModel {
   Name name;
   ModifierSet modifiers;
@@ -259,6 +267,10 @@ struct CompositeModel {
   const CompositeBodyModel *body = nullptr;
   const SetPattern *prioritySet = nullptr;
   bool priorityListsLow = false;
+  ControlKind control = ControlKind::None;
+  Name spec;
+  bool isController() const { return control >= ControlKind::Controller && control <= ControlKind::Director; }
+  bool hasVerdict() const { return isController() || control == ControlKind::Compatibility; }
   std::optional<HidingPattern> hiding;
   /// LTSA's reading: errors in the definition count only when it is lowered.
   std::vector<Diagnostic> deferredErrors;
@@ -337,6 +349,24 @@ struct AssertionModel {
   TemporalFormulaRef formula;
   std::vector<LabelId> extension;
   const FormulaDeclaration *declaration = nullptr; ///< For other parameters.
+  bool property = false; ///< A constraint that goes to ERROR where another would forbid: `ltl_property`.
+  std::vector<Diagnostic> deferredErrors = {}; ///< They count where it is used; the formula means nothing then.
+};
+
+/// Whether a formula has no temporal operator.
+bool isPropositional(const TemporalFormula &formula);
+
+/// A `controllerSpec`.
+struct SpecModel {
+  struct Labels {
+    llvm::SMRange range; ///< Invalid if the member is left out.
+    std::vector<LabelId> labels;
+  };
+  Name name;
+  std::vector<Name> safety;                                 ///< Definitions or assertions.
+  std::vector<Name> assumptions, liveness, failures, buchi; ///< Assertions without temporal operators, or else fluents.
+  Labels controllable, marking, disturbances;
+  std::vector<Diagnostic> deferredErrors;
 };
 
 struct Menu {
@@ -382,6 +412,8 @@ public:
   std::vector<ProgressTest> progressTests;
   std::vector<Fluent> fluents;
   std::vector<Menu> menus;
+  /// With one of these, errors in a definition count only where it is needed, as in MTSA.
+  std::vector<SpecModel> specs;
   std::vector<Goal> goals;
   std::vector<DefinitionRef> definitions;
   llvm::StringSet<> given;   ///< The names of definitions that repairs leave alone.

@@ -67,6 +67,8 @@ public:
     Component,
     Struct,
     Function,
+    Macro,
+    Spec,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
@@ -140,6 +142,12 @@ struct PriorityClause {
   const LabelSet *set = nullptr;
 };
 
+/// `! set ~{SPEC} | set`; the sets may be null.
+struct SpecUse {
+  Identifier name;
+  const LabelSet *before = nullptr, *after = nullptr;
+};
+
 class CompositeDefinition : public Definition {
 public:
   CompositeDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Composite, range, name) {}
@@ -147,6 +155,8 @@ public:
   llvm::ArrayRef<Parameter> parameters;
   const CompositeBody *body = nullptr;
   std::optional<PriorityClause> priority;
+  Identifier control; ///< `controller`, `heuristic` and so on; empty without such a word.
+  std::optional<SpecUse> spec;
   std::optional<HidingClause> hiding;
   static bool classof(const Definition *d) { return d->kind() == Kind::Composite; }
 };
@@ -203,10 +213,35 @@ class FormulaDefinition : public Definition {
 public:
   FormulaDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Formula, range, name) {}
   bool constraint = false;
+  bool property = false; ///< `ltl_property`, which is a process as well, so `constraint` is set too.
   llvm::ArrayRef<Parameter> parameters;
   const FormulaNode *formula = nullptr;
   const LabelSet *extension = nullptr;
   static bool classof(const Definition *d) { return d->kind() == Kind::Formula; }
+};
+
+/// `def F(p, q) = e`
+class MacroDefinition : public Definition {
+public:
+  MacroDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Macro, range, name) {}
+  llvm::ArrayRef<Identifier> formals;
+  const Expr *value = nullptr;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Macro; }
+};
+
+/// `controllerSpec G = { liveness = {A, B} controllable = {a} nonblocking }`
+class SpecDefinition : public Definition {
+public:
+  struct Member {
+    enum class Form { Flag, Number, Pair, Names, Labels };
+    Identifier word;
+    Form form = Form::Flag;
+    llvm::ArrayRef<Identifier> items; ///< Names or numbers.
+    const LabelSet *labels = nullptr;
+  };
+  SpecDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Spec, range, name) {}
+  llvm::ArrayRef<Member> members;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Spec; }
 };
 
 /// `import P = "file.aut"`

@@ -61,7 +61,7 @@ public:
     Unary,
     Binary,
     Paren,
-    // Only over data: in components and in constraints.
+    // Only over data: in components and in constraints. FSP has calls of a `def` and conditionals too.
     Decimal,
     Path,
     Call,

@@ -1,7 +1,7 @@
 // The page: contents, routes, keys.
 
 const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progress", ltl: "temporal", refinement: "refinement",
-  simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence" };
+  simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility" };
 
 /** Texts that are there more than once get something that tells them apart: `more(i, position among the equal ones)`. */
 function numbered(texts, more) {
@@ -42,6 +42,8 @@ class Page {
       refinement: `Does ${system} do only what ${property} does?`,
       simulation: `Does ${property} simulate ${system}?`,
       interface: `Is there an environment in which ${system} ${property ? `satisfies ${property}` : "keeps out of ERROR"}?`,
+      controller: `Is there a controller ${system} for ${property}?`,
+      compatibility: `Are the assumptions of ${property} beyond the power of a controller?`,
       repair: `Does ${system} satisfy ${property}, as it stands?`,
     };
     return this.isProgram ? `Is every run of ${system} free of failures?` : titles[kind] || `${kind} ${system}`;
@@ -166,7 +168,8 @@ class Page {
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
         `Step through the counterexample${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
       (result.terminal_sets || []).map((set) => !set.states ? make("p", {}, "In the end this is missing: ", nameList(set.missing), ".") : make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
-      result.tree ? [make("h3", {}, "What can be done and not followed"), treeList(result.tree)] : null,
+      result.controller?.source ? make("pre", {}, result.controller.source) : null,
+      result.play ? playBlock(result) : result.tree ? [make("h3", {}, "What can be done and not followed"), treeList(result.tree)] : null,
       (result.assumptions || []).map((assumption, i) => assumptionBlock(assumption, this.assumptionAutomaton(number, i), this)),
       result.interface ? interfaceBlock(result, this.interfaceAutomaton(number), this) : null);
     for (const statement of element.querySelectorAll(".statement")) statement.open = true; // Here it is what one came for.

@@ -105,6 +105,27 @@ function treeList(branches, depth = 0) {
     make("li", {}, make("code", {}, branch.action), branch.then.length ? treeList(branch.then, depth + 1) : null)));
 }
 
+/** A position of a losing play. Each move unfolds when it is opened, so the reader plays the controller for as long as they like. */
+function playPosition(play, number, path) {
+  const position = play[number];
+  if (!position) return make("p", {}, "The rest of the play is left out.");
+  const turns = { environment: "The environment does this:", controller: "The controller has to allow one of these:",
+    blocked: "None of these leads safely to a marked state:", deadlock: "This is a deadlock.", error: "This is ERROR." };
+  const move = ({ action, to }) => make("li", {}, make("details", {
+    toggle: ({ target }) => target.children.length === 1 && target.append(playPosition(play, to, [...path, number])),
+  }, make("summary", {}, make("code", {}, action))));
+  return make("div", { class: "play" },
+    make("p", {}, position.state ? ["The plant is in ", make("code", {}, position.state), ". "] : null,
+      path.includes(number) ? "The play has been here before, and can go round for ever. " : null, turns[position.turn]),
+    position.moves.length ? make("ul", { class: "tree" }, position.moves.map(move)) : null);
+}
+
+function playBlock(result) {
+  const remedy = (text, names) => (names.length ? make("p", {}, text, nameList(names), ".") : null);
+  return [remedy("There is a controller without ", result.goals_to_drop), remedy("There is a controller if it may also forbid ", result.actions_to_control),
+    make("h3", {}, "How the environment wins"), playPosition(result.play, 0, [])];
+}
+
 function assumptionBlock(assumption, automaton, page) {
   return make("details", { class: "statement" },
     make("summary", {}, make("b", {}, `Assumption about ${assumption.about}`), ` ${assumption.name}, ${count(assumption.states, "state")}`),

@@ -66,7 +66,7 @@ public:
       break;
     case Kind::Formula: {
       const auto &f = llvm::cast<ast::FormulaDefinition>(d);
-      os << f.constraint;
+      os << f.constraint << f.property;
       parameters(f.parameters);
       formula(f.formula);
       set(f.extension);
@@ -96,6 +96,17 @@ public:
       set(c.extension);
       break;
     }
+    case Kind::Macro:
+      list(llvm::cast<ast::MacroDefinition>(d).formals, [this](const ast::Identifier &n) { os << n.name; });
+      expr(llvm::cast<ast::MacroDefinition>(d).value);
+      break;
+    case Kind::Spec:
+      for (const ast::SpecDefinition::Member &member : llvm::cast<ast::SpecDefinition>(d).members) {
+        os << member.word.name;
+        list(member.items, [this](const ast::Identifier &n) { os << n.name; });
+        set(member.labels);
+      }
+      break;
     case Kind::Struct:
       list(llvm::cast<ast::StructDefinition>(d).members, [this](const ast::Declaration &m) { declaration(m); });
       break;

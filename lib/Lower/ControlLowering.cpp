@@ -1,0 +1,314 @@
+//===- ControlLowering.cpp - A plant and its spec to a game ---------------===//
+
+#include "tenon/Lower/ControlTask.h"
+
+#include "CompositeLowering.h"
+
+#include "tenon/Lts/LabelSpelling.h"
+#include "tenon/Support/LabelSets.h"
+
+#include "llvm/ADT/ScopeExit.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Adds the members of a spec to a task that has its plant.
+class SpecLowering {
+public:
+  SpecLowering(Lowering &lowering, ControlTask &task)
+      : lowering(lowering), model(lowering.theModel()), diagnostics(lowering.theDiagnostics()), task(task),
+        spec(task.spec), problem(task.problem) {}
+
+  bool run();
+
+private:
+  using Op = TemporalFormula::Op;
+
+  static TemporalFormulaRef apply(Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+    return std::make_shared<TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
+  }
+  /// An operand that is null is left out.
+  static TemporalFormulaRef combine(Op op, const TemporalFormulaRef &lhs, const TemporalFormulaRef &rhs) {
+    return !lhs ? rhs : !rhs ? lhs : apply(op, lhs, rhs);
+  }
+  static bool holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent);
+  static StateCondition condition(StringRef name, const TemporalFormulaRef &formula) {
+    return {name.str(), [formula](function_ref<bool(uint32_t)> fluent) { return holds(*formula, fluent); }};
+  }
+
+  bool addSafety(const Name &name);
+  void addRecurrence();
+  TemporalFormulaRef track(PlantFluent fluent);
+  TemporalFormulaRef translate(const TemporalFormula &formula, SMRange use);
+  TemporalFormulaRef formulaOf(const Name &name);
+  void warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence);
+
+  Lowering &lowering;
+  const Model &model;
+  DiagnosticEngine &diagnostics;
+  ControlTask &task;
+  const SpecModel &spec;
+  ControlProblem &problem;
+  DenseSet<LabelId> known; ///< The actions of the plant, and those that a warning has named.
+  std::map<std::tuple<std::vector<LabelId>, std::vector<LabelId>, bool, bool>, uint32_t> tracked;
+  bool hasErrors = false;
+};
+
+} // namespace
+
+bool SpecLowering::holds(const TemporalFormula &formula, function_ref<bool(uint32_t)> fluent) {
+  switch (formula.op) {
+  case Op::Fluent:
+    return fluent(formula.fluent);
+  case Op::Not:
+    return !holds(*formula.lhs, fluent);
+  case Op::And:
+    return holds(*formula.lhs, fluent) && holds(*formula.rhs, fluent);
+  case Op::Or:
+    return holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+  case Op::Implies:
+    return !holds(*formula.lhs, fluent) || holds(*formula.rhs, fluent);
+  case Op::Iff:
+    return holds(*formula.lhs, fluent) == holds(*formula.rhs, fluent);
+  default:
+    return formula.op == Op::True;
+  }
+}
+
+void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence) {
+  std::vector<std::string> absent;
+  for (LabelId label : labels)
+    if (known.insert(label).second)
+      absent.push_back(model.labels->text(label).str());
+  if (absent.empty())
+    return;
+  LabelSpelling spelling;
+  for (const Component &component : problem.plant.components)
+    spelling.add(component.lts->alphabet());
+  std::string hint = any_of(absent, [&](StringRef text) { return spelling.matches(text); })
+                         ? "; a label is meant exactly here, so write its indices"
+                         : spelling.suggestion(spelling.mostTelling(absent));
+  diagnostics.warning(place, "the plant does not have " + compactSet(absent) + consequence + hint);
+}
+
+TemporalFormulaRef SpecLowering::track(PlantFluent fluent) {
+  auto [entry, isNew] =
+      tracked.try_emplace({fluent.starting, fluent.ending, fluent.initially, fluent.isInstant}, tracked.size());
+  if (isNew)
+    problem.fluents.push_back(std::move(fluent));
+  return std::make_shared<TemporalFormula>(TemporalFormula{Op::Fluent, {}, entry->second, nullptr, nullptr});
+}
+
+TemporalFormulaRef SpecLowering::translate(const TemporalFormula &formula, SMRange use) {
+  if (formula.op == Op::Action) {
+    warnOfAbsent(formula.labels, use, "");
+    return track({formula.labels, {}, false, /*isInstant=*/true});
+  }
+  if (formula.op == Op::Fluent) {
+    const Fluent &fluent = model.fluents[formula.fluent];
+    warnOfAbsent(to_vector_of<LabelId>(concat<const LabelId>(fluent.starting, fluent.ending)), use,
+                 ", which can happen at any time because of the fluent '" + fluent.name + "'");
+    return track({fluent.starting, fluent.ending, fluent.initially});
+  }
+  TemporalFormulaRef lhs = formula.lhs ? translate(*formula.lhs, use) : nullptr;
+  return apply(formula.op, lhs, formula.rhs ? translate(*formula.rhs, use) : nullptr);
+}
+
+TemporalFormulaRef SpecLowering::formulaOf(const Name &name) {
+  const AssertionModel *assertion = model.findAssertion(name.text);
+  if (!assertion)
+    return translate({Op::Fluent, {}, *model.findFluent(name.text), nullptr, nullptr}, name.range);
+  hasErrors |= lowering.reportDeferred(assertion->deferredErrors);
+  return translate(*assertion->formula, name.range);
+}
+
+bool SpecLowering::addSafety(const Name &name) {
+  std::optional<DefinitionRef> definition = model.findDefinition(name.text);
+  std::vector<Component> parts;
+  if (definition && definition->kind == DefinitionKind::Composite &&
+      !needsComposition(model.composites[definition->index])) {
+    std::optional<Network> network = lowering.network(*definition);
+    if (!network)
+      return false;
+    parts = std::move(network->components);
+  } else {
+    parts.push_back(
+        {"", definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {})});
+  }
+  for (const Component &part : parts) {
+    if (!part.lts)
+      return false;
+    warnOfAbsent(part.lts->alphabet().labels(), name.range, ", which can happen because of '" + name.text + "' alone");
+    problem.safety.push_back({name.text.str(), part.lts});
+  }
+  return true;
+}
+
+void SpecLowering::addRecurrence() {
+  TemporalFormulaRef failure, assumed, promised;
+  for (const Name &name : spec.failures)
+    failure = combine(Op::Or, failure, formulaOf(name));
+  if (task.composite.control == ControlKind::Compatibility)
+    for (const PlantFluent &fluent : problem.fluents)
+      problem.controllable.insert(fluent.starting.begin(), fluent.starting.end());
+  auto recurring = [&](const Name &name, const TemporalFormulaRef &excuse, TemporalFormulaRef &all) {
+    TemporalFormulaRef formula = combine(Op::Or, formulaOf(name), excuse);
+    all = combine(Op::And, all, apply(Op::Always, apply(Op::Eventually, formula)));
+    return condition(name.text, formula);
+  };
+  for (const Name &name : spec.assumptions)
+    problem.assumptions.push_back(recurring(name, nullptr, assumed));
+  if (task.composite.control == ControlKind::Compatibility)
+    return;
+  for (const Name &name : spec.liveness)
+    problem.liveness.push_back(recurring(name, failure, promised));
+  task.goal = promised ? combine(Op::Implies, assumed, promised) : nullptr;
+  for (const Name &name : spec.buchi)
+    problem.buchi = recurring(name, nullptr, task.goal);
+}
+
+bool SpecLowering::run() {
+  ControlKind kind = task.composite.control;
+  problem.controllable.insert(spec.controllable.labels.begin(), spec.controllable.labels.end());
+  if (kind == ControlKind::Determinized)
+    return true;
+  for (const Component &component : problem.plant.components)
+    for (LabelId label : component.lts->alphabet().labels())
+      known.insert(label);
+  if (!all_of(spec.safety, [&](const Name &name) { return addSafety(name); }))
+    return false;
+
+  bool hasMarking = spec.marking.range.isValid(), hasLiveness = !spec.liveness.empty() || !spec.buchi.empty();
+  bool isDirector = kind == ControlKind::Director;
+  if (isDirector ? !hasMarking : kind == ControlKind::Heuristic && hasMarking && hasLiveness) {
+    diagnostics
+        .error(task.composite.spec.range, isDirector ? "`monolithicDirector` needs a spec with `marking`"
+                                                     : "`heuristic` takes `liveness` or `marking`, but not both")
+        .note(spec.name.range, "the spec is defined here");
+    return false;
+  }
+  if (hasMarking && hasLiveness && task.composite.isController())
+    diagnostics.warning(task.composite.spec.range, isDirector ? "`monolithicDirector` ignores `liveness`"
+                                                              : "`controller` ignores `marking` beside `liveness`");
+  if (isDirector || (hasMarking && !hasLiveness && kind != ControlKind::Compatibility))
+    problem.marking =
+        condition("marking", translate({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));
+  else
+    addRecurrence();
+  warnOfAbsent(spec.controllable.labels, spec.controllable.range, "");
+  problem.wantsDirector = isDirector || kind == ControlKind::Heuristic;
+  problem.mayEndMarked = isDirector;
+  if (isDirector)
+    problem.disturbances.insert(spec.disturbances.labels.begin(), spec.disturbances.labels.end());
+  else if (spec.disturbances.range.isValid() && task.composite.isController())
+    diagnostics.warning(task.composite.spec.range, "only `monolithicDirector` reads `disturbances`");
+  return !hasErrors;
+}
+
+const Synthesis &ControlTask::solve(Lowering &lowering) {
+  if (solution)
+    return *solution;
+  solution = synthesize(problem, lowering.theBudget());
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  for (size_t i : solution->neverTrue)
+    diagnostics.warning(spec.liveness[i].range, "'" + spec.liveness[i].text + "' is never true in the plant");
+  for (size_t i : solution->abandoned)
+    diagnostics
+        .warning(composite.name.range, "after some runs '" + problem.plant.name + "' cannot reach '" +
+                                           spec.liveness[i].text +
+                                           "' any more, and wins only because an assumption fails")
+        .note(spec.name.range, "an assumption should depend on the environment alone; `checkCompatibility` tests that");
+  return *solution;
+}
+
+static Network networkOfOne(Lts lts, const Network &like) {
+  return {like.name, like.table, {{like.name, std::make_shared<const Lts>(std::move(lts))}}, {}, {}, like.ltsaEndRule};
+}
+
+ControlTask *Lowering::controlTask(const CompositeModel &composite, ArrayRef<Value> arguments) {
+  std::string name = instanceName(composite.name.text, arguments);
+  for (const std::shared_ptr<ControlTask> &task : tasks)
+    if (task->problem.plant.name == name)
+      return task.get();
+  if (!tasksInProgress.insert(name).second) {
+    diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
+    return nullptr;
+  }
+  auto leave = make_scope_exit([&] { tasksInProgress.erase(name); });
+  std::optional<Network> plant = bodyNetwork(composite, arguments);
+  auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
+  if (spec == model.specs.end() || reportDeferred(spec->deferredErrors) || !plant)
+    return nullptr;
+  if (plant->hiding || plant->priority || composite.control == ControlKind::Determinized) {
+    Expected<Lts> whole = compose(*plant, budget);
+    if (!whole)
+      return outOfBudget(whole.takeError());
+    plant = networkOfOne(std::move(*whole), *plant);
+  }
+  auto task = std::make_shared<ControlTask>(ControlTask{composite, *spec});
+  task->problem.plant = std::move(*plant);
+  return SpecLowering(*this, *task).run() ? tasks.emplace_back(task).get() : nullptr;
+}
+
+std::optional<Network> Lowering::controlledNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
+  ControlTask *task = controlTask(composite, arguments);
+  if (!task)
+    return std::nullopt;
+  const Network &plant = task->problem.plant;
+  if (composite.control == ControlKind::Determinized) {
+    if (std::optional<Lts> lts =
+            determinizedForControl(*plant.components.front().lts, task->problem.controllable, budget))
+      return networkOfOne(std::move(*lts), plant);
+    limitReached = budget.causeOfFailure();
+    return std::nullopt;
+  }
+  if (!composite.isController())
+    return gameNetwork(task->problem);
+  const Synthesis &solution = task->solve(*this);
+  if (solution.controller)
+    return networkOfOne(*solution.controller, plant);
+  std::string missing = "there is no controller '" + plant.name + "'";
+  if (!solution.play) {
+    limitReached = solution.limit;
+  } else if (toleratesMissing) {
+    limitReached = Budget::Limit::States;
+    statesLimit = missing;
+  } else {
+    diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");
+  }
+  return std::nullopt;
+}
+
+ArrayRef<std::string> Lowering::stateNames(const Lts &lts) const {
+  auto found = namesOf.find(&lts);
+  return found == namesOf.end() ? ArrayRef<std::string>() : ArrayRef(found->second.second);
+}
+
+void Lowering::rememberNames(const LtsRef &lts, std::vector<std::string> names) {
+  if (lts && names.size() == lts->stateCount())
+    namesOf[lts.get()] = {lts, std::move(names)};
+}
+
+void Lowering::warnOfDeferred() {
+  auto warn = [&](const auto &definitions) {
+    for (const auto &definition : definitions)
+      if (!definition.deferredErrors.empty() && deferredReported.insert(&definition.deferredErrors).second)
+        for (Diagnostic diagnostic : definition.deferredErrors) {
+          diagnostic.severity = Severity::Warning;
+          diagnostics.add(diagnostic.note("'" + definition.name.text + "' cannot be used"));
+        }
+  };
+  if (model.specs.empty())
+    return;
+  warn(model.processes);
+  warn(model.composites);
+  warn(model.assertions);
+  warn(model.specs);
+}
+
+} // namespace tenon

@@ -1,0 +1,66 @@
+//===- SynthesizeCommand.cpp - tenon synthesize ---------------------------===//
+
+#include "Session.h"
+
+#include "tenon/Check/ControlCheck.h"
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+/// The one that is named; otherwise all controllers, or all questions of compatibility if there is no controller.
+static Expected<std::vector<const CompositeModel *>> wantedControllers(const Model &model,
+                                                                       ArrayRef<std::string> names) {
+  bool hasController = any_of(model.composites, [](const CompositeModel &one) { return one.isController(); });
+  std::vector<const CompositeModel *> wanted;
+  std::vector<StringRef> known;
+  for (const CompositeModel &composite : model.composites) {
+    if (!composite.hasVerdict())
+      continue;
+    known.push_back(composite.name.text);
+    if (names.empty() ? composite.isController() == hasController : composite.name.text == names.front())
+      wanted.push_back(&composite);
+  }
+  if (known.empty())
+    return problem("the model asks for no controller: `controller ||C = (PLANT)~{GOAL}.` does");
+  if (wanted.empty())
+    return problem("no controller named '" + names.front() + "'" + suggestion(names.front(), known));
+  return wanted;
+}
+
+ExitCode runSynthesize(Session &session) {
+  const Options &options = session.options();
+  Frontend frontend;
+  const Model *model = session.load(frontend, options.arguments[0]);
+  if (!model)
+    return ExitCode::BadInput;
+  auto wanted = wantedControllers(*model, ArrayRef(options.arguments).drop_front());
+  if (!wanted) {
+    session.printDiagnostics(frontend);
+    return session.fail(wanted.takeError());
+  }
+  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
+  lowering.setMaxStates(options.maxStates);
+  if (wanted->size() > 1)
+    lowering.tolerateMissingControllers();
+  FileReport file{options.arguments[0], {}};
+  bool hasSource = false;
+  for (const CompositeModel *composite : *wanted) {
+    session.outcome().ask(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
+                          composite->name.text, composite->spec.text, "direct");
+    if (std::optional<CheckResult> result = checkControl(*composite, lowering, options.jobs, UINT64_MAX)) {
+      hasSource |= result->control && result->control->automaton;
+      session.outcome().keep(FileReport{file.file, {*result}});
+      file.results.push_back(std::move(*result));
+    }
+  }
+  lowering.warnOfDeferred();
+  if (session.printDiagnostics(frontend) || file.results.size() != wanted->size())
+    return ExitCode::BadInput;
+  Error error = writeReport(session, file, hasSource);
+  return error ? session.fail(std::move(error)) : exitCodeOf(file.results);
+}
+
+} // namespace tenon::driver
