@@ -3,6 +3,10 @@
 #include "tenon/Check/ControlCheck.h"
 
 #include "tenon/Check/LivenessMethod.h"
+#include "tenon/Lts/LazyProduct.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/BitVector.h"
 
 using namespace llvm;
 
@@ -32,13 +36,15 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
   for (Action action = 1; action <= own.size(); ++action)
     images[action] = *alphabet.find(own.label(action));
   std::optional<Action> resting = alphabet.find(rest);
+  // Silent steps are something to wait for, and the controller does not show them.
+  bool hasTau = any_of(problem.plant.components, [](const Component &c) { return c.lts->hasTau(); });
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   for (StateId s = 0; s < controller.stateCount(); ++s) {
     ArrayRef<Transition> row = controller.successors(s);
-    bool waits = all_of(row, [&](const Transition &t) {
-      return !isControllable[images[t.action]] && problem.disturbances.contains(own.label(t.action));
-    });
+    bool waits = problem.mayEndMarked && (row.empty() || !hasTau) && all_of(row, [&](const Transition &t) {
+                   return !isControllable[images[t.action]] && problem.disturbances.contains(own.label(t.action));
+                 });
     for (Action action = 1; action <= alphabet.size(); ++action)
       if (!row.empty() && images[row.front().action] == action) {
         transitions.push_back({action, row.front().target});
@@ -60,6 +66,62 @@ static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked,
     for (StateId from = label == rest ? 1 : 0; from < 2; ++from)
       builder.add(from, label, is_contained(marked, label) ? 1 : 0);
   return std::make_shared<const Lts>(builder.build("marked"));
+}
+
+/// Whether a cycle of a loop without ERROR, whose last components are the fluents, avoids a goal that it owes. Nullopt
+/// if the budget ends.
+static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProblem &problem, const Budget &budget) {
+  LazyProduct product(loop, budget);
+  std::vector<std::vector<Transition>> rows(1);
+  std::vector<Transition> row;
+  for (StateId s = 0; s < rows.size(); ++s) {
+    if (!product.expand(s, row) || (s % 1024 == 0 && budget.exceeded() != Budget::Limit::None))
+      return std::nullopt;
+    rows[s] = row;
+    for (const Transition &t : row)
+      rows.resize(std::max(rows.size(), t.target + size_t(1)));
+  }
+  auto where = [&, first = loop.components.size() - problem.fluents.size()](const StateCondition &condition) {
+    BitVector states(rows.size());
+    for (StateId s = 0; s < rows.size(); ++s)
+      states[s] = condition.holds(
+          [&](uint32_t f) { return (product.componentState(s, first + f) == 0) == problem.fluents[f].initially; });
+    return states;
+  };
+  auto canAvoid = [&](const BitVector &goal, ArrayRef<BitVector> assumptions) {
+    Components parts = findComponents(rows.size(), [&](uint32_t s, size_t i) {
+      return goal[s] || i == rows[s].size() ? std::nullopt : std::optional(rows[s][i].target);
+    });
+    std::vector<size_t> met(parts.trivial.size());
+    for (auto [number, states] : enumerate(assumptions))
+      for (StateId s : states.set_bits())
+        met[parts.of[s]] += met[parts.of[s]] == number;
+    return any_of(parts.of, [&](uint32_t part) { return !parts.trivial[part] && met[part] == assumptions.size(); });
+  };
+  auto assumed = to_vector(map_range(problem.assumptions, where));
+  return (problem.buchi && canAvoid(where(*problem.buchi), {})) ||
+         any_of(problem.liveness, [&](const StateCondition &goal) { return canAvoid(where(goal), assumed); });
+}
+
+/// The same for a loop without the fluents, by the search for formulas. The automaton of a formula is exponential in
+/// its fluents and conditions, so that only serves for few.
+static std::optional<bool> missesGoal(Network loop, const ControlTask &task, const SafetyEngine &engine,
+                                      const Budget &budget) {
+  constexpr size_t MaxFormulaParts = 12;
+  const ControlProblem &problem = task.problem;
+  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts) {
+    append_range(loop.components, ArrayRef(gameNetwork(problem).components).take_back(problem.fluents.size()));
+    return hasLosingCycle(loop, problem, budget);
+  }
+  Model model(loop.table);
+  for (const PlantFluent &fluent : problem.fluents) {
+    model.fluents.push_back({"", fluent.starting, fluent.ending, fluent.initially});
+    if (fluent.isInstant)
+      copy_if(visibleAlphabet(loop).labels(), std::back_inserter(model.fluents.back().ending),
+              [&](LabelId label) { return !is_contained(fluent.starting, label); });
+  }
+  AcceptanceSearch search = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, engine, budget).search;
+  return search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
 }
 
 std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
@@ -98,15 +160,8 @@ std::string flawOfController(const ControlTask &task, const Lts &controller, uns
     return safety.error ? Unsafe : "it lets the plant deadlock";
   if (!task.goal || safety.limit != Budget::Limit::None)
     return unfinished(safety.limit);
-  Model model(loop.table);
-  for (const PlantFluent &fluent : problem.fluents) {
-    model.fluents.push_back({"", fluent.starting, fluent.ending, fluent.initially});
-    if (fluent.isInstant)
-      copy_if(labels, std::back_inserter(model.fluents.back().ending),
-              [&](LabelId label) { return !is_contained(fluent.starting, label); });
-  }
-  AcceptanceSearch search = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, engine, budget).search;
-  return search.found ? "a run misses the goals" : unfinished(search.limit);
+  std::optional<bool> misses = missesGoal(std::move(loop), task, engine, budget);
+  return !misses ? unfinished(budget.causeOfFailure()) : *misses ? "a run misses the goals" : "";
 }
 
 } // namespace tenon

@@ -69,8 +69,8 @@ private:
 
 } // namespace
 
-/// Of the controllable edges that keep winning, one is allowed: that nearest to the goal, if a move is demanded or it
-/// gets nearer. So an assumption is spoilt only where nothing else wins.
+/// Of the controllable edges that keep winning, one is allowed: that nearest to the goal, if a move is demanded, if
+/// silent steps may go on for ever, or if it gets nearer. So an assumption is spoilt only where nothing else wins.
 static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<uint32_t> distances,
                    SmallVectorImpl<Action> &allowed) {
   const Transition *best = nullptr;
@@ -81,7 +81,8 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
              game.keepsWinning(SolvedGame::Controller, at.aim, at.node, edge.target) &&
              (!best || distances[edge.target] < distances[best->target]))
       best = &edge;
-  if (best && (game.arena.ofController[at.node] || distances[best->target] < distances[at.node]))
+  bool diverges = is_contained(game.arena.edges(at.node), Transition{TauAction, at.node});
+  if (best && (game.arena.ofController[at.node] || diverges || distances[best->target] < distances[at.node]))
     allowed.push_back(best->action);
 }
 
