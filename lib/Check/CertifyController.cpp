@@ -104,12 +104,13 @@ static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProb
 }
 
 /// The same for a loop without the fluents, by the search for formulas. The automaton of a formula is exponential in
-/// its fluents and conditions, so that only serves for few.
+/// its fluents and conditions, so that only serves for few, and for small games.
 static std::optional<bool> missesGoal(Network loop, const ControlTask &task, const SafetyEngine &engine,
                                       const Budget &budget) {
-  constexpr size_t MaxFormulaParts = 12;
+  constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
   const ControlProblem &problem = task.problem;
-  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts) {
+  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts ||
+      (task.solution && task.solution->statistics.states > MaxFormulaStates)) {
     append_range(loop.components, ArrayRef(gameNetwork(problem).components).take_back(problem.fluents.size()));
     return hasLosingCycle(loop, problem, budget);
   }

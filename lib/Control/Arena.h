@@ -39,6 +39,11 @@ public:
   bool holds(const StateCondition &condition, Node node) const;
   llvm::BitVector where(const StateCondition &condition) const;
   std::vector<StateId> plantState(Node node) const;
+  llvm::ArrayRef<Component> components() const { return network.components; }
+  /// In the first state of the node.
+  StateId componentState(Node node, size_t component) const {
+    return product.componentState(members[node].front(), component);
+  }
   const Alphabet &alphabet() const { return product.alphabet(); }
 
   const ControlProblem &problem;

@@ -86,8 +86,64 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
     allowed.push_back(best->action);
 }
 
+static constexpr StateId MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
+
+namespace {
+/// Two states of a class that treat an action differently, although the plant offers it in both.
+struct Disagreement {
+  StateId first, second;
+  Action action;
+};
+} // namespace
+
+/// Adds the moves between the classes of a controller's states, as long as their members agree.
+static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &arena, const Situations &situations,
+                                                ArrayRef<StateId> classes, LtsBuilder &merged) {
+  DenseMap<std::pair<StateId, Action>, std::pair<StateId, StateId>> targetAndWitness;
+  for (StateId s = 0; s < whole.stateCount(); ++s)
+    for (const Transition &edge : arena.edges(situations.all[s].node)) {
+      ArrayRef<Transition> allowed = whole.successors(s, edge.action);
+      StateId target = allowed.empty() ? ErrorState : classes[allowed.front().target];
+      auto [entry, isNew] = targetAndWitness.try_emplace({classes[s], edge.action}, target, s);
+      if (entry->second.first != target)
+        return Disagreement{entry->second.second, s, edge.action};
+      if (isNew && target != ErrorState)
+        merged.addAction(classes[s], edge.action, target);
+    }
+  return std::nullopt;
+}
+
+/// A small controller with the same closed loop, which follows only some components. It begins with none, and takes in
+/// one that tells two states apart whenever they disagree.
+static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, const Situations &situations,
+                                       const Budget &budget) {
+  std::vector<StateId> classes(whole.stateCount());
+  auto stateOf = [&](StateId s, size_t component) { return arena.componentState(situations.all[s].node, component); };
+  for (std::optional<size_t> added; budget.exceeded() == Budget::Limit::None;) {
+    DenseMap<std::pair<StateId, StateId>, StateId> numbers;
+    for (StateId s = 0; s < whole.stateCount(); ++s) {
+      classes[s] = numbers.try_emplace({classes[s], added ? stateOf(s, *added) : situations.all[s].aim}, numbers.size())
+                       .first->second;
+      if (numbers.size() > MaxNamedStates)
+        return std::nullopt;
+    }
+    LtsBuilder merged(whole.alphabet());
+    merged.reserveStates(numbers.size());
+    std::optional<Disagreement> found = mergeClasses(whole, arena, situations, classes, merged);
+    if (!found)
+      return merged.build(whole.name());
+    added.reset();
+    for (auto [number, component] : enumerate(arena.components()))
+      if (stateOf(found->first, number) != stateOf(found->second, number) &&
+          (!added || component.lts->alphabet().contains(whole.alphabet().label(found->action))))
+        added = number;
+    if (!added)
+      break;
+  }
+  return std::nullopt;
+}
+
 static void setController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
-  constexpr StateId MaxNamedStates = 10'000;
   const Arena &arena = game.arena;
   bool isPermissive = arena.problem.liveness.empty() && !arena.problem.buchi && !arena.problem.wantsDirector;
   std::vector<std::vector<uint32_t>> distances;
@@ -115,7 +171,14 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   }
   Lts whole = LtsBuilder::fromRows(arena.problem.plant.name, arena.alphabet(), std::move(rowStart),
                                    std::move(transitions), std::nullopt, LtsBuilder::Keep::All);
-  result.controller = expectedToStdOptional(minimized(whole, Equivalence::Strong, budget));
+  // Where a run may end, the controller has to show that by having no move.
+  std::optional<Lts> small;
+  if (whole.stateCount() > MaxNamedStates && !arena.problem.mayEndMarked)
+    small = followingFew(whole, arena, situations, budget);
+  if (!small && whole.stateCount() > MaxMinimizedStates)
+    result.controller = std::exchange(whole, {});
+  else
+    result.controller = expectedToStdOptional(minimized(small ? *small : whole, Equivalence::Strong, budget));
   if (!result.controller) {
     result.limit = budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
     return;
@@ -124,7 +187,7 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   result.abandoned.assign(abandoned.begin(), abandoned.end());
   // The minimal one is numbered breadth first, so walking both together meets its states in their order.
   std::vector<StateId> origins{Lts::initial()};
-  for (StateId s = 0; s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
+  for (StateId s = 0; !small && s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
     result.plantStates.push_back(arena.plantState(situations.all[origins[s]].node));
     for (auto [own, original] : zip(result.controller->successors(s), whole.successors(origins[s])))
       if (own.target == origins.size())

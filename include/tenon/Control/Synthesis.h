@@ -69,7 +69,8 @@ struct LosingPlay {
 };
 
 struct Synthesis {
-  /// Deterministic, minimal, and over all actions of gameNetwork().
+  /// Deterministic, over all actions of gameNetwork(), and minimal up to 200,000 states. If the closed loop has more
+  /// than 10,000, it may offer actions that the plant refuses.
   std::optional<Lts> controller;
   /// For each of its states, one of each component of the plant that goes with it; empty where that is not known. Only
   /// for controllers of up to 10,000 states.
