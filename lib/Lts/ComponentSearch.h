@@ -48,6 +48,7 @@ public:
   size_t bound() const { return numberBound; }
   StateId size() const { return table.size(); }
   size_t bytes() const { return table.bytes() + stored.bytes(); }
+  const uint64_t *vector(StateId s) const { return table.vector(s); }
   /// Of all expansions so far.
   uint64_t transitions() const { return transitionCount; }
   StateId observerState(StateId s) const { return product.observerState(table.vector(s)); }
