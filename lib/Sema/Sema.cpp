@@ -198,8 +198,12 @@ void Analyzer::define(const ast::Definition &definition) {
     return defineFluent(cast<ast::FluentDefinition>(definition));
   case ast::Definition::Kind::Struct:
     return defineRecord(cast<ast::StructDefinition>(definition));
+  case ast::Definition::Kind::Animation:
+    diagnostics
+        .warning(definition.name.range, "animation '" + definition.name.name + "' is ignored: Tenon plays no scenes")
+        .note("'tenon animate' and the page of 'tenon view' step through a system");
+    return;
   case ast::Definition::Kind::Function:
-  case ast::Definition::Kind::Animation: // For the animator only; its names may be in other files.
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Formula:
   case ast::Definition::Kind::Goal:
