@@ -39,6 +39,11 @@ void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
         (this->*cache)[instance] = lts;
 }
 
+void Lowering::substitute(StringRef process, const Lts &system, const Lowering &origin) {
+  processCache[process] = std::make_shared<const Lts>(system.renamed(process.str()));
+  channelValues = origin.channelValues;
+}
+
 static LtsRef bystander(const Model &model, const std::string &name) {
   LtsBuilder builder(model.labels);
   builder.addState();

@@ -2,7 +2,7 @@
 
 #include "tenon/Repair/RepairSearch.h"
 
-#include "Versions.h"
+#include "RepairTarget.h"
 
 #include "tenon/Support/Watch.h"
 

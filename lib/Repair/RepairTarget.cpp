@@ -24,7 +24,9 @@ namespace tenon {
 // Texts
 //===----------------------------------------------------------------------===//
 
-LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget) {
+LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget,
+                         decltype(Frontend::overlay) overlay) {
+  front.overlay = std::move(overlay);
   if (front.parseText(text, file))
     model = front.analyze(settings.sema);
   if (model)

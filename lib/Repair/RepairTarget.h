@@ -4,36 +4,9 @@
 #define TENON_LIB_REPAIR_REPAIRTARGET_H
 
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Repair/RepairGoals.h"
-#include "tenon/Sema/Frontend.h"
+#include "tenon/Repair/Versions.h"
 
 namespace tenon {
-
-/// A model that was read from a text in memory, and what it takes to lower it.
-class LoadedModel {
-public:
-  /// `file`: its name, for includes.
-  LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget);
-
-  bool isGood() const { return model != nullptr; }
-  const Model &theModel() const { return *model; }
-  Lowering &lowering() { return *lowerer; }
-  Frontend &frontend() { return front; }
-  /// The buffer that the positions in the model are in.
-  llvm::StringRef text() const;
-  /// All, of included files, too.
-  std::vector<const ast::Definition *> definitions() const;
-  /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
-  /// there is none.
-  const ast::Definition *definitionOf(llvm::StringRef name) const;
-  /// What the diagnostics say, or which limit was reached.
-  llvm::Error failure() const;
-
-private:
-  Frontend front;
-  const Model *model = nullptr;
-  std::unique_ptr<Lowering> lowerer;
-};
 
 /// Whether the question is about what happens in one trace, and so can be answered by leaving traces out.
 bool isAboutSafety(const RepairQuestion &question, const Model &model);

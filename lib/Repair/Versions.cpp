@@ -1,6 +1,6 @@
 //===- Versions.cpp - A model with an edit --------------------------------===//
 
-#include "Versions.h"
+#include "tenon/Repair/Versions.h"
 
 #include "tenon/Lower/Participants.h"
 #include "tenon/Support/NameSuggestion.h"

@@ -95,6 +95,8 @@ public:
   /// Takes over the transition systems of another version of the model with the same table of labels, except those of
   /// the `changed` definitions.
   void reuse(const Lowering &other, const llvm::StringSet<> &changed);
+  /// Lets a process that has not been used yet stand for a system of another model with the same table of labels.
+  void substitute(llvm::StringRef process, const Lts &system, const Lowering &origin);
 
   Budget::Limit limit() const { return limitReached; }
   /// A sentence about limit().

@@ -1,13 +1,40 @@
-//===- Versions.h - A model with an edit ----------------------------------===//
+//===- tenon/Repair/Versions.h - A model with an edit ---------------------===//
 
-#ifndef TENON_LIB_REPAIR_VERSIONS_H
-#define TENON_LIB_REPAIR_VERSIONS_H
-
-#include "RepairTarget.h"
+#ifndef TENON_REPAIR_VERSIONS_H
+#define TENON_REPAIR_VERSIONS_H
 
 #include "tenon/Edit/ModelEdits.h"
+#include "tenon/Repair/RepairGoals.h"
+#include "tenon/Sema/Frontend.h"
 
 namespace tenon {
+
+/// A model that was read from a text in memory, and what it takes to lower it.
+class LoadedModel {
+public:
+  /// `file`: its name, for includes.
+  LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget,
+              decltype(Frontend::overlay) overlay = nullptr);
+
+  bool isGood() const { return model != nullptr; }
+  const Model &theModel() const { return *model; }
+  Lowering &lowering() { return *lowerer; }
+  Frontend &frontend() { return front; }
+  /// The buffer that the positions in the model are in.
+  llvm::StringRef text() const;
+  /// All, of included files, too.
+  std::vector<const ast::Definition *> definitions() const;
+  /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
+  /// there is none.
+  const ast::Definition *definitionOf(llvm::StringRef name) const;
+  /// What the diagnostics say, or which limit was reached.
+  llvm::Error failure() const;
+
+private:
+  Frontend front;
+  const Model *model = nullptr;
+  std::unique_ptr<Lowering> lowerer;
+};
 
 /// Which definitions of a model mention which.
 class Mentions {
@@ -53,4 +80,4 @@ llvm::Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_VERSIONS_H
+#endif // TENON_REPAIR_VERSIONS_H
