@@ -192,6 +192,8 @@ bool checkArguments(const Options &options) {
   size_t count = options.arguments.size();
   if (!checkOutput(options))
     return false;
+  if (options.csv && options.command != Command::Grade)
+    return usageError("--format=csv is for grade");
   switch (options.command) {
   case Command::None:
     return usageError((options.arguments.empty() ? "a command is needed" : noCommand(options.arguments.front())) +
@@ -219,6 +221,10 @@ bool checkArguments(const Options &options) {
     return checkAnimate(options);
   case Command::View:
     return checkView(options);
+  case Command::Grade:
+    if (count < 2 || is_contained(options.arguments, "-"))
+      return usageError("the file of an exercise is needed, and then files or folders with submissions");
+    return options.hints > 3 ? usageError("--hints is 0, 1, 2 or 3") : true;
   case Command::Lsp:
     return count == 0 ? true : usageError("lsp takes no files: the editor sends them");
   case Command::Compare:

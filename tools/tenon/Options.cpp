@@ -45,6 +45,7 @@ cl::SubCommand compareCommand("compare", "Whether two definitions are equivalent
 cl::SubCommand fmtCommand("fmt", "The standard layout of a source file");
 cl::SubCommand animateCommand("animate", "Step through a system by hand; commands are read from standard input");
 cl::SubCommand viewCommand("view", "A page for the browser: graphs, verdicts, runs to step through, repairs");
+cl::SubCommand gradeCommand("grade", "Points, groups and hints for the submissions to an exercise");
 cl::SubCommand lspCommand("lsp", "A language server on standard input and output, for editors");
 cl::SubCommand completionCommand("completion", "A script that completes commands and options in a shell");
 cl::SubCommand manCommand("man", "The manual page of a command, or of tenon, for man");
@@ -67,6 +68,7 @@ ArrayRef<CommandRow> commandTable() {
       {Command::Compare, {&compareCommand, "FILE P Q | FILE FILE [--system NAME]", ""}},
       {Command::Animate, {&animateCommand, "FILE [SYSTEM]", ""}},
       {Command::View, {&viewCommand, "FILE | PROGRAM.c...", ""}},
+      {Command::Grade, {&gradeCommand, "EXERCISE SUBMISSION...", ""}},
       {Command::Fmt, {&fmtCommand, "FILE...", ""}},
       {Command::Lsp, {&lspCommand, "", ""}},
       {Command::Completion, {&completionCommand, "SHELL", "bash zsh fish"}},
@@ -81,10 +83,11 @@ ArrayRef<CommandRow> commandTable() {
 
 cl::list<std::string> arguments(cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                 cl::cat(category));
-enum class OutputFormat { Text, Json };
+enum class OutputFormat { Text, Json, Csv };
 ChoiceOption<OutputFormat> format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
                                   cl::values(clEnumValN(OutputFormat::Text, "text", "for people"),
-                                             clEnumValN(OutputFormat::Json, "json", "for programs; docs/schema.json")),
+                                             clEnumValN(OutputFormat::Json, "json", "for programs; docs/schema.json"),
+                                             clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only")),
                                   cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<bool> quiet("quiet", cl::desc("Print only what is not as wanted"), cl::sub(cl::SubCommand::getAll()),
                     cl::cat(category));
@@ -226,7 +229,7 @@ ChoiceOption<OnOff> fair("fair", cl::desc("Temporal formulas are checked with fa
                          cl::init(OnOff::On),
                          cl::values(clEnumValN(OnOff::On, "on", "what is always possible again happens at last"),
                                     clEnumValN(OnOff::Off, "off", "a choice may always be made in the same way")),
-                         cl::sub(checkCommand), cl::cat(category));
+                         cl::sub(checkCommand), cl::sub(gradeCommand), cl::cat(category));
 
 enum class VerifyMethod {
   Auto,
@@ -331,6 +334,11 @@ ChoiceOption<Relation>
                         clEnumValN(Relation::Simulation, "simulation", "the second simulates the first"),
                         clEnumValN(Relation::WeakSimulation, "weak-simulation", "it does, but for silent steps")),
              cl::sub(compareCommand), cl::cat(category));
+
+cl::opt<unsigned> hints("hints", cl::desc("What is told: which goals fail; a run; the line; the edit (1)"),
+                        cl::value_desc("0|1|2|3"), cl::init(1), cl::sub(gradeCommand), cl::cat(category));
+cl::opt<std::string> pages("pages", cl::desc("Write a page for each group into this folder"), cl::value_desc("folder"),
+                           cl::sub(gradeCommand), cl::cat(category));
 
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
 cl::opt<bool> checkFormat("check", cl::desc("Write nothing; exit with 1 if a file is not in the standard layout"),
@@ -579,6 +587,13 @@ static void readOutputOptions(Options &options) {
   chooseRelation(options);
   options.inPlace = inPlace;
   options.checkFormat = checkFormat;
+  options.csv = format == OutputFormat::Csv;
+  options.hints = hints;
+  options.pages = pages;
+  if (options.command == Command::Grade) {
+    options.secondsEach = std::exchange(options.timeout, 0);
+    options.memoryEach = std::exchange(options.maxMemory, 0);
+  }
 }
 
 static bool checkNumbers() {

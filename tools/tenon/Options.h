@@ -24,7 +24,22 @@ struct ProgramEntry;
 
 namespace tenon::driver {
 
-enum class Command { None, Check, Verify, Interface, Repair, Lts, Compare, Fmt, Animate, View, Lsp, Completion, Man };
+enum class Command {
+  None,
+  Check,
+  Verify,
+  Interface,
+  Repair,
+  Lts,
+  Compare,
+  Fmt,
+  Animate,
+  View,
+  Grade,
+  Lsp,
+  Completion,
+  Man
+};
 enum class EmitFormat { Fsp, Aut, Dot, Hoa, Svg, Json, Promela };
 
 /// The command line, parsed and checked.
@@ -88,6 +103,11 @@ struct Options {
   std::optional<unsigned> alternatives;
   bool allowTrivial = false, diff = false;
   std::string emitSource;
+
+  unsigned hints = 1;
+  bool csv = false;
+  std::string pages;
+  double secondsEach = 0, memoryEach = 0; ///< Grade: the limits are those of each submission, not of the run.
 
   /// Repair: of C programs, by mutation.
   bool isProgramRepair() const {

@@ -73,6 +73,7 @@ ExitCode runFmt(Session &session);
 ExitCode runAnimate(Session &session);
 ExitCode runLsp(Session &session);
 ExitCode runView(Session &session);
+ExitCode runGrade(Session &session);
 ExitCode runCompletion(Session &session);
 ExitCode runMan(Session &session);
 

@@ -34,6 +34,8 @@ static ExitCode run(Session &session) {
     return runLsp(session);
   case Command::View:
     return runView(session);
+  case Command::Grade:
+    return runGrade(session);
   case Command::Completion:
     return runCompletion(session);
   case Command::Man:

@@ -1,0 +1,92 @@
+//===- tenon/Grade/Grade.h - The submissions to an exercise ---------------===//
+
+#ifndef TENON_GRADE_GRADE_H
+#define TENON_GRADE_GRADE_H
+
+#include "tenon/Sema/Sema.h"
+#include "tenon/Support/Budget.h"
+#include "tenon/Support/PlacedDiagnostic.h"
+
+#include "llvm/Support/Error.h"
+
+namespace tenon {
+
+/// How much is told. What lies above the level is not in the results, so no format can give it away.
+enum class HintLevel { Goals, Run, Place, Edit };
+
+struct GradeOptions {
+  HintLevel hints = HintLevel::Run;
+  double seconds = 10;    ///< Of processor time for each submission, and once more for its hint.
+  double memory = 1;      ///< GiB for each submission.
+  uint64_t maxStates = 0; ///< Of a component with data.
+  unsigned jobs = 1;
+  bool fair = true;
+  SemaOptions sema;
+};
+
+/// What earns points: a goal of the exercise, or to behave as its reference does.
+struct Criterion {
+  std::string name;
+  double points = 1;
+};
+
+/// How a submission does on one criterion.
+struct Mark {
+  std::string verdict; ///< `holds`, `violated`, `vacuous` or `unknown`.
+  std::vector<std::string> trace = {}, cycle = {};
+  std::string reason = {}; ///< What is wrong at the end of the run.
+
+  bool holds() const { return verdict == "holds"; }
+};
+
+/// A change of the student's text. With all of its hints, a submission passes.
+struct GradeHint {
+  int line = 0;
+  std::string edit;
+};
+
+struct Submission {
+  std::string file;
+  std::string status = "error"; ///< `passed`, `failed`, `error` or `undecided`.
+  std::string reason;           ///< Why it is undecided.
+  double points = 0;
+  std::vector<Mark> marks; ///< One for each criterion, or none.
+  std::vector<GradeHint> hints;
+  std::string diff;
+  std::vector<PlacedDiagnostic> diagnostics;
+
+  std::string text;                              ///< In UTF-8.
+  std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
+  std::string likeness;                          ///< Equal within a group.
+  std::vector<std::string> includes;             ///< Real paths.
+  bool lacksSystem = false;
+};
+
+struct Gradebook {
+  std::string exercise, system;
+  HintLevel hints = HintLevel::Run;
+  std::vector<Criterion> criteria; ///< The goals, and last the behavior.
+  /// Those with the same verdicts and the same runs of actions that count, or the same error. The largest comes first.
+  std::vector<std::vector<Submission>> groups;
+  std::map<std::string, std::string> skipped; ///< Files that are no submissions, and why.
+  std::vector<std::string> inputs;            ///< All files that were read.
+};
+
+/// Grades files, and the models below folders (docs/teaching.md). Each is a model of its own in a process of its own,
+/// whose system is composed in full and then takes the place of the reference. Fails if the exercise is wrong, if there
+/// are no submissions, or if the budget ends.
+llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
+                                const GradeOptions &options, const Budget &budget);
+
+/// `quiet` leaves out those who have passed.
+void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
+/// No cell is a formula to a spreadsheet.
+void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
+/// The object `grades` of docs/schema.json.
+void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
+/// Writes `index.html` and `group-N.html` in place of those of an earlier run. Fails rather than replace other files.
+llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);
+
+} // namespace tenon
+
+#endif // TENON_GRADE_GRADE_H

@@ -1,0 +1,1 @@
+tenon_add_library(Grade OPTIMIZE g DEPENDS Support Syntax Sema Lts Lower Check Behavior Edit Repair Emit)

@@ -1,0 +1,71 @@
+//===- Exercise.h - A reference, its goals and their points ---------------===//
+
+#ifndef TENON_LIB_GRADE_EXERCISE_H
+#define TENON_LIB_GRADE_EXERCISE_H
+
+#include "tenon/Grade/Grade.h"
+#include "tenon/Repair/Versions.h"
+
+#include <set>
+
+namespace tenon {
+
+/// Judges systems of other models that have its table of labels. Nothing in it asks a budget, because the process that
+/// grades a submission is ended from outside.
+class Exercise {
+public:
+  explicit Exercise(const GradeOptions &options) : options(options) {}
+  /// Fails if the file is wrong, or if its reference would not pass. The budget has to outlive the exercise.
+  llvm::Error load(llvm::StringRef file, const Budget &budget);
+
+  /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
+  Lowering unwatched(Lowering &lowering) const;
+  bool counts(LabelId label) const;
+  /// A system in which all that does not count is hidden.
+  Lts visiblePart(const Lts &whole) const;
+  /// The mark of a visible part for its behavior, with the first difference.
+  Mark compare(const Lts &visible) const;
+  /// The marks of a system for the goals.
+  std::vector<Mark> checkGoals(const Lts &whole, const Lowering &origin);
+  bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
+
+  const GradeOptions &options;
+  RepairSettings settings;
+  std::string system;
+  std::vector<Criterion> criteria;
+  Lts reference;                         ///< Its visible part.
+  llvm::DenseSet<LabelId> watched;       ///< What counts, and what goals look at.
+  std::set<llvm::StringRef> numbers;     ///< Those in the text.
+  std::vector<std::string> files;        ///< The real paths of all that belongs to it.
+  llvm::StringMap<std::string> handouts; ///< Texts that submissions may include, by the names of their files.
+
+private:
+  void readDirective(llvm::StringRef text, llvm::SMRange place);
+  llvm::Error loadJudge(const Budget &budget);
+  llvm::Error chooseActions(const Lts &whole);
+  void chooseGoals(Lowering &lowering);
+  llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
+  Mark checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering) const;
+
+  std::string path;
+  std::unique_ptr<LoadedModel> written;
+  std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of the system.
+  llvm::StringSet<> users;            ///< The system, and all that is made of it.
+  std::vector<Goal> goals;
+  /// By subject and property, the actions of a goal, if the reference does one of them.
+  std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
+  std::map<size_t, double> goalPoints; ///< By the position among all goals of the file.
+  double behaviorPoints = 1;
+  bool isWeak = false, isProperty = false;
+  llvm::StringRef actions;
+  llvm::SMRange systemPlace, actionsPlace;
+  LabelMatcher listed;
+  llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
+};
+
+/// The last part of a label that is no number: `enter` for `car.enter.3`.
+llvm::StringRef lastWordOf(llvm::StringRef label);
+
+} // namespace tenon
+
+#endif // TENON_LIB_GRADE_EXERCISE_H

@@ -1,0 +1,175 @@
+//===- Grade.cpp - Each submission in a process of its own ----------------===//
+
+#include "tenon/Grade/Grade.h"
+
+#include "Marking.h"
+
+#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Worker.h"
+
+#include "llvm/Support/thread.h"
+
+#include <ctime>
+#include <future>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Carries a result from a worker to its parent. One list of members serves for writing and for reading.
+struct Parcel {
+  std::string bytes;
+  std::optional<size_t> position; ///< Of a reader.
+
+  template <typename... Values> void all(Values &...values) { (carry(values), ...); }
+  template <typename Number>
+  requires std::is_arithmetic_v<Number>
+  void carry(Number &number) {
+    if (position)
+      *position += bytes.copy(reinterpret_cast<char *>(&number), sizeof number, std::min(*position, bytes.size()));
+    else
+      bytes.append(reinterpret_cast<const char *>(&number), sizeof number);
+  }
+  template <std::ranges::contiguous_range List> void carry(List &list) {
+    size_t size = list.size();
+    carry(size);
+    list.resize(size);
+    for (auto &item : list)
+      carry(item);
+  }
+  template <typename Key, typename Item> void carry(std::map<Key, Item> &map) {
+    std::vector<std::pair<Key, Item>> list(map.begin(), map.end());
+    carry(list);
+    map = {list.begin(), list.end()};
+  }
+  template <typename Key, typename Item> void carry(std::pair<Key, Item> &pair) { all(pair.first, pair.second); }
+  void carry(Mark &m) { all(m.verdict, m.trace, m.cycle, m.reason); }
+  void carry(GradeHint &h) { all(h.line, h.edit); }
+  void carry(PlacedDiagnostic &d) {
+    all(d.severity, d.message, d.file, d.begin.line, d.begin.column, d.end.line, d.end.column, d.notes);
+  }
+  void carry(Submission &s) {
+    all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,
+        s.lacksSystem);
+  }
+};
+
+} // namespace
+
+static Submission undecidedBecause(std::string reason) {
+  Submission result;
+  result.status = "undecided";
+  result.reason = std::move(reason);
+  return result;
+}
+
+/// In a worker, whose end also ends the thread. Time is that of the processor, so that other work has no say.
+static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, HintLevel level) {
+  constexpr size_t GiB = size_t(1) << 30;
+  const GradeOptions &options = exercise.options;
+  Budget wording;
+  wording.setTimeout(options.seconds);
+  wording.setMaxMemory(options.memory);
+  double maxBytes = double(Budget::residentBytes()) + options.memory * GiB;
+  std::packaged_task<Submission()> task([&exercise, &file, level] { return markFile(exercise, file, level); });
+  std::future<Submission> result = task.get_future();
+  llvm::thread(std::optional<unsigned>(std::min(GiB, systemLimits().reservable() / 8)), std::move(task)).detach();
+  while (result.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
+    if (double(std::clock()) / CLOCKS_PER_SEC > options.seconds)
+      return undecidedBecause(wording.describe(Budget::Limit::Time));
+    if (double(Budget::residentBytes()) > maxBytes)
+      return undecidedBecause(wording.describe(Budget::Limit::Memory));
+  }
+  return result.get();
+}
+
+/// The results are in the order of the files.
+static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
+                                                   const Budget &budget) {
+  std::vector<Submission> results(files.size(), undecidedBecause("the process that graded it broke down"));
+  std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
+  for (size_t next = 0; next < files.size() || !running.empty();) {
+    for (; next < files.size() && running.size() < exercise.options.jobs; ++next) {
+      std::unique_ptr<Worker> worker = Worker::start([&] {
+        Submission result = markWithinLimits(exercise, files[next], level);
+        Parcel parcel;
+        parcel.carry(result);
+        return parcel.bytes;
+      });
+      if (!worker)
+        break;
+      running.emplace_back(next, std::move(worker));
+    }
+    if (Budget::Limit limit = budget.exceeded(); running.empty() || limit != Budget::Limit::None)
+      return createStringError(make_error_code(std::errc::operation_canceled),
+                               running.empty() ? describeShortage(Shortage::Threads) : budget.describe(limit));
+    auto workers = to_vector<8>(map_range(running, [](const auto &entry) { return entry.second.get(); }));
+    if (std::optional<size_t> ended = Worker::waitForAny(workers, /*milliseconds=*/100)) {
+      if (const std::optional<std::string> &answer = workers[*ended]->answer())
+        Parcel{*answer, 0}.carry(results[running[*ended].first]);
+      running.erase(running.begin() + ptrdiff_t(*ended));
+    }
+  }
+  for (auto [file, result] : zip(files, results))
+    result.file = file.path;
+  return results;
+}
+
+static void formGroups(std::vector<Submission> all, Gradebook &book) {
+  StringMap<std::string> includers;
+  for (const Submission &submission : all) {
+    book.inputs.push_back(submission.file);
+    append_range(book.inputs, submission.includes);
+    for (const std::string &part : submission.includes)
+      if (!submission.lacksSystem)
+        includers.try_emplace(part, submission.file);
+  }
+  StringMap<size_t> numbers;
+  for (Submission &submission : all) {
+    if (std::string includer = includers.lookup(realPathOf(submission.file));
+        submission.lacksSystem && !includer.empty()) {
+      book.skipped[submission.file] = "it has no " + book.system + ", and is included by " + includer;
+      continue;
+    }
+    size_t number = numbers.try_emplace(submission.status + submission.likeness, numbers.size()).first->second;
+    book.groups.resize(numbers.size());
+    book.groups[number].push_back(std::move(submission));
+  }
+  std::ranges::stable_sort(book.groups, std::greater(), [](const std::vector<Submission> &group) {
+    return std::pair(group.size(), group.front().points);
+  });
+}
+
+Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, const GradeOptions &options,
+                          const Budget &budget) {
+  // A reference that is beyond the limits would leave every right solution undecided.
+  constexpr double SpareSeconds = 2;
+  Budget loading;
+  loading.inherit(budget);
+  loading.setTimeout(std::max(options.seconds, SpareSeconds));
+  Exercise exercise(options);
+  if (Error error = exercise.load(exerciseFile, loading))
+    return error;
+  Gradebook book{exerciseFile.str(), exercise.system, options.hints, exercise.criteria, {}, {}, exercise.files};
+  std::vector<HandedFile> files, failed;
+  if (Error error = findSubmissions(paths, book).moveInto(files))
+    return error;
+  std::vector<Submission> all, hinted;
+  if (Error error = markApart(exercise, files, std::min(options.hints, HintLevel::Run), budget).moveInto(all))
+    return error;
+  // Hints are a second round, so that a search that is too long costs no verdict.
+  for (auto [file, submission] : zip(files, all))
+    if (options.hints >= HintLevel::Place && submission.status == "failed")
+      failed.push_back(file);
+  if (Error error = markApart(exercise, failed, options.hints, budget).moveInto(hinted))
+    return error;
+  for (const Submission &submission : hinted)
+    if (submission.status == "failed")
+      *std::ranges::find(all, submission.file, &Submission::file) = submission;
+  formGroups(std::move(all), book);
+  return book;
+}
+
+} // namespace tenon

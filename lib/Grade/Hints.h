@@ -1,0 +1,21 @@
+//===- Hints.h - Edits after which a submission passes --------------------===//
+
+#ifndef TENON_LIB_GRADE_HINTS_H
+#define TENON_LIB_GRADE_HINTS_H
+
+#include "Exercise.h"
+
+namespace tenon {
+
+struct MendedText {
+  std::string text;
+  std::vector<GradeHint> hints;
+};
+
+/// Tries the edits of a repair, the commonest slips first, and then a second edit on the versions that come closest.
+/// Unlike a repair it has a reference, so it needs no order of preference. The limit counts work, not time.
+std::optional<MendedText> findHints(Exercise &exercise, LoadedModel &submission, llvm::StringRef file);
+
+} // namespace tenon
+
+#endif // TENON_LIB_GRADE_HINTS_H

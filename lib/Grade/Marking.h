@@ -1,0 +1,16 @@
+//===- Marking.h - From one file to its marks -----------------------------===//
+
+#ifndef TENON_LIB_GRADE_MARKING_H
+#define TENON_LIB_GRADE_MARKING_H
+
+#include "Exercise.h"
+#include "SavedFiles.h"
+
+namespace tenon {
+
+/// The result holds nothing above `level`. This takes any time and memory, and adds to the exercise's table of labels.
+Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level);
+
+} // namespace tenon
+
+#endif // TENON_LIB_GRADE_MARKING_H

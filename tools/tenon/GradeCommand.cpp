@@ -1,0 +1,61 @@
+//===- GradeCommand.cpp - tenon grade -------------------------------------===//
+
+#include "Session.h"
+
+#include "tenon/Grade/Grade.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/Support/FileSystem.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+static GradeOptions gradeOptions(const Session &session) {
+  const Options &options = session.options();
+  GradeOptions how;
+  how.hints = static_cast<HintLevel>(options.hints);
+  if (options.secondsEach > 0)
+    how.seconds = options.secondsEach;
+  if (options.memoryEach > 0)
+    how.memory = options.memoryEach;
+  how.maxStates = options.maxStates;
+  how.jobs = options.jobs;
+  how.fair = options.fair;
+  how.sema.language = session.language();
+  how.sema.overrides = options.definitions;
+  return how;
+}
+
+ExitCode runGrade(Session &session) {
+  const Options &options = session.options();
+  Expected<Gradebook> book = grade(options.arguments.front(), ArrayRef(options.arguments).drop_front(),
+                                   gradeOptions(session), session.budget());
+  if (!book)
+    return session.fail(book.takeError());
+  if (any_of(book->inputs, [&](const std::string &file) { return sys::fs::equivalent(file, options.output); })) {
+    session.outcome().protectOutput();
+    return session.fail(problem("-o '" + options.output + "' would replace a file that is read"));
+  }
+  if (Error error = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
+    return session.fail(std::move(error));
+  Error error = session.outcome().write([&](raw_ostream &os) {
+    if (options.json)
+      writeGradeJson(*book, os);
+    else if (options.csv)
+      writeGradeCsv(*book, os);
+    else
+      writeGradeText(*book, options.quiet, os);
+    return Error::success();
+  });
+  if (error)
+    return session.fail(std::move(error));
+  auto has = [&](StringRef status) {
+    return any_of(book->groups, [&](const auto &group) { return group.front().status == status; });
+  };
+  if (has("failed") || has("error"))
+    return ExitCode::Failure;
+  return has("undecided") ? ExitCode::Undecided : ExitCode::Success;
+}
+
+} // namespace tenon::driver
