@@ -36,6 +36,7 @@ enum class Command {
   Fmt,
   Animate,
   View,
+  Grade,
   Lsp,
   Completion,
   Man
@@ -103,6 +104,11 @@ struct Options {
   std::optional<unsigned> alternatives;
   bool allowTrivial = false, diff = false;
   std::string emitSource;
+
+  unsigned hints = 1;
+  bool csv = false;
+  std::string pages;
+  double secondsEach = 0, memoryEach = 0; ///< Grade: the limits are those of each submission, not of the run.
 
   /// Repair: of C programs, by mutation.
   bool isProgramRepair() const {
