@@ -3,6 +3,7 @@
 #include "tenon/Check/Animation.h"
 
 #include "tenon/Check/ProgramChecker.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Lts/ComposedStates.h"
 #include "tenon/Lts/Interpreter.h"
 #include "tenon/Program/TraceFormula.h"
@@ -79,9 +80,8 @@ namespace {
 
 class NetworkAnimation final : public Animation {
 public:
-  NetworkAnimation(Network source, PartsOf parts)
-      : network(std::move(source)), partsOf(std::move(parts)),
-        interpreter(network), configurations{interpreter.initial()} {}
+  NetworkAnimation(Network source, Lowering *origin)
+      : network(std::move(source)), lowering(origin), interpreter(network), configurations{interpreter.initial()} {}
 
   std::vector<Move> moves() const override {
     std::vector<Move> result;
@@ -161,7 +161,11 @@ private:
   std::string describeWithParts(const Component &component, StateId state) const {
     constexpr uint64_t MaxStates = 100000; // More take long.
     std::string text = describe(component, state);
-    std::shared_ptr<const Network> parts = partsOf && state != ErrorState ? partsOf(*component.lts) : nullptr;
+    if (!lowering || state == ErrorState)
+      return text;
+    if (std::vector<std::string> names = namesOfStates(*component.lts, *lowering); !names.empty())
+      return names[state];
+    std::shared_ptr<const Network> parts = lowering->partsOf(*component.lts);
     std::optional<ComposedStates> composed =
         parts ? composedStates(*component.lts, *parts, MaxStates, Budget()) : std::nullopt;
     if (!composed)
@@ -189,7 +193,7 @@ private:
   Error beginAs(const Counterexample &) override { return Error::success(); }
 
   Network network;
-  PartsOf partsOf;
+  Lowering *lowering;
   Interpreter interpreter;
   std::vector<Configuration> configurations; ///< After each number of steps.
   std::vector<Counterexample::Step> steps;
@@ -490,8 +494,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Animation> animate(Network network, PartsOf partsOf) {
-  return std::make_unique<NetworkAnimation>(std::move(network), std::move(partsOf));
+std::unique_ptr<Animation> animate(Network network, Lowering *lowering) {
+  return std::make_unique<NetworkAnimation>(std::move(network), lowering);
 }
 
 std::unique_ptr<Animation> animate(ProgramSystem system) {

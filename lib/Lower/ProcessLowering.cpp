@@ -22,14 +22,12 @@ ProcessLowering::ProcessLowering(Lowering &lowering, const ProcessModel &process
 }
 
 LtsRef ProcessLowering::run() {
-  if (!layOut())
-    return nullptr;
-  for (const Block &block : blocks)
-    if (!emitBlock(block))
-      return nullptr;
-  if (!emitPending() || !resolveAliases())
-    return nullptr;
-  return build();
+  return expand() ? build() : nullptr;
+}
+
+bool ProcessLowering::expand() {
+  return layOut() && all_of(blocks, [&](const Block &block) { return emitBlock(block); }) && emitPending() &&
+         resolveAliases();
 }
 
 bool ProcessLowering::withinBudget() {

@@ -18,6 +18,8 @@ class ProcessLowering {
 public:
   ProcessLowering(Lowering &lowering, const ProcessModel &process, llvm::ArrayRef<Value> arguments, std::string name);
   LtsRef run();
+  /// Instead of run(): the names of its states (StateNames.h).
+  std::vector<std::string> writtenNames();
 
 private:
   /// The states of one local definition.
@@ -43,6 +45,7 @@ private:
     StateId to;
   };
 
+  bool expand();
   bool layOut();
   bool layOutBlock(Block &block);
   const Block &blockOf(StateId namedState) const;

@@ -14,7 +14,9 @@ asm(TENON_BEGIN("Page") TENON_FILE("page/page.html") TENON_END("Page"));
 asm(TENON_BEGIN("Style") TENON_FILE("page/style.css") TENON_FILE("page/graph.css") TENON_END("Style"));
 asm(TENON_BEGIN("Script") TENON_FILE("page/dom.js") TENON_FILE("page/automaton.js") TENON_FILE("page/layout.js")
         TENON_FILE("page/canvas.js") TENON_FILE("page/structure.js") TENON_FILE("page/explorer.js")
-            TENON_FILE("page/run.js") TENON_FILE("page/text.js") TENON_FILE("page/main.js") TENON_END("Script"));
+            TENON_FILE("page/run.js") TENON_FILE("page/machine.js") TENON_FILE("page/hand.js")
+                TENON_FILE("page/picture.js") TENON_FILE("page/text.js") TENON_FILE("page/main.js")
+                    TENON_END("Script"));
 asm(TENON_BEGIN("Layout") TENON_FILE("vendor/graphviz.js") TENON_END("Layout"));
 
 extern "C" {

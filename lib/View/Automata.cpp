@@ -2,6 +2,9 @@
 
 #include "Automata.h"
 
+#include "tenon/Emit/Drawing.h"
+#include "tenon/Lower/StateNames.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/Support/Base64.h"
@@ -97,17 +100,61 @@ static void writeLts(const Lts &lts, json::OStream &json) {
     writeNumbers(json, "idle", idle);
 }
 
-std::optional<size_t> Automata::add(const Lts &lts) {
-  return addText(object([&](json::OStream &json) { writeLts(lts, json); }), lts.transitionCount());
+static void writeDrawing(const Drawing &drawing, json::OStream &json) {
+  auto point = [](Drawing::Point p) { return json::Value{std::lround(p.real()), std::lround(p.imag())}; };
+  json.attribute("size", point(drawing.size));
+  json.attribute("font", static_cast<int64_t>(drawing.labelFont));
+  json.attributeArray("nodes", [&] {
+    for (const Drawing::Node &node : drawing.nodes)
+      json.value({point(node.center), std::lround(node.width)});
+  });
+  json.attributeArray("arrows", [&] {
+    for (const Drawing::Arrow &arrow : drawing.arrows)
+      json.value({arrow.from, arrow.to, json::Array(map_range(arrow.curve, point)), point(arrow.label),
+                  json::Array(map_range(arrow.lines, utf8))});
+  });
+}
+
+/// What gets no drawing here is laid out in the browser, when somebody looks at it.
+std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
+  constexpr size_t MaxStates = 400, MaxDrawnTransitions = 20'000;
+  size_t next = texts.size();
+  std::optional<size_t> number = addText(std::move(text), lts.transitionCount());
+  if (number == next && lts.stateCount() <= MaxStates &&
+      drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
+    drawnTransitions += lts.transitionCount();
+    std::string drawing = object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); });
+    texts.back().insert(texts.back().size() - 1, ",\"drawing\":" + drawing);
+  }
+  return number;
+}
+
+std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<std::string> locals) {
+  std::string text = object([&](json::OStream &json) {
+    writeLts(lts, json);
+    if (!locals.empty())
+      json.attribute("locals", json::Array(locals));
+  });
+  return addDrawn(std::move(text), lts, locals);
+}
+
+std::optional<size_t> Automata::addNamed(const Lts &lts) {
+  return add(lts, namesOfStates(lts, lowering));
 }
 
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
+  constexpr StateId MaxNamedStates = 10'000;
   size_t width = network.components.size();
   std::string text = object([&](json::OStream &json) {
     writeLts(composed.lts, json);
     json.attributeArray("components", [&] {
       for (const Component &component : network.components)
         json.value(utf8(component.name));
+    });
+    json.attributeArray("part_locals", [&] {
+      for (const Component &component : network.components)
+        json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, lowering)
+                                                                 : std::vector<std::string>());
     });
     json.attributeArray("vectors", [&] {
       for (size_t c = 0; c < width; ++c) {
@@ -118,7 +165,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
       }
     });
   });
-  return addText(std::move(text), composed.lts.transitionCount());
+  return addDrawn(std::move(text), composed.lts, {});
 }
 
 std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix) {

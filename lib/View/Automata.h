@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_VIEW_AUTOMATA_H
 #define TENON_LIB_VIEW_AUTOMATA_H
 
+#include "tenon/Lower/Lower.h"
 #include "tenon/Lts/ComposedStates.h"
 #include "tenon/Program/ProgramSystem.h"
 
@@ -23,12 +24,16 @@ std::string utf8(llvm::StringRef text);
 ///   ends, rejecting       states of successful termination; that do not accept
 ///   names                 of the states, where the source has some
 ///   components, vectors   of a composition: the names, and for each the states that it is in, packed
+///   locals, part_locals   what the text calls the states of a process, and those of each component
+///   drawing               of a small LTS: see Emit/Drawing.h
 class Automata {
 public:
-  explicit Automata(uint64_t transitionLimit) : maxTransitions(transitionLimit) {}
+  Automata(Lowering &lowering, uint64_t transitionLimit) : lowering(lowering), maxTransitions(transitionLimit) {}
 
   /// Nullopt if the page is full.
-  std::optional<size_t> add(const Lts &lts);
+  std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<std::string> locals = {});
+  /// One that the lowering has made, with the names of its states.
+  std::optional<size_t> addNamed(const Lts &lts);
   std::optional<size_t> add(const ComposedStates &composed, const Network &network);
   /// A program of a system, or its monitor; `prefix` is left out in front of names of variables.
   std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix);
@@ -41,8 +46,10 @@ public:
 
 private:
   std::optional<size_t> addText(std::string text, size_t transitions);
+  std::optional<size_t> addDrawn(std::string text, const Lts &lts, llvm::ArrayRef<std::string> locals);
 
-  uint64_t maxTransitions, transitionCount = 0;
+  Lowering &lowering;
+  uint64_t maxTransitions, transitionCount = 0, drawnTransitions = 0;
   std::vector<std::string> texts;
   llvm::StringMap<size_t> numbers;
 };

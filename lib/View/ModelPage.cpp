@@ -20,8 +20,8 @@ namespace {
 class ModelPageWriter {
 public:
   ModelPageWriter(const Frontend &source, Lowering &modelLowering, StringRef fileName, const ModelPageOptions &wanted)
-      : frontend(source), lowering(modelLowering), file(fileName), options(wanted), automata(wanted.maxTransitions),
-        systems(modelLowering, automata, wanted) {}
+      : frontend(source), lowering(modelLowering), file(fileName), options(wanted),
+        automata(modelLowering, wanted.maxTransitions), systems(modelLowering, automata, wanted) {}
 
   std::string data(ArrayRef<CheckResult> results);
 

@@ -2,6 +2,8 @@
 
 #include "Runs.h"
 
+#include "Stepping.h"
+
 #include "tenon/Emit/Report.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -25,6 +27,7 @@ std::optional<Runs::Stage> Runs::dataStage(const CheckResult &result, bool isWat
     const Program &monitor = system->monitor->program;
     stage.parts.push_back({monitor.name, systems.theAutomata().add(monitor, *system, ""), true});
   }
+  stage.stepping = [this, copy = *system] { return steppingOf(copy, systems.theLowering().theBudget()); };
   stage.animation = isWatched ? animateWatched(std::move(*system)) : animate(std::move(*system));
   return stage;
 }
@@ -36,6 +39,7 @@ Runs::Stage Runs::stageOf(Network network, StringRef property) {
     std::optional<size_t> automaton = isSmall ? systems.add(*component.lts) : std::nullopt;
     stage.parts.push_back({component.name, automaton, !property.empty() && component.name == property});
   }
+  stage.stepping = [network] { return steppingOf(network); };
   stage.animation = animate(std::move(network));
   return stage;
 }
@@ -177,6 +181,7 @@ bool Runs::writeOn(Stage &stage, const CheckResult &result, const Counterexample
           json.attribute("monitor", true);
       });
   });
+  json.attribute("stepping", stage.stepping());
   json.attributeArray("states", [&] {
     for (size_t count : position)
       json.array([&] {

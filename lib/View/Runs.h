@@ -29,6 +29,7 @@ private:
     };
     std::unique_ptr<Animation> animation;
     std::vector<Part> parts;
+    std::function<llvm::json::Value()> stepping; ///< It is asked only of the stage that fits.
   };
   std::optional<Stage> dataStage(const CheckResult &result, bool isWatched);
   std::optional<Stage> networkStage(const CheckResult &result, bool isWatched);

@@ -2,7 +2,10 @@
 
 #include "Systems.h"
 
+#include "Stepping.h"
+
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -28,6 +31,8 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
   if (!data || prefersLabels(*data, lowering))
     return std::nullopt;
   std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+  if (system && property.empty())
+    nameLocations(*system, *data, lowering);
   if (!system || property.empty())
     return system;
   system->reading = options.check.reading;
@@ -42,6 +47,7 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
     return std::nullopt;
   if (!addMonitor(*system, *data, property, bound, lowering))
     return std::nullopt;
+  nameLocations(*system, *data, lowering);
   return system;
 }
 
@@ -56,7 +62,7 @@ std::optional<size_t> Systems::add(const Lts &lts) {
   if (std::optional<ComposedStates> composed =
           parts ? composedStates(lts, *parts, options.maxStates, lowering.theBudget()) : std::nullopt)
     return automata.add(*composed, *parts);
-  return automata.add(lts);
+  return automata.addNamed(lts);
 }
 
 std::string Systems::limitReason() {
@@ -85,7 +91,7 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
   if (lts->stateCount() > options.maxStates)
     return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states; --max-states allows " +
                               std::to_string(options.maxStates)};
-  return place(automata.add(*lts));
+  return place(automata.addNamed(*lts));
 }
 
 /// What a definition's modifiers make of it is no product any more.
@@ -142,6 +148,8 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
           hidden.insert(label);
       json.object([&] {
         json.attribute("name", utf8(component.name));
+        if (isDeclaredProperty(*component.lts, model()))
+          json.attribute("property", true);
         if (component.lts->stateCount() <= options.maxStates)
           writePlace(place(add(*component.lts)), json);
         else
@@ -172,11 +180,13 @@ static void writeAlphabet(const Program &program, const LabelTable &labels, json
     writeLabels(json, "writes", std::vector<LabelId>(writes.begin(), writes.end()), labels);
 }
 
-void Systems::writeProgram(const ProgramSystem &system, json::OStream &json) {
+void Systems::writeProgram(const ProgramSystem &system, const SystemModel &source, json::OStream &json) {
   json.attributeArray("components", [&] {
     for (auto [number, component] : enumerate(system.components))
       json.object([&, number = number, &component = component] {
         json.attribute("name", utf8(component.name));
+        if (source.leaves[number].isProperty)
+          json.attribute("property", true);
         writePlace(place(automata.add(component, system, component.name + ".")), json);
         writeAlphabet(component, *system.labels, json);
         json.attributeArray("variables", [&] {
@@ -207,7 +217,9 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
         continue;
       json.object([&] {
         json.attribute("name", utf8(property));
-        writePlace(place(lts ? automata.add(*lts) : automata.add(watched->monitor->program, *watched, "")), json);
+        if (lts && isDeclaredProperty(*lts, model()))
+          json.attribute("property", true);
+        writePlace(place(lts ? automata.addNamed(*lts) : automata.add(watched->monitor->program, *watched, "")), json);
         if (lts)
           writeLabels(json, "alphabet", lts->alphabet().labels(), *lts->alphabet().table());
         else
@@ -223,9 +235,11 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     std::optional<ProgramSystem> data = program(name);
     std::optional<Network> parts = network(name);
     if (data) {
-      writeProgram(*data, json);
+      writeProgram(*data, *model().findSystem(name), json);
+      json.attribute("stepping", steppingOf(*data, lowering.theBudget()));
     } else if (parts) {
       writeNetwork(*parts, json);
+      json.attribute("stepping", steppingOf(*parts));
     } else {
       json.attribute("reason", limitReason());
       return;

@@ -43,7 +43,7 @@ private:
   void writeDefinition(const DefinitionRef &definition, llvm::json::OStream &json);
   void writeSystem(llvm::StringRef name, llvm::json::OStream &json);
   void writeNetwork(const Network &network, llvm::json::OStream &json);
-  void writeProgram(const ProgramSystem &system, llvm::json::OStream &json);
+  void writeProgram(const ProgramSystem &system, const SystemModel &source, llvm::json::OStream &json);
   void writeMonitors(llvm::StringRef name, const Network *network, llvm::json::OStream &json);
   static void writePlace(const Place &place, llvm::json::OStream &json);
   Place place(const DefinitionRef &definition);

@@ -5,6 +5,7 @@
 #include "tenon/Check/Animation.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
@@ -21,8 +22,6 @@
 using namespace llvm;
 
 namespace tenon::driver {
-
-PartsOf partsIn(Lowering &lowering);
 
 llvm::Expected<size_t> parseCount(llvm::StringRef text, size_t otherwise);
 
@@ -478,10 +477,12 @@ static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(name); data && !prefersLabels(*data, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+    if (system)
+      nameLocations(*system, *data, lowering);
     return system ? animate(std::move(*system)) : nullptr;
   }
   std::optional<Network> network = lowering.networkNamed(name);
-  return network ? animate(std::move(*network), partsIn(lowering)) : nullptr;
+  return network ? animate(std::move(*network), &lowering) : nullptr;
 }
 
 ExitCode runAnimate(Session &session) {
@@ -507,10 +508,6 @@ ExitCode runAnimate(Session &session) {
 //===----------------------------------------------------------------------===//
 // Runs that are loaded and saved
 //===----------------------------------------------------------------------===//
-
-PartsOf partsIn(Lowering &lowering) {
-  return [&lowering](const Lts &lts) { return lowering.partsOf(lts); };
-}
 
 Expected<size_t> parseCount(StringRef text, size_t otherwise) {
   size_t count = otherwise;
@@ -558,7 +555,7 @@ Error Console::loadViolation(StringRef text) {
     std::optional<Network> network = lowering.networkNamed(system);
     if (!network)
       return problem("the system has no transition system");
-    animation = animate(std::move(*network), partsIn(lowering));
+    animation = animate(std::move(*network), &lowering);
   }
   std::vector<std::string> own, watchers;
   for (const auto &[component, state] : animation->states())

@@ -4,6 +4,7 @@
 
 #include "tenon/Emit/Drawing.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Lts/Formats.h"
 
 using namespace llvm;
@@ -60,7 +61,8 @@ static ExitCode runStatistics(Session &session, Frontend &frontend, const Model 
 // One LTS
 //===----------------------------------------------------------------------===//
 
-static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, StringRef name, raw_ostream &os) {
+static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, StringRef name, ArrayRef<std::string> states,
+                     raw_ostream &os) {
   switch (format) {
   case EmitFormat::Fsp:
     return writeFsp(lts, name, os);
@@ -73,7 +75,8 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
   case EmitFormat::Hoa:
     return writeHoa(lts, os, style);
   case EmitFormat::Svg:
-    return writeSvg(lts, os);
+    writeSvg(lts, states, os);
+    return Error::success();
   case EmitFormat::Json:
     writeJson(lts, os);
     return Error::success();
@@ -143,16 +146,19 @@ ExitCode runLts(Session &session) {
     return ExitCode::BadInput;
   if (!lts)
     return session.undecided(lowering, name);
+  std::vector<std::string> states;
   if (options.minimize) {
     Expected<Lts> minimal = minimized(*lts, *options.minimize, session.budget());
     if (!minimal)
       return session.fail(minimal.takeError(), ExitCode::Undecided);
     lts = std::make_shared<const Lts>(std::move(*minimal));
+  } else if (format == EmitFormat::Svg) {
+    states = namesOfStates(*lts, lowering);
   }
   Error problem = session.outcome().write([&](raw_ostream &os) -> Error {
     std::vector<PlacedDiagnostic> warnings = session.outcome().diagnostics();
     if (!options.json || warnings.empty())
-      return emitLts(*lts, format, options.labelStyle, name, os);
+      return emitLts(*lts, format, options.labelStyle, name, states, os);
     std::string object;
     raw_string_ostream stream(object);
     writeJson(*lts, stream);

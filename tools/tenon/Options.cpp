@@ -301,7 +301,7 @@ ChoiceOption<EmitFormat> emit("emit", cl::desc("The output format"), cl::init(Em
                                          clEnumValN(EmitFormat::Aut, "aut", "Aldebaran"),
                                          clEnumValN(EmitFormat::Dot, "dot", "Graphviz"),
                                          clEnumValN(EmitFormat::Hoa, "hoa", "a Hanoi omega-automaton"),
-                                         clEnumValN(EmitFormat::Svg, "svg", "a drawing (runs Graphviz's dot)"),
+                                         clEnumValN(EmitFormat::Svg, "svg", "a drawing"),
                                          clEnumValN(EmitFormat::Json, "json", "the LTS object of docs/schema.json"),
                                          clEnumValN(EmitFormat::Promela, "promela", "a model for Spin, not composed")),
                               cl::sub(ltsCommand), cl::cat(category));

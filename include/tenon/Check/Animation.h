@@ -14,10 +14,11 @@
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/Support/Error.h"
 
-#include <functional>
 #include <memory>
 
 namespace tenon {
+
+class Lowering;
 
 class Animation {
 public:
@@ -49,7 +50,7 @@ public:
   virtual const std::vector<Choice> &choices() const = 0;
   /// Each component with the state that it is in now.
   virtual std::vector<std::pair<std::string, std::string>> states() const = 0;
-  /// The same, with the states of the parts of composites that had to be composed, for people.
+  /// The same for people: with the names of the text, and the parts of composites that had to be composed.
   virtual std::vector<std::pair<std::string, std::string>> statesWithParts() const { return states(); }
   /// All variables and their values now.
   virtual std::vector<Valuation> values() const = 0;
@@ -74,10 +75,8 @@ private:
   bool takeLike(const Counterexample::Step &step, size_t &next);
 };
 
-/// What a component was composed of; null if it was not (Lowering::partsOf()).
-using PartsOf = std::function<std::shared_ptr<const Network>(const Lts &)>;
-/// The network needs no monitor. It is copied. `partsOf` is for statesWithParts(), and may be empty.
-std::unique_ptr<Animation> animate(Network network, PartsOf partsOf = {});
+/// The network needs no monitor. It is copied. With the lowering that made it, statesWithParts() knows names and parts.
+std::unique_ptr<Animation> animate(Network network, Lowering *lowering = nullptr);
 /// Variables without an initializer begin with the value nearest to zero. A monitor is left out.
 std::unique_ptr<Animation> animate(ProgramSystem system);
 /// The same with the monitor, which counts as the last component.

@@ -16,7 +16,9 @@ class Automaton {
     this.error = json.states;
     this.transitions = json.transitions;
     this.labels = json.labels;
-    this.names = json.names || null;
+    this.names = json.names || json.locals || null;
+    this.partNames = json.part_locals;
+    this.drawing = json.drawing;
     this.initial = json.initial || 0;
     this.ends = new Set(json.ends || []);
     this.idle = new Set(json.idle || []);
@@ -73,8 +75,8 @@ class Automaton {
   numberOf(name) {
     if (name === "ERROR") return this.error;
     if (this.names && !this.numbers) this.numbers = new Map(this.names.map((text, i) => [text, i]));
-    const number = this.names ? this.numbers.get(name) : Number(name);
-    if (number !== undefined && Number.isInteger(number) && number < this.states) return number;
+    const number = this.numbers?.get(name) ?? Number(name);
+    if (Number.isInteger(number) && number < this.states) return number;
     return name === "END" && this.ends.size ? [...this.ends][0] : null;
   }
 
@@ -96,7 +98,7 @@ class Automaton {
   /** The states of the components of a composition in one of its states. */
   parts(state) {
     if (!this.vectors || state === this.error) return [];
-    return this.components.map((name, i) => ({ name, state: String(this.vectors[i][state]) }));
+    return this.components.map((name, i) => ({ name, state: this.partNames[i][this.vectors[i][state]] ?? String(this.vectors[i][state]) }));
   }
 
   /** A shortest way from the initial state, as transitions; null if there is none. */

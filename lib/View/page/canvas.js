@@ -8,7 +8,9 @@ const nodeFont = 13, edgeFont = 11, lineHeight = 14;
 class GraphView {
   /** `name` is for screen readers; `onPick(id)` is called for nodes that somebody clicks. */
   constructor(name, onPick = null) {
+    this.name = name;
     this.onPick = onPick;
+    this.leastScale = leastScale;
     this.margin = 16;
     this.content = draw("g");
     this.svg = draw("svg", { role: "img", "aria-label": name }, this.content);
@@ -19,6 +21,7 @@ class GraphView {
       "aria-label": `${name}. Plus and minus zoom, F shows all, Shift with arrows moves.` },
       this.svg, this.note, this.cut,
       make("div", { class: "graph-tools" },
+        ["SVG", "PNG"].map((format) => tool(format, `Save as ${format}`, () => savePicture(this, format.toLowerCase()))),
         tool("+", "Zoom in", () => this.zoom(1.25)), tool("−", "Zoom out", () => this.zoom(0.8)),
         tool("⤢", "Show all (F)", () => this.fitAll())));
     this.element.view = this;
@@ -71,7 +74,7 @@ class GraphView {
   adapt() {
     const [least, most] = this.heights, { width } = this.size(), hint = 32;
     const scale = Math.min(1, (width - 2 * this.margin) / this.places.width, (most - 2 * this.margin) / this.places.height);
-    const isCut = scale < leastScale && !this.isAll;
+    const isCut = scale < this.leastScale && !this.isAll;
     const height = this.places.height * (isCut ? cutScale : scale) + 2 * this.margin + (isCut ? 2 * hint : 0);
     this.element.style.height = `${Math.round(Math.min(most, Math.max(least, height)))}px`;
   }
@@ -83,7 +86,8 @@ class GraphView {
   apply() {
     this.content.setAttribute("transform", `translate(${this.x} ${this.y}) scale(${this.scale})`);
     this.content.style.setProperty("--scale", this.scale);
-    this.svg.classList.toggle("far", this.scale < 0.45);
+    this.svg.classList.toggle("far", this.isMap && this.scale < 0.45);
+    this.svg.classList.toggle("dense", this.scale * (this.places.font || edgeFont) < 5.5);
     this.showCut();
   }
 
@@ -133,7 +137,7 @@ class GraphView {
 
   fit() {
     const { width, height } = this.size(), { margin } = this;
-    this.scale = Math.min((width - 2 * margin) / this.places.width, (height - 2 * margin) / this.places.height, 1.1);
+    this.scale = Math.min((width - 2 * margin) / this.places.width, (height - 2 * margin) / this.places.height, this.places.font ? 1.6 : 1.1);
     this.x = (width - this.places.width * this.scale) / 2;
     this.y = (height - this.places.height * this.scale) / 2;
     this.isTouched = false;
@@ -143,7 +147,7 @@ class GraphView {
   /** Shows all, or what matters if all would be too small to read. What is laid out by forces is a map: all of it. */
   settle() {
     this.fit();
-    if (!this.isAll && this.scale < leastScale && this.center !== null && !this.isMap) this.showNode(this.center);
+    if (!this.isAll && this.scale < this.leastScale && this.center !== null && !this.isMap) this.showNode(this.center);
     this.isTouched = false;
   }
 
@@ -186,6 +190,7 @@ class GraphView {
     this.center = center;
     this.isMap = Boolean(graph.options.isForceDirected);
     this.svg.classList.toggle("map", this.isMap);
+    this.svg.style.setProperty("--font", `${places.font || edgeFont}px`);
     if (this.heights) this.adapt();
     if (!isSame) this.content.replaceChildren(...this.drawEdges(), ...this.drawLabels(), ...this.drawNodes());
     if (!isSame || !this.isTouched) this.settle();
@@ -206,7 +211,7 @@ class GraphView {
     return [...this.places.edges].filter(([, { edge, label }]) => label && edge.lines.length).map(([key, { edge, label }]) =>
       draw("g", { class: `edge ${edge.kind || ""}`, "data-key": key }, draw("title", {}, edge.title),
         draw("text", { class: "label" }, edge.lines.map((line, i) => draw("tspan",
-          { x: label.x, y: label.y + (i - (edge.lines.length - 1) / 2) * 12 + 4 }, line)))));
+          { x: label.x, y: label.y, dy: `${((i - (edge.lines.length - 1) / 2) * 1.1 + 0.35).toFixed(2)}em` }, line)))));
   }
 
   drawNodes() {
@@ -285,9 +290,9 @@ function labelLines(labels, limit, length = 34) {
 
 /**
  * Some states of an automaton as a graph. `folded`: those whose successors are hidden on purpose; other neighbors that are
- * not among the states are counted at the node.
+ * not among the states are counted at the node. Without `rankdir`, all states have the drawing that the automaton has brought.
  */
-function automatonGraph(automaton, states, { rankdir = "LR", folded = new Set(), labelLimit = 4, labelLength = 34, isTight = false } = {}) {
+function automatonGraph(automaton, states, { rankdir = "", folded = new Set(), labelLimit = 4, labelLength = 34, isTight = false } = {}) {
   const shown = new Set(states);
   const edges = new Map(), hiddenBehind = new Map();
   for (const state of states)
@@ -310,7 +315,9 @@ function automatonGraph(automaton, states, { rankdir = "LR", folded = new Set(),
     edge.kind = edge.to === automaton.error ? "to-error" : edge.labels.every((label) => label === "tau") ? "silent" : "";
   }
   const nodes = [...shown].map((state) => stateNode(automaton, state, folded.has(state), hiddenBehind.get(state)));
-  return { nodes, edges: [...edges.values()], options: { ...layoutOptions(shown.size, edges.size, rankdir), isTight } };
+  const isBrought = automaton.drawing && !rankdir && !folded.size && states.length === automaton.states && states.every((state, i) => state === i);
+  return { nodes, edges: [...edges.values()],
+    options: isBrought ? { drawing: automaton.drawing } : { ...layoutOptions(shown.size, edges.size, rankdir), isTight } };
 }
 
 /** In ranks while that is quick; otherwise by forces, with labels where the reader is. */

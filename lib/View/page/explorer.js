@@ -13,7 +13,7 @@ class ExplorerView {
     this.folded = new Set();
     this.isWhole = automaton.states <= wholeLimit;
     this.radius = automaton.states > wholeLimit ? 1 : 3;
-    this.rankdir = "LR";
+    this.rankdir = "";
   }
 
   build() {
@@ -39,7 +39,7 @@ class ExplorerView {
     const choose = make("select", { id: "extent", "aria-label": "What is drawn", change: (event) => this.setExtent(event.target.value) },
       isLarge ? null : option("whole", "all states", this.isWhole),
       [1, 2, 3, 5].map((n) => option(n, `up to ${count(n, "step")} around`, !this.isWhole && n === this.radius)));
-    this.turnButton = make("button", { type: "button", click: () => this.turn() }, "Turn ", make("kbd", {}, "d"));
+    this.turnButton = make("button", { type: "button", click: () => this.turn() }, "Other layout ", make("kbd", {}, "d"));
     this.foldButton = make("button", { type: "button", click: () => this.fold() }, "Collapse what follows ", make("kbd", {}, "c"));
     this.unfoldButton = make("button", { type: "button", click: () => this.unfoldAll() }, "Expand all");
     return make("div", { class: "toolbar" },
@@ -56,7 +56,7 @@ class ExplorerView {
   }
 
   turn() {
-    this.rankdir = this.rankdir === "LR" ? "TB" : "LR";
+    this.rankdir = { "": "TB", TB: this.automaton.drawing && this.isWhole ? "LR" : "", LR: "" }[this.rankdir];
     this.view.isTouched = false;
     this.draw();
   }
@@ -159,6 +159,7 @@ class ExplorerView {
 
   async draw() {
     const graph = automatonGraph(this.automaton, this.visibleStates(), { rankdir: this.rankdir, folded: this.folded });
+    this.view.leastScale = graph.options.drawing ? 0 : leastScale;
     const isDrawn = await this.view.show(graph, this.state);
     if (!isDrawn && this.isWhole && this.view.note.textContent.includes("too long")) {
       this.isWhole = false;
@@ -166,7 +167,7 @@ class ExplorerView {
       return this.draw();
     }
     if (!isDrawn) return;
-    this.turnButton.disabled = this.view.isMap; // A map has no direction.
+    this.turnButton.disabled = this.view.isMap && !this.automaton.drawing; // A map has no direction.
     const last = this.history.length ? [`${this.history[this.history.length - 1]} ${this.state}`] : [];
     this.view.mark("current", [this.state], last);
     const { automaton, state } = this;
@@ -234,7 +235,7 @@ class ExplorerView {
 /** Moves a drawing only if the state would not be seen. */
 GraphView.prototype.showIfOutside = function (id) {
   const place = this.places && this.places.nodes.find(({ node }) => node.id === id);
-  if (!place) return;
+  if (!place || this.cut.hidden) return;
   const x = place.x * this.scale + this.x, y = place.y * this.scale + this.y, { width, height } = this.size();
   if (x < 30 || y < 30 || x > width - 30 || y > height - 30) this.showNode(id);
 };

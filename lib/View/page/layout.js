@@ -1,4 +1,5 @@
-// Layout: Graphviz, in a worker, when it is first needed. What is asked for is `{nodes, edges, options}`; nodes and edge
+// Layout: the drawing that an automaton has brought, or else Graphviz, in a worker, when it is first needed.
+// What is asked for is `{nodes, edges, options}`; nodes and edge
 // labels have sizes in pixels, the answer has places in pixels.
 
 const layoutWorker = `
@@ -37,6 +38,15 @@ const measureText = (() => {
   };
 })();
 
+/** It is the same drawing as that of `tenon lts --emit svg`. */
+function placesOfDrawing({ size: [width, height], font, nodes, arrows }, graph) {
+  const edgeOf = new Map(graph.edges.map((edge) => [`${edge.from} ${edge.to}`, edge]));
+  return { width, height, font,
+    nodes: nodes.map(([[x, y], width], state) => ({ node: { ...graph.nodes[state], width }, x, y })),
+    edges: new Map(arrows.map(([from, to, points, [x, y], lines]) =>
+      [`${from} ${to}`, { edge: { ...edgeOf.get(`${from} ${to}`), lines }, points, label: { x, y } }])) };
+}
+
 class Layouter {
   constructor() {
     this.waiting = [];
@@ -47,6 +57,8 @@ class Layouter {
 
   /** A promise of the places; it fails after `seconds`. Equal graphs get the same places. */
   place(graph, seconds = 20) {
+    const { drawing } = graph.options;
+    if (drawing) return this.remember(this.known, drawing, async () => placesOfDrawing(drawing, graph));
     const dot = this.dotOf(graph), engine = graph.options.engine || "dot";
     const texts = graph.edges.map((edge) => edge.lines).concat(graph.nodes.map((node) => [node.id, ...node.lines]));
     return this.remember(this.known, engine + dot + JSON.stringify(texts), () =>

@@ -199,6 +199,7 @@ class Page {
     groups.push(["Counterexamples", data.runs.map((run, i) => ({ href: `#run/${i}`, text: this.runTitle(i) }))]);
     groups.push(["Repairs", data.repairs.map((repair, i) => ({ href: `#repair/${i}`, text: this.repairTitle(repair), outcome: repairOutcome(repair) }))]);
     groups.push(["Systems", data.systems.map((system, i) => ({ href: `#system/${i}`, text: system.name }))]);
+    groups.push(["Step by hand", data.systems.flatMap((system, i) => (canStep(system) ? [{ href: `#hand/${i}`, text: system.name }] : []))]);
     groups.push(["Automata", data.definitions.map((definition, i) => ({ href: `#definition/${i}`, text: definition.name,
       note: definition.automaton === undefined ? definition.kind : `${definition.kind}, ${data.automata[definition.automaton].states.toLocaleString("en")}` }))]);
     if (data.sources.length) groups.push(["Files", [{ href: "#source", text: "Source" }]]);
@@ -237,6 +238,8 @@ class Page {
       this.active = new RunView(data.runs[number], data.results[data.runs[number].result], this);
       return this.active.build();
     }
+    const stepped = { hand: data.systems, branch: data.runs }[name]?.[number];
+    if (canStep(stepped)) return (this.active = new HandView(stepped, this, Number(second) || 0)).build();
     if (name === "system" && data.systems[number]) return new StructureView(data.systems[number], this).build();
     if (name === "definition" && data.definitions[number]) return this.definitionView(number);
     if (name === "automaton" && data.automata[number]) return this.explorer(number, decodeURIComponent(second || "automaton"));
@@ -278,6 +281,7 @@ class Page {
     if (this.active && this.active.key(event)) return event.preventDefault();
     const first = (list, name) => () => list.length && (location.hash = `#${name}/0`);
     const acts = { "?": () => this.help(), g: () => document.getElementById("filter").focus(), o: () => (location.hash = "#overview"),
+      h: () => document.querySelector('main .button:is([href^="#hand/"], [href^="#branch/"])')?.click(),
       f: () => this.showAll(), F: () => this.showAll(), r: first(this.data.runs, "run"), n: () => this.nextRun(1), p: () => this.nextRun(-1) };
     if (!acts[event.key]) return;
     acts[event.key]();
@@ -301,8 +305,9 @@ class Page {
     const dialog = document.getElementById("help");
     const rows = [["Anywhere"], ["?", "this help"], ["f", "all of each drawing; again: what can be read"], ["o", "overview"], ["g", "filter the contents"], ["r", "first counterexample"], ["n, p", "next, previous counterexample"],
       ["Stepping through a run"], ["← →", "one step back, one step on"], ["Home, End", "to the beginning, to the end"],
+      ["h", "go on by hand, from this step or from the beginning of the system shown"], ["1 … 9, ↑ ↓ Enter", "by hand: do that action"],
       ["In an automaton"], ["/", "find a state: its number or name, an action, deadlock, ERROR"], ["1 … 9", "do that transition"], ["Backspace", "back to where you were"],
-      ["i", "to the initial state"], ["c", "collapse what follows the state, or expand it"], ["d", "turn the drawing"],
+      ["i", "to the initial state"], ["c", "collapse what follows the state, or expand it"], ["d", "another layout"],
       ["In a drawing that has the focus"], ["+ − 0", "zoom in, zoom out, show all (or the wheel)"], ["Shift + arrows", "move it (or drag)"]];
     dialog.replaceChildren(make("h2", { id: "help-title" }, "Keys"), make("table", {}, rows.map(([keys, text]) => text
       ? make("tr", {}, make("td", {}, make("kbd", {}, keys)), make("td", {}, text)) : make("tr", {}, make("th", { colspan: 2, scope: "rowgroup" }, keys)))),

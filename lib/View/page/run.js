@@ -24,23 +24,31 @@ class RunView {
   }
 
   build() {
-    const { run, result, page } = this;
+    const { page } = this;
     this.cards = this.components.map((component, i) => new ComponentCard(component, i, this));
     this.grid = make("div", { class: "stage" }, this.cards.map((card) => card.element));
     this.free = make("div", { class: "free" });
     this.source = page.isProgram ? new SourceView(page.data.sources) : null;
     const element = make("section", { class: "run" },
-      make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
-      page.remarksOf(result), this.controls(),
-      make("div", { class: "split run-split" }, this.stepList(),
-        make("div", { class: "stage-area" }, this.toggle(), this.free, this.grid,
+      this.heading(), this.controls(),
+      make("div", { class: "split run-split" }, this.panel(),
+        make("div", { class: "stage-area" }, this.toggle(), this.cards.length > 4 ? make("p", { class: "chips" }, this.cards.map((card) => card.chip)) : null, this.free, this.grid,
           this.components.length ? make("p", { class: "legend" }, "Each box is a component: the state where it is stands out, the arrow of the step just done is thick, ",
             "and a short arrow from nowhere points at the state where it begins.") : null,
           this.source ? this.source.build() : null)));
     if (!this.components.length && !page.isProgram)
       this.free.before(make("p", { class: "quiet" }, "The steps of this run cannot be laid out on single components."));
-    this.goTo(0);
+    this.goTo(this.at);
     return element;
+  }
+
+  heading() {
+    const { result, page } = this;
+    return [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)), page.remarksOf(result)];
+  }
+
+  panel() {
+    return this.stepList();
   }
 
   toggle() {
@@ -56,10 +64,11 @@ class RunView {
     this.slider = make("input", { type: "range", id: "position", min: 0, max: this.last, value: 0, step: 1,
       "aria-label": "Position in the run", input: () => this.goTo(Number(this.slider.value)) });
     this.position = make("output", { for: "position", id: "position-text" });
+    this.branch = canStep(this.run) ? make("a", { class: "button" }, "Go on by hand ", make("kbd", {}, "h")) : null;
     return make("div", { class: "controls", role: "group", "aria-label": "Stepping" },
       button("Start", "To the beginning (Home)", () => this.goTo(0)), button("◀ Back", "Back (left arrow)", () => this.goTo(this.at - 1)),
       this.slider, button("Next ▶", "Next step (right arrow)", () => this.goTo(this.at + 1)),
-      button("End", "To the end (End)", () => this.goTo(this.last)), this.position);
+      button("End", "To the end (End)", () => this.goTo(this.last)), this.position, this.branch);
   }
 
   stepList() {
@@ -88,7 +97,7 @@ class RunView {
     if (run.cycle !== undefined) return "… and so on, for ever";
     if (this.page.isProgram) return result.reason ? sentence(result.reason) : null;
     if (run.culprit) return `${run.culprit} is in ERROR.`;
-    if (result.kind === "deadlock") return "Nothing is possible any more: a deadlock.";
+    if (result.kind === "deadlock") return deadlockText;
     if (result.kind === "progress") return "The run ends here, and nothing more happens.";
     return null;
   }
@@ -119,6 +128,7 @@ class RunView {
     this.slider.value = this.at;
     this.slider.setAttribute("aria-valuetext", text);
     this.position.textContent = `${this.at} / ${this.last}`;
+    if (this.branch) this.branch.href = `#branch/${this.page.data.runs.indexOf(this.run)}/${this.at}`;
     announce(text);
   }
 
@@ -161,7 +171,7 @@ class RunView {
 
 /** Scrolls a box, and nothing around it. */
 function scrollWithin(box, element) {
-  const top = element.offsetTop - box.offsetTop;
+  const top = element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
   if (top < box.scrollTop || top + element.offsetHeight > box.scrollTop + box.clientHeight)
     box.scrollTop = top - box.clientHeight / 2;
 }
@@ -180,25 +190,38 @@ class ComponentCard {
     this.run = run;
     this.automaton = run.page.automaton(component.automaton);
     this.isMoving = run.run.steps.some((step) => (step.movers || []).includes(component.name));
+    const system = run.page.data.systems.find(({ name }) => name === run.result.system);
+    const isProperty = component.monitor || system?.components?.some(({ name, property }) => property && name === component.name);
+    this.chip = make("span", { class: `chip ${isProperty ? "monitor" : ""}` });
     this.badge = make("span", { class: "state" });
     this.parts = make("table", { class: "plain parts", "aria-label": `Parts of ${component.name}` });
     this.table = make("table", { class: "values" });
     this.view = this.automaton ? new GraphView(`Automaton of ${component.name}`) : null;
-    if (this.view) this.view.heights = [80, 300];
-    if (this.view) this.view.margin = 10;
-    this.element = make("article", { class: `part ${component.monitor ? "monitor" : ""}`, "aria-label": component.name },
-      make("header", {}, make("h3", { title: component.name }, breakable(shorten(component.name, 40))), component.monitor ? make("span", { class: "quiet" }, "property") : null, this.badge),
+    if (this.view) this.view.heights = [80, run.choices && run.components.length > 2 ? 220 : 300];
+    if (this.view) Object.assign(this.view, { margin: 6, leastScale: 0.5 });
+    this.element = make("article", { class: `part ${isProperty ? "monitor" : ""}`, "aria-label": component.name },
+      make("header", {}, make("h3", { title: component.name }, breakable(shorten(component.name, 40))), isProperty ? make("span", { class: "quiet" }, "property") : null, this.badge),
       this.view ? this.view.element : make("p", { class: "quiet" }, "Its automaton is not in the page."),
       this.parts, this.table, run.page.statementsAbout({ name: run.result.system }, [component]));
+  }
+
+  /** A run has numbers where the text has names. */
+  shownName(name) {
+    const number = name === "END" ? null : this.automaton?.numberOf(name) ?? null;
+    return number === null ? name : this.automaton.nameOf(number);
   }
 
   update() {
     const { run, automaton } = this, name = run.stateOf(this.index);
     const hasMoved = run.movesAt(this.component.name, run.at);
     this.element.hidden = run.onlyMovers && !this.isMoving;
-    this.element.classList.toggle("moved", hasMoved);
-    this.element.classList.toggle("failed", name === "ERROR");
-    this.badge.textContent = `${hasMoved ? "moved to" : "in"} ${shorten(name, 30)}`;
+    this.chip.hidden = this.element.hidden;
+    for (const element of [this.element, this.chip]) {
+      element.classList.toggle("moved", hasMoved);
+      element.classList.toggle("failed", name === "ERROR");
+    }
+    this.badge.textContent = `${hasMoved ? "moved to" : "in"} ${shorten(this.shownName(name), 30)}`;
+    this.chip.replaceChildren(`${shorten(this.component.name, 40)} in `, make("b", {}, this.shownName(name)));
     const prefix = this.component.name + ".";
     const number = automaton ? automaton.numberOf(name) : null;
     this.parts.replaceChildren(...(number === null ? [] : automaton.parts(number).map((part) =>
@@ -216,22 +239,23 @@ class ComponentCard {
     return [...new Set([center, ...(before === null ? [] : [before]), ...near])].filter((s) => s !== automaton.error);
   }
 
-  /** Across or down, whichever can be read in the smaller box; the box gets the width that this takes. */
+  /** Its own drawing, or in ranks across or down: whichever can be read in the smaller box; the box gets the width that this takes. */
   async chooseShape(graphFor) {
     const [, mostHeight] = this.view.heights, margins = 2 * this.view.margin, frame = 22;
+    await null; // The box comes into the page first.
     const room = this.element.parentElement.clientWidth || 720;
-    const shapes = await Promise.all(["LR", "TB"].map(async (rankdir) => {
+    const shapeOf = async (rankdir) => {
       const { width, height } = await layouter.place(graphFor(rankdir)).catch(() => ({ width: room, height: mostHeight }));
-      const scale = Math.min(1, (room - margins - frame) / width, (mostHeight - margins) / height);
-      return { rankdir, scale, box: width * Math.min(scale, readable) + margins + frame };
-    }));
-    const [across, down] = shapes;
-    const isReadable = ({ scale }) => scale >= readable;
-    if (this.rankdir) return; // Somebody has gone on, and this was faster.
-    const best = shapes.every(isReadable) ? (down.box < across.box ? down : across) : down.scale > across.scale ? down : across;
+      const scale = Math.min(readable, (room - margins - frame) / width, (mostHeight - margins) / height);
+      return { rankdir, scale, box: width * scale + margins + frame };
+    };
+    const shapes = await Promise.all(["", "LR", "TB"].map(shapeOf));
+    if (this.rankdir !== undefined) return; // Somebody has gone on, and this was faster.
+    const isReadable = ({ scale }) => scale >= leastScale;
+    const best = shapes.filter(isReadable).sort((a, b) => a.box / a.scale ** 2 - b.box / b.scale ** 2)[0] ?? shapes.sort((a, b) => b.scale - a.scale)[0];
     this.rankdir = best.rankdir;
     // Other neighborhoods will need other sizes; what is too large for any box shall not take the place of the others.
-    const isPart = this.automaton.states > wholeBox || best.scale < leastScale;
+    const isPart = this.automaton.states > wholeBox || best.scale < this.view.leastScale;
     this.element.style.setProperty("--width", `${isPart ? partWidth : Math.ceil(best.box)}px`);
   }
 
@@ -241,10 +265,10 @@ class ComponentCard {
     const before = run.at ? automaton.numberOf(run.stateOf(this.index, run.at - 1)) : null;
     const states = this.statesAround(state, before);
     const graphFor = (rankdir) => automatonGraph(automaton, states, { labelLimit: 3, labelLength: 24, rankdir, isTight: true });
-    if (!this.rankdir) {
+    if (this.rankdir === undefined) {
       this.view.say("Drawing …");
       await this.chooseShape(graphFor);
-      if (name !== run.stateOf(this.index)) return; // Somebody has gone on.
+      return this.update(); // Somebody may have gone on.
     }
     const graph = graphFor(this.rankdir);
     if (!(await this.view.show(graph, state))) return;

@@ -27,9 +27,9 @@ function kindOf(component) {
 /** The components as the drawing has them: copies of one definition may be one. */
 function groupsOf(system, isCollapsed) {
   const groups = new Map();
-  const all = [...(system.components || []).map((component) => ({ component, isProperty: false })),
+  const all = [...(system.components || []).map((component) => ({ component, isProperty: Boolean(component.property) })),
     ...(system.properties || []).map((component) => ({ component, isProperty: true }))];
-  all.forEach(({ component, isProperty }, i) => {
+  all.sort((a, b) => a.isProperty - b.isProperty).forEach(({ component, isProperty }, i) => {
     const key = isCollapsed && !isProperty ? kindOf(component) : `${i}`;
     if (!groups.has(key)) groups.set(key, { key, name: isCollapsed ? kindOf(component) : component.name, members: [], isProperty });
     groups.get(key).members.push(component);
@@ -146,6 +146,9 @@ class StructureView {
       tools.push(make("a", { class: "button", href: page.automatonLink(system.automaton, system.name) },
         `The whole as one automaton: ${count(page.data.automata[system.automaton].states, "state")}`));
     else if (system.reason) tools.push(make("p", { class: "quiet" }, `Not shown as one automaton: ${system.reason}.`));
+    if (canStep(system))
+      tools.push(make("a", { class: "button", href: `#hand/${page.data.systems.indexOf(system)}` }, "Step by hand ", make("kbd", {}, "h")));
+    else if (system.components) tools.push(make("p", { class: "quiet" }, "To step by hand, use ", make("code", {}, "tenon animate"), "."));
     if (this.hasCopies)
       tools.push(make("button", { type: "button", "aria-pressed": String(this.isCollapsed), click: (event) => {
         this.isCollapsed = !this.isCollapsed;

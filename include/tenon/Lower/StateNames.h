@@ -1,0 +1,29 @@
+//===- tenon/Lower/StateNames.h - What the text calls states --------------===//
+//
+// A transition system has numbers for its states. Their names are found on demand, by expanding the process once more,
+// so that checks and repairs do not pay for them.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_STATENAMES_H
+#define TENON_LOWER_STATENAMES_H
+
+#include "tenon/Lower/Lower.h"
+#include "tenon/Program/ProgramSystem.h"
+#include "tenon/Sema/SystemModel.h"
+
+namespace tenon {
+
+/// For each state of a process that `lowering` has made, under any labels: its local process (`INSIDE[2]`), STOP, END,
+/// or its number if it lies within a sequence of actions. Empty for what was composed, minimized or imported.
+std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering);
+
+/// Gives these names to the locations of the processes in a system with data, and of a property that watches it.
+void nameLocations(ProgramSystem &system, const SystemModel &model, Lowering &lowering);
+
+/// Whether the LTS is an instance of a definition with the word `property`.
+bool isDeclaredProperty(const Lts &lts, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_STATENAMES_H

@@ -1,0 +1,131 @@
+//===- Placement.cpp - Places for the nodes of a graph --------------------===//
+
+#include "Placement.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <numbers>
+#include <numeric>
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+using Places = std::vector<Drawing::Point>;
+
+/// Moves `node` towards its distance from `anchor`.
+struct Spring {
+  uint32_t node, anchor, length;
+};
+
+} // namespace
+
+/// In a large graph a node holds only those near it, and a few nodes hold all.
+static std::vector<Spring> springsOf(ArrayRef<std::vector<uint32_t>> neighbors) {
+  constexpr size_t NearSprings = 250'000, Pivots = 30;
+  size_t count = neighbors.size();
+  std::vector<Spring> springs;
+  std::vector<uint32_t> seenFrom(count, UINT32_MAX);
+  for (uint32_t anchor = 0; anchor < count; ++anchor) {
+    size_t most = anchor % (count / Pivots + 1) == 0 ? count : std::max(Pivots, NearSprings / count);
+    std::vector<Spring> queue{{anchor, anchor, 0}};
+    seenFrom[anchor] = anchor;
+    for (size_t next = 0; next < queue.size() && queue.size() < most; ++next)
+      for (uint32_t other : ArrayRef(neighbors[queue[next].node]).take_front(most))
+        if (std::exchange(seenFrom[other], anchor) != anchor)
+          queue.push_back({other, anchor, queue[next].length + 1});
+    append_range(springs, drop_begin(queue));
+  }
+  return springs;
+}
+
+/// Goes a share of the way to that distance.
+static void pull(Drawing::Point &place, Drawing::Point anchor, double length, double share) {
+  double x = place.real() - anchor.real() + 1e-6, y = place.imag() - anchor.imag();
+  double factor = share * (length / std::sqrt(x * x + y * y) - 1);
+  place = {place.real() + x * factor, place.imag() + y * factor};
+}
+
+static void turnAcross(Places &places) {
+  Drawing::Point center = std::reduce(places.begin(), places.end()) / static_cast<double>(places.size()), moment;
+  double spread = 0;
+  for (Drawing::Point &place : places) {
+    place -= center;
+    moment += place * place;
+    spread += norm(place);
+  }
+  // What is round has no longest side, so its first node decides.
+  Drawing::Point turn = std::polar(1.0, abs(moment) > spread / 10 ? -arg(moment) / 2 : -arg(places.front()));
+  if ((places.front() * turn).real() > 0)
+    turn = -turn;
+  for (Drawing::Point &place : places)
+    place *= turn;
+}
+
+/// Lays a long and thin drawing, such as a counter, along rows that are joined by half circles.
+static void meander(Places &places) {
+  Extent extent(places);
+  double pitch = 2 * extent.height() + 1.5, bend = std::numbers::pi * pitch / 2;
+  double rows = std::round(std::sqrt(extent.width() / pitch / 1.5));
+  if (rows < 2)
+    return;
+  double period = (extent.width() + bend) / rows, straight = period - bend;
+  for (Drawing::Point &place : places) {
+    double row = std::floor((place.real() - extent.left) / period), along = place.real() - extent.left - row * period;
+    bool goesBack = std::fmod(row, 2) != 0;
+    double radius = pitch / 2 + (goesBack ? place.imag() : -place.imag());
+    double angle = std::max(0.0, along - straight) / (pitch / 2);
+    double x = std::min(along, straight) + radius * std::sin(angle);
+    place = {goesBack ? straight - x : x, row * pitch - radius * std::cos(angle)};
+  }
+}
+
+/// Products have many dimensions, so that states fall on each other in two.
+static void pushApart(Places &places) {
+  Extent extent(places);
+  double room = (extent.width() + 1) * (extent.height() + 1) / static_cast<double>(places.size());
+  std::vector<Drawing::Point *> order;
+  for (Drawing::Point &place : places)
+    order.push_back(&(place /= std::min(0.9, 0.6 * std::sqrt(room))));
+  for (int round = 0; round < 30; ++round) {
+    stable_sort(order, [](Drawing::Point *a, Drawing::Point *b) { return a->real() < b->real(); });
+    for (auto a = order.begin(); a != order.end(); ++a)
+      for (auto b = a + 1; b != order.end() && (*b)->real() < (*a)->real() + 1; ++b)
+        if (norm(**a - **b) < 1) {
+          pull(**a, **b, 1, 0.5);
+          pull(**b, **a, 1, 1);
+        }
+  }
+}
+
+std::vector<Drawing::Point> placeNodes(ArrayRef<std::vector<uint32_t>> neighbors) {
+  std::vector<Spring> springs = springsOf(neighbors);
+  std::minstd_rand random(neighbors.size());
+  Places places(neighbors.size());
+  double diameter = 1;
+  for (const Spring &spring : springs)
+    diameter = std::max<double>(diameter, spring.length);
+  for (Drawing::Point &place : places)
+    place = std::polar(1.0, static_cast<double>(random()));
+  llvm::shuffle(springs.begin(), springs.end(), random);
+  int rounds = places.size() < 100 ? 200 : 30;
+  for (int round = 1; round <= rounds; ++round) {
+    double heat = diameter * diameter * std::pow(0.02 / diameter / diameter, static_cast<double>(round) / rounds);
+    for (const Spring &spring : springs)
+      pull(places[spring.node], places[spring.anchor], spring.length,
+           std::min(0.9, heat / spring.length / spring.length));
+  }
+  turnAcross(places);
+  // The descent straightens a chain only slowly.
+  if (diameter + 1 == static_cast<double>(places.size()))
+    for (Drawing::Point &place : places)
+      place.imag(0);
+  meander(places);
+  pushApart(places);
+  return places;
+}
+
+} // namespace tenon

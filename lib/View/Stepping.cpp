@@ -1,0 +1,137 @@
+//===- Stepping.cpp - What a page needs to step by hand -------------------===//
+
+#include "Stepping.h"
+
+#include "Automata.h"
+
+#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Program/FiniteStates.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/UniqueVector.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+json::Value steppingOf(const Network &network) {
+  std::set<std::string> hidden, low;
+  for (const Component &component : network.components)
+    for (Action action = 0; action <= component.lts->alphabet().size(); ++action) {
+      LabelId label = component.lts->alphabet().label(action);
+      StringRef text = network.table->text(label);
+      if (action != TauAction && network.hiding && network.hiding->hides(label))
+        hidden.insert(utf8(text));
+      if (network.priority && network.priority->isLow(label, text))
+        low.insert(utf8(text));
+    }
+  return json::Object{{"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"ltsa_end", network.ltsaEndRule}};
+}
+
+namespace {
+
+class SteppingTable {
+public:
+  explicit SteppingTable(const ProgramSystem &system) : system(system), states(system), layout(system.variables) {}
+
+  json::Value run(const Budget &budget) {
+    if (states.initialCount() > MaxChoices)
+      return nullptr;
+    states.initialStates([](uint32_t) { return true; });
+    size_t beginnings = states.size();
+    for (uint32_t state = 0; state < states.size(); ++state) {
+      addColumns(state);
+      size_t before = actions.size();
+      bool hasRoom = states.size() < MaxStates && before < 10 * MaxStates && budget.exceeded() == Budget::Limit::None;
+      if (isViolation(system, states.place(state))) {
+        violations.push_back(state);
+      } else if (!hasRoom || !addSteps(state)) {
+        if (state == 0)
+          return nullptr;
+        open.push_back(state);
+        actions.resize(before);
+        targets.resize(before);
+      } else if (actions.size() == before && hasEnded(system, states.place(state))) {
+        ends.push_back(state);
+      }
+      rows.push_back(static_cast<uint32_t>(actions.size() - before));
+    }
+    json::Array labels, variables;
+    for (const auto &[action, movers] : steps)
+      labels.push_back(json::Object{{"action", action}, {"movers", movers}});
+    for (const ProgramVariable &variable : system.variables)
+      variables.push_back(variable.name);
+    return json::Object{{"table", json::Object{{"states", rows.size()},
+                                               {"labels", std::move(labels)},
+                                               {"ends", ends},
+                                               {"rejecting", violations},
+                                               {"rows", Automata::packed(rows)},
+                                               {"actions", Automata::packed(actions)},
+                                               {"targets", Automata::packed(targets)}}},
+                        {"beginnings", beginnings},
+                        {"open", Automata::packed(open)},
+                        {"variables", std::move(variables)},
+                        {"texts", json::Array(texts)},
+                        {"columns", json::Array(map_range(columns, Automata::packed))}};
+  }
+
+private:
+  static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000;
+
+  void addColumns(uint32_t state) {
+    Place place = states.place(state);
+    std::vector<int64_t> row = states.row(state);
+    columns.resize(place.size() + system.variables.size());
+    auto column = columns.begin();
+    auto add = [&](const std::string &text) { column++->push_back(texts.insert(text) - 1); };
+    for (auto [i, location] : enumerate(place))
+      add(location == ErrorLocation ? "ERROR" : programAt(system, i).locations[location].name);
+    for (VariableId id = 0; id < system.variables.size(); ++id)
+      add(states.isLive(place, id) ? printValue(layout.valueOf(id, row), system.variables[id].enumeration.get()) : "");
+  }
+
+  bool addSteps(uint32_t state) {
+    Place place = states.place(state);
+    auto [known, isNew] = stepsAt.try_emplace(place);
+    if (isNew)
+      known->second = stepsFrom(system, place);
+    const std::vector<SystemStep> &possible = known->second;
+    uint64_t most = MaxChoices;
+    bool isWhole = states.successors(state, most, [&](const FiniteStates::Successor &successor) {
+      const SystemStep &step = possible[successor.position];
+      std::vector<DataValue> message;
+      for (Term value : successor.message)
+        message.push_back(states.evaluator().evaluate(value, states.row(state)));
+      std::string text = describeMessage(system, step, message);
+      if (text.empty()) {
+        text = describeStep(system, step);
+        for (const DataValue &input : successor.inputs)
+          text += " " + printValue(input, nullptr);
+      }
+      actions.push_back(steps.insert({utf8(text), moversOf(system, step, place)}) - 1);
+      targets.push_back(successor.state);
+    });
+    return isWhole && !states.hasOverflowed();
+  }
+
+  const ProgramSystem &system;
+  FiniteStates states;
+  RowLayout layout;
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  UniqueVector<std::pair<std::string, std::vector<std::string>>> steps;
+  UniqueVector<std::string> texts;
+  std::vector<uint32_t> rows, actions, targets, open, ends, violations;
+  std::vector<std::vector<uint32_t>> columns;
+};
+
+} // namespace
+
+json::Value steppingOf(const ProgramSystem &system, const Budget &budget) {
+  if (!all_of(system.variables, [](const ProgramVariable &v) { return FiniteStates::domainOf(v).has_value(); }))
+    return nullptr;
+  return SteppingTable(system).run(budget);
+}
+
+} // namespace tenon

@@ -1,0 +1,112 @@
+// What a system can do next. A machine has a `start`, and for each of its states the moves, the states of the components
+// as a run calls them, the values of the variables, and what to say if there is no move.
+
+const endedText = "The system has come to rest as it should: this is no deadlock.";
+const deadlockText = "Nothing is possible any more: a deadlock.";
+const labelOrder = new Intl.Collator("en", { numeric: true });
+
+/** Composes automata step by step, by the rules of Lts/Interpreter.h, so the size of their product does not matter. */
+class NetworkMachine {
+  constructor(components, stepping, page) {
+    this.parts = components.map(({ name, monitor, automaton }, i) => ({ i, name, monitor, automaton: page.automaton(automaton) }));
+    this.hidden = new Set(stepping.hidden);
+    this.low = new Set(stepping.low);
+    this.hasLtsaEnd = stepping.ltsa_end;
+    this.start = this.parts.map(() => 0);
+    this.owners = new Map();
+    for (const part of this.parts)
+      for (const label of part.automaton.labels.slice(1))
+        if (!part.monitor || !this.hidden.has(label)) this.owners.set(label, [...(this.owners.get(label) || []), part]);
+  }
+
+  moves(state) {
+    if (this.parts.some(({ automaton, i }) => state[i] === automaton.error)) return [];
+    const offers = this.parts.map(({ automaton, i }) => {
+      const targets = new Map();
+      for (const { action, to } of automaton.outgoing(state[i]))
+        targets.set(automaton.labels[action], [...(targets.get(automaton.labels[action]) || []), to]);
+      return targets;
+    });
+    const together = (label, parts) => {
+      if (!parts.every(({ i }) => offers[i].has(label))) return [];
+      const targets = parts.reduce((some, { i }) => some.flatMap((one) => offers[i].get(label).map((to) => one.with(i, to))), [state]);
+      const shown = this.hidden.has(label) ? { action: "tau", hidden: label } : { action: label };
+      return targets.map((target) => ({ label, ...shown, movers: parts.map(({ name }) => name), target }));
+    };
+    const moves = [...this.parts.flatMap((part) => together("tau", [part])), ...[...this.owners].flatMap(([label, parts]) => together(label, parts))];
+    const high = moves.filter(({ label }) => !this.low.has(label));
+    return (high.length ? high : moves).sort((a, b) => labelOrder.compare(a.label, b.label));
+  }
+
+  namesOf(state) {
+    return this.parts.map(({ automaton, i }) => (state[i] === automaton.error ? "ERROR" : String(state[i])));
+  }
+
+  valuesOf() {
+    return new Map();
+  }
+
+  find(names) {
+    return this.parts.map(({ automaton, i }) => automaton.numberOf(names[i]));
+  }
+
+  whyStuck(state) {
+    const awake = this.parts.filter(({ automaton, monitor, i }) => !monitor && !automaton.idle.has(state[i]));
+    const ended = awake.filter(({ automaton, i }) => automaton.ends.has(state[i]) && !(this.hasLtsaEnd && state[i] === 0));
+    const labels = new Set(ended.flatMap(({ automaton }) => automaton.labels));
+    const isExcused = ({ automaton, i }) => (automaton.ends.has(state[i]) || !(automaton.ends.size || automaton.idle.size)) &&
+      automaton.labels.every((label) => labels.has(label));
+    return awake.every(isExcused) ? endedText : deadlockText;
+  }
+}
+
+/** Looks up the states of a system with data (View/Stepping.h). State -1 chooses initial values; null is not listed. */
+class TableMachine {
+  constructor(components, stepping, page) {
+    this.stepping = stepping;
+    this.automata = components.map(({ automaton }) => page.automaton(automaton));
+    this.table = new Automaton(stepping.table);
+    this.columns = stepping.columns.map(unpack);
+    this.start = stepping.beginnings > 1 ? -1 : 0;
+  }
+
+  moves(state) {
+    if (state === null) return [];
+    if (state < 0) return Array.from({ length: this.stepping.beginnings }, (_, target) => ({ action: "begin with", movers: [], target }));
+    return this.table.outgoing(state).map(({ action, to }) => ({ ...this.table.labels[action], target: to }));
+  }
+
+  namesOf(state) {
+    return this.automata.map((_, i) => this.stepping.texts[this.columns[i][Math.max(0, state)]]);
+  }
+
+  /** A variable is left out where its value will not be read any more. */
+  valuesOf(state) {
+    const { variables, texts } = this.stepping;
+    return new Map(variables.map((name, i) => [name, texts[this.columns[this.automata.length + i][state]]]).filter(([, text]) => text));
+  }
+
+  find(names, values) {
+    const wanted = this.automata.map((automaton, i) => this.stepping.texts.indexOf(automaton.nameOf(automaton.numberOf(names[i]))));
+    const known = new Map([...this.valuesOf(0), ...values]);
+    for (let state = 0; state < this.table.states; ++state)
+      if (wanted.every((text, i) => this.columns[i][state] === text) &&
+        [...this.valuesOf(state)].every(([name, text]) => printValue(known.get(name)) === text)) return state;
+    return null;
+  }
+
+  whyStuck(state) {
+    if (state === null || unpack(this.stepping.open).includes(state))
+      return "The page does not have the steps from this state. The command “tenon animate” goes on with any data.";
+    return this.table.rejecting.has(state) ? "The property is violated." : this.table.ends.has(state) ? endedText : deadlockText;
+  }
+}
+
+/** `subject` is a system or a run. */
+function canStep(subject) {
+  return Boolean(subject?.stepping && subject.components.length) && subject.components.every(({ automaton }) => automaton !== undefined);
+}
+
+function machineOf(components, stepping, page) {
+  return new (stepping.table ? TableMachine : NetworkMachine)(components, stepping, page);
+}
