@@ -56,20 +56,20 @@ public:
     raster.resize(columns * rows);
     for (const Drawing::Node &node : drawing.nodes)
       cover(node.center, {node.width, Drawing::NodeHeight}, Text);
-    cover(borderOf(drawing.nodes.front(), -1, 8), {16, 8}, Text);
     for (Drawing::Arrow &arrow : drawing.arrows)
       route(arrow);
+    cover(borderOf(drawing.nodes.front(), -1, 8), {16, 8}, Text);
   }
 
-  /// False at the first label that covers other text, unless `insists`.
-  bool placeLabels(bool insists) {
-    return all_of(drawing.arrows, [&](Drawing::Arrow &arrow) { return placeLabel(arrow) || insists; });
+  static constexpr uint16_t Line = 1, Text = 2000;
+
+  /// False at the first label that covers as much as `limit`.
+  bool placeLabels(double limit) {
+    return all_of(drawing.arrows, [&](Drawing::Arrow &arrow) { return placeLabel(arrow) < limit; });
   }
   const Extent &extent() const { return used; }
 
 private:
-  static constexpr uint16_t Line = 1, Text = 2000;
-
   /// What it costs to put something over this box. With `ink` it is put there.
   double cover(Pixel center, Pixel size, uint16_t ink = 0) {
     if (ink)
@@ -95,7 +95,7 @@ private:
     return cost;
   }
 
-  /// The ways that an arrow can take, the best first. It bends to its left, which leaves room for the way back.
+  /// The ways that an arrow can take, the best first. It bends to its left to leave room for a way back.
   SmallVector<Curve, 8> curvesOf(const Drawing::Arrow &arrow) const {
     const Drawing::Node &from = drawing.nodes[arrow.from], &to = drawing.nodes[arrow.to];
     SmallVector<Curve, 8> curves;
@@ -109,7 +109,9 @@ private:
       return curves;
     }
     Pixel way = to.center - from.center;
-    for (double bend : {16, 40, -40, 70, -70}) {
+    auto endsOf = [](const Drawing::Arrow &a) { return std::pair(a.from, a.to); };
+    bool hasWayBack = std::ranges::binary_search(drawing.arrows, std::pair(arrow.to, arrow.from), {}, endsOf);
+    for (double bend : {hasWayBack ? 16 : 0, 40, -40, 70, -70}) {
       Pixel via = from.center + way / 2.0 + directionOf(way) * Pixel(0, -bend);
       Pixel start = borderOf(from, directionOf(via - from.center), 0);
       Pixel end = borderOf(to, directionOf(via - to.center), Drawing::ArrowHead);
@@ -136,19 +138,19 @@ private:
     cover(arrow.curve[3], {6, 6}, Line);
   }
 
-  bool placeLabel(Drawing::Arrow &arrow) {
+  double placeLabel(Drawing::Arrow &arrow) {
     size_t letters = 0;
     for (const std::string &line : arrow.lines)
       letters = std::max(letters, line.size());
     Pixel size = drawing.labelFont * Pixel(LetterWidth * double(letters + 1), LineHeight * double(arrow.lines.size()));
     double least = HUGE_VAL, handicap = 0;
     for (double side : {1, -1, 0})
-      for (double t : {0.55, 0.4, 0.7, 0.25}) {
-        if (least <= (handicap += 1))
+      for (double t : {0.55, 0.4, 0.7, 0.25, 0.85}) {
+        if (least <= (handicap += 0.25))
           break;
         Pixel normal = directionOf(pointOn(arrow.curve, t + 0.01) - pointOn(arrow.curve, t)) * Pixel(0, -side);
         // A corner or the middle of a side touches the curve.
-        Pixel center = pointOn(arrow.curve, t) + 3.0 * normal +
+        Pixel center = pointOn(arrow.curve, t) + 4.0 * normal +
                        Pixel(std::clamp(normal.real(), -0.5, 0.5) * size.real(),
                              std::clamp(normal.imag(), -0.5, 0.5) * size.imag());
         if (double cost = cover(center, size) + handicap; cost < least) {
@@ -156,7 +158,7 @@ private:
           arrow.label = center;
         }
       }
-    return cover(arrow.label, size, Text) < Text;
+    return cover(arrow.label, size, Text);
   }
 
   Drawing &drawing;
@@ -217,24 +219,27 @@ static std::vector<Pixel> placesOfStates(const Drawing &drawing, StateId error) 
 }
 
 Drawing drawingOf(const Lts &lts, ArrayRef<std::string> names) {
-  constexpr double SlideWidth = 1280, SlideHeight = 720, LeastFont = 6, Step = 1.15;
+  constexpr double SlideWidth = 1100, SlideHeight = 620, LeastFont = 6, Step = 1.15;
   Drawing drawing = unplacedDrawing(lts, names);
   std::vector<Pixel> places = placesOfStates(drawing, lts.stateCount());
   double across = 0, down = 2 * Drawing::NodeHeight;
   for (const Drawing::Arrow &arrow : drawing.arrows)
     across = std::max(across, (drawing.nodes[arrow.from].width + drawing.nodes[arrow.to].width) / 2);
-  across = std::max(across + 36, places.size() > 10 ? down * 1.6 : down);
+  Extent extent(places);
+  across = std::max(across + 36, down * 1.5 * extent.height() / (extent.width() + 1));
   // Until all labels have room the drawing grows, and when it fills a slide the labels shrink.
-  Extent extent;
   for (bool isDone = false; !isDone;) {
     for (auto [node, place] : zip(drawing.nodes, places))
       node.center = {place.real() * across, place.imag() * down};
     ArrowRouter router(drawing);
-    isDone = router.placeLabels(drawing.labelFont < LeastFont || places.size() == 1);
+    double share = std::max(router.extent().width() / SlideWidth, router.extent().height() / SlideHeight);
+    bool isLast = drawing.labelFont < LeastFont || places.size() == 1;
+    double limit = share < 0.6 ? 4 * ArrowRouter::Line : ArrowRouter::Text;
+    isDone = router.placeLabels(isLast ? HUGE_VAL : limit);
     extent = router.extent();
-    if (extent.width() < SlideWidth && extent.height() < SlideHeight) {
+    if (share < 1) {
       across *= Step;
-      down *= Step;
+      down = std::min(across, down * Step * (extent.width() > 2 * extent.height() ? Step : 1));
     } else if (!isDone) {
       drawing.labelFont /= Step * Step;
     }
@@ -285,8 +290,8 @@ static void writeSvgNode(const Drawing::Node &node, const Lts &lts, StateId stat
   bool isError = state == lts.stateCount(), isBad = isError || lts.isDeadlock(state);
   if (lts.mayRest(state))
     box(3, "none", SvgLine, lts.isIdle(state));
-  StringRef fill = state == Lts::initial() ? "#fff0b8" : "#dce9fa";
-  box(0, isBad ? "#fde7e6" : fill, isBad ? SvgBad : SvgInk, isBad && !isError);
+  StringRef fill = state == Lts::initial() ? "#ffd84d" : "#a9cbf5";
+  box(0, isBad ? "#ffc4c0" : fill, isBad ? SvgBad : SvgInk, isBad && !isError);
   writeSvgText(node.text, node.center, Drawing::NodeFont, isBad ? SvgBad : SvgInk, os);
 }
 

@@ -69,7 +69,7 @@ static void turnAcross(Places &places) {
 static void meander(Places &places) {
   Extent extent(places);
   double pitch = 2 * extent.height() + 1.5, bend = std::numbers::pi * pitch / 2;
-  double rows = std::round(std::sqrt(extent.width() / pitch / 1.5));
+  double rows = std::round(std::sqrt(extent.width() / pitch));
   if (rows < 2)
     return;
   double period = (extent.width() + bend) / rows, straight = period - bend;

@@ -84,20 +84,17 @@ std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   return ProcessLowering(lowering, *process, arguments, lts.name()).writtenNames();
 }
 
-void nameLocations(ProgramSystem &system, const SystemModel &model, Lowering &lowering) {
-  auto rename = [&](Program &program, const LtsRef &lts) {
-    if (lts && lts->stateCount() == program.locations.size())
-      for (auto [location, name] : zip(program.locations, namesOfStates(*lts, lowering)))
-        location.name = name;
-  };
-  for (auto [leaf, program] : zip(model.leaves, system.components))
-    if (!leaf.component)
-      rename(program, lowerProcess(leaf, lowering));
-  if (!system.monitor)
-    return;
-  const ProcessModel *process = lowering.theModel().findProcess(system.monitor->program.name);
-  if (process && process->modifiers.property)
-    rename(system.monitor->program, lowering.process(*process, {}));
+std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
+                                          Lowering &lowering) {
+  const Program &program = programAt(system, number);
+  LtsRef lts;
+  if (number < model.leaves.size())
+    lts = model.leaves[number].component ? nullptr : lowerProcess(model.leaves[number], lowering);
+  else if (const ProcessModel *watcher = lowering.theModel().findProcess(program.name))
+    lts = lowering.process(*watcher, {});
+  if (!lts || lts->stateCount() != program.locations.size())
+    return {};
+  return namesOfStates(*lts, lowering);
 }
 
 bool isDeclaredProperty(const Lts &lts, const Model &model) {

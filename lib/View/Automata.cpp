@@ -168,7 +168,8 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
   return addDrawn(std::move(text), composed.lts, {});
 }
 
-std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix) {
+std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
+                                    ArrayRef<std::string> locals) {
   auto nameOf = [&](VariableId id) {
     StringRef name = system.variables[id].name;
     name.consume_front(prefix);
@@ -218,6 +219,8 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       for (const ProgramLocation &location : program.locations)
         json.value(utf8(location.name));
     });
+    if (!locals.empty())
+      json.attribute("locals", json::Array(locals));
     writeNumbers(json, "ends", ends);
     writeNumbers(json, "rejecting", rejecting);
     if (!idle.empty())

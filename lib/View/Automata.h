@@ -36,7 +36,8 @@ public:
   std::optional<size_t> addNamed(const Lts &lts);
   std::optional<size_t> add(const ComposedStates &composed, const Network &network);
   /// A program of a system, or its monitor; `prefix` is left out in front of names of variables.
-  std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix);
+  std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix,
+                            llvm::ArrayRef<std::string> locals = {});
 
   void write(llvm::json::OStream &json) const;
   size_t size() const { return texts.size(); }

@@ -21,12 +21,8 @@ std::optional<Runs::Stage> Runs::dataStage(const CheckResult &result, bool isWat
   if (!system || (isWatched && !system->monitor))
     return std::nullopt;
   Stage stage;
-  for (const Program &component : system->components)
-    stage.parts.push_back({component.name, systems.theAutomata().add(component, *system, component.name + "."), false});
-  if (isWatched) {
-    const Program &monitor = system->monitor->program;
-    stage.parts.push_back({monitor.name, systems.theAutomata().add(monitor, *system, ""), true});
-  }
+  for (size_t i = 0, count = system->components.size(); i < count + (isWatched ? 1 : 0); ++i)
+    stage.parts.push_back({programAt(*system, i).name, systems.add(*system, i, result.system), i == count});
   stage.stepping = [this, copy = *system] { return steppingOf(copy, systems.theLowering().theBudget()); };
   stage.animation = isWatched ? animateWatched(std::move(*system)) : animate(std::move(*system));
   return stage;

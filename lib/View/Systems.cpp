@@ -31,8 +31,6 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
   if (!data || prefersLabels(*data, lowering))
     return std::nullopt;
   std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
-  if (system && property.empty())
-    nameLocations(*system, *data, lowering);
   if (!system || property.empty())
     return system;
   system->reading = options.check.reading;
@@ -47,7 +45,6 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
     return std::nullopt;
   if (!addMonitor(*system, *data, property, bound, lowering))
     return std::nullopt;
-  nameLocations(*system, *data, lowering);
   return system;
 }
 
@@ -63,6 +60,12 @@ std::optional<size_t> Systems::add(const Lts &lts) {
           parts ? composedStates(lts, *parts, options.maxStates, lowering.theBudget()) : std::nullopt)
     return automata.add(*composed, *parts);
   return automata.addNamed(lts);
+}
+
+std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, StringRef name) {
+  const Program &program = programAt(system, number);
+  return automata.add(program, system, number < system.components.size() ? program.name + "." : "",
+                      namesOfLocations(system, number, *model().findSystem(name), lowering));
 }
 
 std::string Systems::limitReason() {
@@ -187,7 +190,7 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         json.attribute("name", utf8(component.name));
         if (source.leaves[number].isProperty)
           json.attribute("property", true);
-        writePlace(place(automata.add(component, system, component.name + ".")), json);
+        writePlace(place(add(system, number, source.name)), json);
         writeAlphabet(component, *system.labels, json);
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
@@ -219,7 +222,7 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
         json.attribute("name", utf8(property));
         if (lts && isDeclaredProperty(*lts, model()))
           json.attribute("property", true);
-        writePlace(place(lts ? automata.addNamed(*lts) : automata.add(watched->monitor->program, *watched, "")), json);
+        writePlace(place(lts ? automata.addNamed(*lts) : add(*watched, watched->components.size(), name)), json);
         if (lts)
           writeLabels(json, "alphabet", lts->alphabet().labels(), *lts->alphabet().table());
         else

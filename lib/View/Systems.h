@@ -29,6 +29,8 @@ public:
 
   /// The automaton of a component; one that was composed says where its parts are in each state.
   std::optional<size_t> add(const Lts &lts);
+  /// That of programAt() in the system of this name.
+  std::optional<size_t> add(const ProgramSystem &system, size_t number, llvm::StringRef name);
 
   Automata &theAutomata() { return automata; }
   const Model &model() const { return lowering.theModel(); }

@@ -5,7 +5,7 @@ WORKDIR /source
 RUN ./dev --version && cmake --install build/release --prefix /opt/tenon --strip
 
 FROM debian:bookworm-slim
-RUN apt-get update && apt-get install -y --no-install-recommends graphviz libz3-4 && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends libz3-4 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/tenon /usr/local
 WORKDIR /models
 ENTRYPOINT ["tenon"]

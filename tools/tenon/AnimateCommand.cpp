@@ -477,9 +477,12 @@ static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(name); data && !prefersLabels(*data, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
-    if (system)
-      nameLocations(*system, *data, lowering);
-    return system ? animate(std::move(*system)) : nullptr;
+    if (!system)
+      return nullptr;
+    for (auto [number, program] : enumerate(system->components))
+      for (auto [location, local] : zip(program.locations, namesOfLocations(*system, number, *data, lowering)))
+        location.name = local;
+    return animate(std::move(*system));
   }
   std::optional<Network> network = lowering.networkNamed(name);
   return network ? animate(std::move(*network), &lowering) : nullptr;

@@ -18,8 +18,9 @@ namespace tenon {
 /// or its number if it lies within a sequence of actions. Empty for what was composed, minimized or imported.
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering);
 
-/// Gives these names to the locations of the processes in a system with data, and of a property that watches it.
-void nameLocations(ProgramSystem &system, const SystemModel &model, Lowering &lowering);
+/// The same for programAt() of a system with data. Empty for a component, whose locations have their names.
+std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
+                                          Lowering &lowering);
 
 /// Whether the LTS is an instance of a definition with the word `property`.
 bool isDeclaredProperty(const Lts &lts, const Model &model);

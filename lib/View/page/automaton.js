@@ -16,7 +16,8 @@ class Automaton {
     this.error = json.states;
     this.transitions = json.transitions;
     this.labels = json.labels;
-    this.names = json.names || json.locals || null;
+    this.names = json.locals || json.names || null;
+    this.runNames = json.names;
     this.partNames = json.part_locals;
     this.drawing = json.drawing;
     this.initial = json.initial || 0;
@@ -74,8 +75,8 @@ class Automaton {
   /** The number of a state that a run calls so; null if there is none. */
   numberOf(name) {
     if (name === "ERROR") return this.error;
-    if (this.names && !this.numbers) this.numbers = new Map(this.names.map((text, i) => [text, i]));
-    const number = this.numbers?.get(name) ?? Number(name);
+    this.numbers ??= new Map([this.names, this.runNames].flatMap((names) => (names || []).map((text, i) => [text, i])));
+    const number = this.numbers.get(name) ?? Number(name);
     if (Number.isInteger(number) && number < this.states) return number;
     return name === "END" && this.ends.size ? [...this.ends][0] : null;
   }

@@ -33,7 +33,7 @@ class ExplorerView {
     const isLarge = this.automaton.states > wholeLimit;
     this.results = make("ul", { class: "results", id: "state-results", role: "listbox", "aria-label": "States found" });
     this.search = make("input", { id: "state-search", type: "search", autocomplete: "off", spellcheck: "false",
-      placeholder: "State, action, deadlock, ERROR (press /)", "aria-controls": "state-results",
+      placeholder: "State, action, deadlock (press /)", "aria-controls": "state-results",
       input: () => this.showResults(), keydown: (event) => this.searchKey(event) });
     const option = (value, text, isOn) => make("option", { value, selected: isOn }, text);
     const choose = make("select", { id: "extent", "aria-label": "What is drawn", change: (event) => this.setExtent(event.target.value) },
@@ -173,6 +173,7 @@ class ExplorerView {
     const { automaton, state } = this;
     const touching = automaton.outgoing(state).concat(automaton.incoming(state)).map(({ from, to }) => `${from} ${to}`);
     this.view.mark("near", [], touching);
+    this.view.mark("next", [], touching.slice(0, automaton.outgoing(state).length));
     if (this.isWhole) this.view.showIfOutside(this.state);
     this.view.say(this.leftOut());
   }

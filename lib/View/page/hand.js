@@ -30,7 +30,7 @@ class HandView extends RunView {
   }
 
   panel() {
-    return make("div", { class: "hand-panel" }, this.choices, make("h3", {}, "Steps so far"), this.stepList());
+    return make("div", { class: "hand-panel" }, this.choices, make("h3", {}, "The run"), this.stepList());
   }
 
   toggle() {

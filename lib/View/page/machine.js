@@ -87,7 +87,7 @@ class TableMachine {
   }
 
   find(names, values) {
-    const wanted = this.automata.map((automaton, i) => this.stepping.texts.indexOf(automaton.nameOf(automaton.numberOf(names[i]))));
+    const wanted = this.automata.map((automaton, i) => this.stepping.texts.indexOf(automaton.runNames[automaton.numberOf(names[i])] ?? "ERROR"));
     const known = new Map([...this.valuesOf(0), ...values]);
     for (let state = 0; state < this.table.states; ++state)
       if (wanted.every((text, i) => this.columns[i][state] === text) &&

@@ -1,6 +1,6 @@
 // Drawings that leave the screen: as files and on paper. They are whole there, whatever part is in sight.
 
-const pictureStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "font-family", "font-size", "font-weight", "text-anchor"];
+const pictureStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "font-family", "font-size", "font-weight", "text-anchor", "vector-effect"];
 
 function wholeFrame(view) {
   const { x, y, width, height } = view.content.getBBox(), margin = 8;
@@ -9,18 +9,19 @@ function wholeFrame(view) {
 
 /** Programs for slides know neither the style sheet nor the order of painting, so styles become attributes and labels lose their halo. */
 function pictureOf(view) {
-  const look = view.svg.getAttribute("class") || "";
-  view.svg.setAttribute("class", "");
+  view.svg.classList.add("whole");
   const frame = wholeFrame(view), [x, y, width, height] = frame;
   const copy = view.content.cloneNode(true), originals = view.content.querySelectorAll("*");
   copy.querySelectorAll("*").forEach((element, i) => {
     if (element.matches("g, title")) return;
     const style = getComputedStyle(originals[i]);
     for (const name of pictureStyles) element.setAttribute(name, style.getPropertyValue(name));
+    if (element.matches("circle")) element.setAttribute("r", style.r);
     if (element.matches("text, tspan")) element.setAttribute("stroke", "none");
   });
-  view.svg.setAttribute("class", look);
-  const svg = draw("svg", { width, height, viewBox: frame.join(" ") },
+  view.svg.classList.remove("whole");
+  const scale = view.isMap ? view.scale : 1; // The dots and lines of a map are made for its size on the screen.
+  const svg = draw("svg", { width: width * scale, height: height * scale, viewBox: frame.join(" ") },
     draw("rect", { x, y, width, height, fill: getComputedStyle(view.element).backgroundColor }), [...copy.children]);
   return new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" });
 }
@@ -47,12 +48,16 @@ window.addEventListener("beforeprint", () => {
   const closed = [...document.querySelectorAll("details:is(.card, .names, .statement):not([open])")];
   for (const details of closed) details.open = true;
   for (const view of views) {
+    view.svg.classList.add("whole");
     const frame = wholeFrame(view);
     view.svg.setAttribute("viewBox", frame.join(" "));
     view.svg.style.setProperty("--whole", `${frame[2]}px`);
   }
   window.addEventListener("afterprint", () => {
     for (const details of closed) details.open = false;
-    for (const view of views) view.svg.removeAttribute("viewBox");
+    for (const view of views) {
+      view.svg.removeAttribute("viewBox");
+      view.svg.classList.remove("whole");
+    }
   }, { once: true });
 });

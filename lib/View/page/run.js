@@ -39,6 +39,7 @@ class RunView {
     if (!this.components.length && !page.isProgram)
       this.free.before(make("p", { class: "quiet" }, "The steps of this run cannot be laid out on single components."));
     this.goTo(this.at);
+    queueMicrotask(() => scrollWithin(this.list.parentElement, this.list.querySelector("[aria-current]")));
     return element;
   }
 
@@ -194,11 +195,14 @@ class ComponentCard {
     const isProperty = component.monitor || system?.components?.some(({ name, property }) => property && name === component.name);
     this.chip = make("span", { class: `chip ${isProperty ? "monitor" : ""}` });
     this.badge = make("span", { class: "state" });
+    // With room for the longest name, the drawing below does not jump from step to step.
+    const longest = (this.automaton?.names || []).reduce((most, name) => Math.max(most, name.length), 3);
+    this.badge.style.minWidth = `min(100%, ${"moved to ".length + longest}ch)`;
     this.parts = make("table", { class: "plain parts", "aria-label": `Parts of ${component.name}` });
     this.table = make("table", { class: "values" });
     this.view = this.automaton ? new GraphView(`Automaton of ${component.name}`) : null;
-    if (this.view) this.view.heights = [80, run.choices && run.components.length > 2 ? 220 : 300];
-    if (this.view) Object.assign(this.view, { margin: 6, leastScale: 0.5 });
+    if (this.view) this.view.heights = [80, run.choices && run.components.length > 2 ? 250 : 300];
+    if (this.view) Object.assign(this.view, { margin: 10, leastScale: 0.5 });
     this.element = make("article", { class: `part ${isProperty ? "monitor" : ""}`, "aria-label": component.name },
       make("header", {}, make("h3", { title: component.name }, breakable(shorten(component.name, 40))), isProperty ? make("span", { class: "quiet" }, "property") : null, this.badge),
       this.view ? this.view.element : make("p", { class: "quiet" }, "Its automaton is not in the page."),
@@ -256,7 +260,10 @@ class ComponentCard {
     this.rankdir = best.rankdir;
     // Other neighborhoods will need other sizes; what is too large for any box shall not take the place of the others.
     const isPart = this.automaton.states > wholeBox || best.scale < this.view.leastScale;
-    this.element.style.setProperty("--width", `${isPart ? partWidth : Math.ceil(best.box)}px`);
+    const width = isPart ? partWidth : best.box, gap = 12, half = room / 2 - gap;
+    // To be seen side by side matters more than size, and among many more than to be seen whole.
+    const most = this.run.cards.length > 6 ? room / 3 - gap : (best.scale * half) / width >= leastScale ? half : room;
+    this.element.style.setProperty("--width", `${Math.ceil(Math.min(width, most))}px`);
   }
 
   async drawAt(state, name) {

@@ -140,6 +140,12 @@ class Tab {
     await this.send("Input.dispatchKeyEvent", { type: "keyUp", ...event });
   }
 
+  async click(selector) {
+    const { x, y, width, height } = await this.evaluate(`document.querySelector(${JSON.stringify(selector)}).getBoundingClientRect().toJSON()`);
+    for (const type of ["mousePressed", "mouseReleased"])
+      await this.send("Input.dispatchMouseEvent", { type, x: x + width / 2, y: y + height / 2, button: "left", clickCount: 1 });
+  }
+
   async type(text) {
     for (const letter of text) await this.press(letter);
   }
