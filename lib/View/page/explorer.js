@@ -200,7 +200,7 @@ class ExplorerView {
       make("h3", {}, "State ", make("code", { id: "current-state" }, shorten(automaton.nameOf(state), 60))),
       remarks.length ? make("p", { class: "remarks" }, remarks.join(" · ")) : null,
       parts.length ? make("details", { open: parts.length <= 12 }, make("summary", {}, "Components here"),
-        make("table", { class: "plain" }, parts.map((part) => make("tr", {}, make("th", { scope: "row" }, part.name), make("td", {}, part.state))))) : null,
+        make("table", { class: "plain" }, parts.map((part) => make("tr", {}, make("th", { scope: "row" }, breakable(part.name)), make("td", {}, part.state))))) : null,
       make("h4", {}, outgoing.length ? `Possible: ${count(outgoing.length, "transition")}` : "Nothing is possible"),
       this.moveList(outgoing, "to"),
       this.wayPanel(),

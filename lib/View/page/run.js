@@ -202,7 +202,7 @@ class ComponentCard {
     this.table = make("table", { class: "values" });
     this.view = this.automaton ? new GraphView(`Automaton of ${component.name}`) : null;
     if (this.view) this.view.heights = [80, run.choices && run.components.length > 2 ? 250 : 300];
-    if (this.view) Object.assign(this.view, { margin: 10, leastScale: 0.5 });
+    if (this.view) this.view.margin = 10;
     this.element = make("article", { class: `part ${isProperty ? "monitor" : ""}`, "aria-label": component.name },
       make("header", {}, make("h3", { title: component.name }, breakable(shorten(component.name, 40))), isProperty ? make("span", { class: "quiet" }, "property") : null, this.badge),
       this.view ? this.view.element : make("p", { class: "quiet" }, "Its automaton is not in the page."),
@@ -259,10 +259,10 @@ class ComponentCard {
     const best = shapes.filter(isReadable).sort((a, b) => a.box / a.scale ** 2 - b.box / b.scale ** 2)[0] ?? shapes.sort((a, b) => b.scale - a.scale)[0];
     this.rankdir = best.rankdir;
     // Other neighborhoods will need other sizes; what is too large for any box shall not take the place of the others.
-    const isPart = this.automaton.states > wholeBox || best.scale < this.view.leastScale;
+    const isPart = this.automaton.states > wholeBox || best.scale < leastScale;
     const width = isPart ? partWidth : best.box, gap = 12, half = room / 2 - gap;
     // To be seen side by side matters more than size, and among many more than to be seen whole.
-    const most = this.run.cards.length > 6 ? room / 3 - gap : (best.scale * half) / width >= leastScale ? half : room;
+    const most = this.run.cards.length > 6 ? room / 3 - gap : (best.scale * (half - margins - frame)) / (width - margins - frame) >= leastScale ? half : room;
     this.element.style.setProperty("--width", `${Math.ceil(Math.min(width, most))}px`);
   }
 
