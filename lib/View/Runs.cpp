@@ -2,6 +2,8 @@
 
 #include "Runs.h"
 
+#include "Stepping.h"
+
 #include "tenon/Emit/Report.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -19,12 +21,9 @@ std::optional<Runs::Stage> Runs::dataStage(const CheckResult &result, bool isWat
   if (!system || (isWatched && !system->monitor))
     return std::nullopt;
   Stage stage;
-  for (const Program &component : system->components)
-    stage.parts.push_back({component.name, systems.theAutomata().add(component, *system, component.name + "."), false});
-  if (isWatched) {
-    const Program &monitor = system->monitor->program;
-    stage.parts.push_back({monitor.name, systems.theAutomata().add(monitor, *system, ""), true});
-  }
+  for (size_t i = 0, count = system->components.size(); i < count + (isWatched ? 1 : 0); ++i)
+    stage.parts.push_back({programAt(*system, i).name, systems.add(*system, i, result.system), i == count});
+  stage.stepping = [this, copy = *system] { return steppingOf(copy, systems.theLowering().theBudget()); };
   stage.animation = isWatched ? animateWatched(std::move(*system)) : animate(std::move(*system));
   return stage;
 }
@@ -36,6 +35,7 @@ Runs::Stage Runs::stageOf(Network network, StringRef property) {
     std::optional<size_t> automaton = isSmall ? systems.add(*component.lts) : std::nullopt;
     stage.parts.push_back({component.name, automaton, !property.empty() && component.name == property});
   }
+  stage.stepping = [network] { return steppingOf(network); };
   stage.animation = animate(std::move(network));
   return stage;
 }
@@ -177,6 +177,7 @@ bool Runs::writeOn(Stage &stage, const CheckResult &result, const Counterexample
           json.attribute("monitor", true);
       });
   });
+  json.attribute("stepping", stage.stepping());
   json.attributeArray("states", [&] {
     for (size_t count : position)
       json.array([&] {

@@ -2,7 +2,10 @@
 
 #include "Systems.h"
 
+#include "Stepping.h"
+
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -56,7 +59,13 @@ std::optional<size_t> Systems::add(const Lts &lts) {
   if (std::optional<ComposedStates> composed =
           parts ? composedStates(lts, *parts, options.maxStates, lowering.theBudget()) : std::nullopt)
     return automata.add(*composed, *parts);
-  return automata.add(lts);
+  return automata.addNamed(lts);
+}
+
+std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, StringRef name) {
+  const Program &program = programAt(system, number);
+  return automata.add(program, system, number < system.components.size() ? program.name + "." : "",
+                      namesOfLocations(system, number, *model().findSystem(name), lowering));
 }
 
 std::string Systems::limitReason() {
@@ -85,7 +94,7 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
   if (lts->stateCount() > options.maxStates)
     return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states; --max-states allows " +
                               std::to_string(options.maxStates)};
-  return place(automata.add(*lts));
+  return place(automata.addNamed(*lts));
 }
 
 /// What a definition's modifiers make of it is no product any more.
@@ -142,6 +151,8 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
           hidden.insert(label);
       json.object([&] {
         json.attribute("name", utf8(component.name));
+        if (isDeclaredProperty(*component.lts, model()))
+          json.attribute("property", true);
         if (component.lts->stateCount() <= options.maxStates)
           writePlace(place(add(*component.lts)), json);
         else
@@ -172,12 +183,14 @@ static void writeAlphabet(const Program &program, const LabelTable &labels, json
     writeLabels(json, "writes", std::vector<LabelId>(writes.begin(), writes.end()), labels);
 }
 
-void Systems::writeProgram(const ProgramSystem &system, json::OStream &json) {
+void Systems::writeProgram(const ProgramSystem &system, const SystemModel &source, json::OStream &json) {
   json.attributeArray("components", [&] {
     for (auto [number, component] : enumerate(system.components))
       json.object([&, number = number, &component = component] {
         json.attribute("name", utf8(component.name));
-        writePlace(place(automata.add(component, system, component.name + ".")), json);
+        if (source.leaves[number].isProperty)
+          json.attribute("property", true);
+        writePlace(place(add(system, number, source.name)), json);
         writeAlphabet(component, *system.labels, json);
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
@@ -207,7 +220,9 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
         continue;
       json.object([&] {
         json.attribute("name", utf8(property));
-        writePlace(place(lts ? automata.add(*lts) : automata.add(watched->monitor->program, *watched, "")), json);
+        if (lts && isDeclaredProperty(*lts, model()))
+          json.attribute("property", true);
+        writePlace(place(lts ? automata.addNamed(*lts) : add(*watched, watched->components.size(), name)), json);
         if (lts)
           writeLabels(json, "alphabet", lts->alphabet().labels(), *lts->alphabet().table());
         else
@@ -223,9 +238,11 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     std::optional<ProgramSystem> data = program(name);
     std::optional<Network> parts = network(name);
     if (data) {
-      writeProgram(*data, json);
+      writeProgram(*data, *model().findSystem(name), json);
+      json.attribute("stepping", steppingOf(*data, lowering.theBudget()));
     } else if (parts) {
       writeNetwork(*parts, json);
+      json.attribute("stepping", steppingOf(*parts));
     } else {
       json.attribute("reason", limitReason());
       return;

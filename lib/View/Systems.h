@@ -29,6 +29,8 @@ public:
 
   /// The automaton of a component; one that was composed says where its parts are in each state.
   std::optional<size_t> add(const Lts &lts);
+  /// That of programAt() in the system of this name.
+  std::optional<size_t> add(const ProgramSystem &system, size_t number, llvm::StringRef name);
 
   Automata &theAutomata() { return automata; }
   const Model &model() const { return lowering.theModel(); }
@@ -43,7 +45,7 @@ private:
   void writeDefinition(const DefinitionRef &definition, llvm::json::OStream &json);
   void writeSystem(llvm::StringRef name, llvm::json::OStream &json);
   void writeNetwork(const Network &network, llvm::json::OStream &json);
-  void writeProgram(const ProgramSystem &system, llvm::json::OStream &json);
+  void writeProgram(const ProgramSystem &system, const SystemModel &source, llvm::json::OStream &json);
   void writeMonitors(llvm::StringRef name, const Network *network, llvm::json::OStream &json);
   static void writePlace(const Place &place, llvm::json::OStream &json);
   Place place(const DefinitionRef &definition);
