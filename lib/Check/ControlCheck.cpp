@@ -5,6 +5,7 @@
 #include "Stopwatch.h"
 
 #include "tenon/Check/Checker.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Lts/Formats.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -14,18 +15,25 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The local processes that the parts of the plant are in; none unless all have names.
-static std::vector<StringRef> localsOfPlant(ArrayRef<StateId> states, const Network &plant, const Lowering &lowering) {
-  std::vector<StringRef> locals;
-  for (auto [state, component] : zip(states, plant.components)) {
-    if (component.lts->stateCount() == 1)
-      continue;
-    ArrayRef<std::string> names = lowering.stateNames(*component.lts);
-    if (names.empty() || names[state].empty())
-      return {};
-    locals.emplace_back(names[state]);
-  }
-  return locals;
+/// Gives the local processes that the parts of the plant are in, as in `LEVEL_3`; none unless all have names.
+static auto localsOfPlant(const Network &plant, Lowering &lowering) {
+  constexpr StateId MaxNamedStates = 10'000;
+  std::vector<std::vector<std::string>> names;
+  for (const Component &component : plant.components)
+    names.push_back(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, lowering)
+                                                                  : std::vector<std::string>());
+  return [&plant, names](ArrayRef<StateId> states) {
+    std::vector<std::string> locals;
+    for (auto [state, component, own] : zip(states, plant.components, names)) {
+      if (component.lts->stateCount() == 1)
+        continue;
+      if (own.empty() || isDigit(own[state].front()) || own[state] == "STOP" || own[state] == "END")
+        return std::vector<std::string>();
+      std::erase(locals.emplace_back(own[state]), ']');
+      std::ranges::replace(locals.back(), '[', '_');
+    }
+    return locals;
+  };
 }
 
 static void reportController(const ControlTask &task, Lowering &lowering, uint64_t maxWrittenStates,
@@ -44,8 +52,9 @@ static void reportController(const ControlTask &task, Lowering &lowering, uint64
   if (lts.stateCount() > maxWrittenStates)
     return;
   std::vector<std::string> names;
+  auto localsIn = localsOfPlant(task.problem.plant, lowering);
   for (const std::vector<StateId> &states : solution.plantStates)
-    if (names.emplace_back(join(localsOfPlant(states, task.problem.plant, lowering), "_")).size() > MaxNameLength)
+    if (names.emplace_back(join(localsIn(states), "_")).size() > MaxNameLength)
       names.back().clear();
   raw_string_ostream os(report.automaton->source);
   os.SetBuffered();
@@ -106,20 +115,21 @@ private:
 
 } // namespace
 
-static void reportPlay(const ControlTask &task, const Lowering &lowering, ControlReport &report, CheckResult &result) {
+static void reportPlay(const ControlTask &task, Lowering &lowering, ControlReport &report, CheckResult &result) {
   constexpr size_t MaxPositions = 10'000;
   static constexpr const char *Turns[] = {"environment", "controller", "blocked", "error"};
   const ControlProblem &problem = task.problem;
   const LosingPlay &play = *task.solution->play;
   result.reason = "there is no controller";
   result.tree = PlayUnfolder(play, problem).from(0);
+  auto localsIn = localsOfPlant(problem.plant, lowering);
   report.positionCount = play.positions.size();
   for (const LosingPlay::Position &position : ArrayRef(play.positions).take_front(MaxPositions)) {
     ControlReport::Position &shown = report.play.emplace_back();
     shown.turn = position.moves.empty() && position.turn != LosingPlay::Turn::Error
                      ? "deadlock"
                      : Turns[static_cast<size_t>(position.turn)];
-    shown.state = join(localsOfPlant(position.plantState, problem.plant, lowering), ", ");
+    shown.state = join(localsIn(position.plantState), ", ");
     for (const LosingPlay::Move &move : position.moves)
       shown.moves.emplace_back(problem.plant.table->text(move.label), move.target);
   }

@@ -34,11 +34,6 @@ template <typename Search> static bool isConclusive(const Search &search) {
   return search.limit == Budget::Limit::None && !search.reachesError;
 }
 
-/// Why a step that only the budget can stop has failed. Only a limit on memory can have gone away since.
-static Budget::Limit limitMet(const Budget &budget) {
-  return budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
-}
-
 /// Chooses among the methods. `search` takes one and a limit of states, and fails with the reason if it does not apply.
 template <typename Search>
 static LivenessAnswer<Search> decideBy(const Network &network, const SafetyEngine &engine, bool mayGiveUp,
@@ -176,7 +171,7 @@ static ProgressSearch projectedProgress(const Network &network, ArrayRef<Progres
       if (std::optional<Lasso> run = projection->lift(small.sets.front().run))
         listViolation(result, {std::move(*run), small.sets.front().actions}, part.labels, network, requirement, budget);
       else
-        result.limit = limitMet(budget);
+        result.limit = budget.causeOfFailure();
     }
   }
   return result;
@@ -289,7 +284,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
                                   good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
     std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt;
     if (!notices)
-      return AcceptanceSearch{{}, false, limitMet(budget), result.statistics};
+      return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
     if (*notices)
       return createStringError(NoticesOthers);
     std::optional<ProjectedNetwork> projection;
@@ -302,7 +297,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
     result.reachesError = part.reachesError;
     if (goesOnAfter(result, part) && part.found) {
       result.found = projection ? projection->lift(*part.found) : part.found;
-      result.limit = result.found ? Budget::Limit::None : limitMet(budget);
+      result.limit = result.found ? Budget::Limit::None : budget.causeOfFailure();
     }
     if (result.found || !isConclusive(result))
       break;
@@ -333,7 +328,7 @@ LivenessAnswer<AcceptanceSearch> decideFormula(const Network &network, const For
   else
     violations = violationsOf(question.formula, question, occurring, budget);
   if (!monitor && !violations)
-    return {{{}, false, limitMet(budget), {}}};
+    return {{{}, false, budget.causeOfFailure(), {}}};
   if (monitor ? !monitor->hasError() : violations->isEmpty())
     return {};
   auto answer = decideBy<AcceptanceSearch>(

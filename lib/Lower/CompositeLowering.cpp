@@ -224,7 +224,6 @@ bool CompositeLowering::instantiateReference(const CompositeBodyModel &body, con
 void CompositeLowering::replace(Component &machine, Lts lts) {
   LtsRef old = std::exchange(machine.lts, std::make_shared<const Lts>(std::move(lts)));
   lowering.rememberParts(machine.lts, lowering.partsOf(*old));
-  lowering.rememberNames(machine.lts, lowering.stateNames(*old));
 }
 
 void CompositeLowering::prefix(Unit &unit, StringRef label) {

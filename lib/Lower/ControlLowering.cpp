@@ -284,16 +284,6 @@ std::optional<Network> Lowering::controlledNetwork(const CompositeModel &composi
   return std::nullopt;
 }
 
-ArrayRef<std::string> Lowering::stateNames(const Lts &lts) const {
-  auto found = namesOf.find(&lts);
-  return found == namesOf.end() ? ArrayRef<std::string>() : ArrayRef(found->second.second);
-}
-
-void Lowering::rememberNames(const LtsRef &lts, std::vector<std::string> names) {
-  if (lts && names.size() == lts->stateCount())
-    namesOf[lts.get()] = {lts, std::move(names)};
-}
-
 void Lowering::warnOfDeferred() {
   auto warn = [&](const auto &definitions) {
     for (const auto &definition : definitions)

@@ -476,36 +476,6 @@ void ProcessLowering::warnOfUndefined() {
     }
 }
 
-/// The builder has renumbered the states, so they are found again by following the edges.
-std::vector<std::string> ProcessLowering::localNames(const Lts &lts) {
-  std::vector<std::string> written, names(lts.stateCount());
-  for (const Block &block : blocks) {
-    Environment env = parameters;
-    written.resize(block.base);
-    evaluator.forEachIndex(block.local->indices, env, [&](ArrayRef<Value> values) {
-      SmallString<64> text(block.local->name.text);
-      appendIndices(values, labels, text);
-      std::replace(text.begin(), text.end(), '.', '_');
-      written.emplace_back(text);
-      return true;
-    });
-  }
-  DenseMap<std::pair<StateId, LabelId>, StateId> targets;
-  for (const Edge &edge : edges)
-    targets[{edge.from, edge.label}] = resolved(edge.to);
-  std::vector<StateId> origins(lts.stateCount(), ErrorState);
-  origins.front() = resolved(0);
-  for (StateId s = 0; s < lts.stateCount(); ++s) {
-    if (origins[s] < written.size())
-      names[s] = written[origins[s]];
-    for (const Transition &t : lts.successors(s))
-      if (auto edge = targets.find({origins[s], lts.alphabet().label(t.action)});
-          edge != targets.end() && t.target != ErrorState && lts.successors(s, t.action).size() == 1)
-        origins[t.target] = edge->second;
-  }
-  return names;
-}
-
 LtsRef ProcessLowering::build() {
   warnOfUndefined();
   // The builder's list grows while this one is still there.
@@ -519,11 +489,7 @@ LtsRef ProcessLowering::build() {
       builder.setIdle(resolved(s));
   for (const Edge &edge : edges)
     builder.add(edge.from, edge.label, resolved(edge.to));
-  constexpr StateId MaxNamedStates = 10'000;
-  bool wantsNames = !lowering.theModel().specs.empty() && states <= MaxNamedStates && !process.modifiers.minimal &&
-                    !process.modifiers.deterministic;
-  if (!wantsNames)
-    edges = {};
+  edges = {};
   for (const Block &block : blocks)
     if (block.local->accepting && block.local->indices.empty() && resolved(block.base) != ErrorState) {
       LabelId accept = lowering.theModel().labels->intern(("@" + block.local->name.text).str());
@@ -544,11 +510,7 @@ LtsRef ProcessLowering::build() {
     start = builder.addState();
     builder.add(start, LabelTable::Tau, ErrorState);
   }
-  Lts lts = builder.build(name, LtsBuilder::Keep::Reachable, start);
-  std::vector<std::string> names = wantsNames ? localNames(lts) : std::vector<std::string>();
-  LtsRef finished = finish(std::move(lts));
-  lowering.rememberNames(finished, std::move(names));
-  return finished;
+  return finish(builder.build(name, LtsBuilder::Keep::Reachable, start));
 }
 
 LtsRef ProcessLowering::finish(Lts lts) {

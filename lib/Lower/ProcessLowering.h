@@ -68,7 +68,6 @@ private:
   bool resolveAliases();
   void reportCircle(llvm::ArrayRef<StateId> chain);
   LtsRef build();
-  std::vector<std::string> localNames(const Lts &lts);
   LtsRef finish(Lts lts);
   bool checkDeterministic(const Lts &lts);
   StateId newState() { return states++; }

@@ -81,9 +81,6 @@ public:
   llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
   /// From now on a controller that does not exist is no error but a limit(), so that what needs it is unknown.
   void tolerateMissingControllers() { toleratesMissing = true; }
-  /// The local process of each state, `LEVEL_3`, or an empty text. Known for small processes of models with a spec.
-  llvm::ArrayRef<std::string> stateNames(const Lts &lts) const;
-  void rememberNames(const LtsRef &lts, std::vector<std::string> names);
   /// Reports errors that Sema kept back, once; whether there are any.
   bool reportDeferred(const std::vector<Diagnostic> &deferred);
   /// In a model with a spec, reports those that nothing has needed as warnings.
@@ -185,7 +182,6 @@ private:
   llvm::DenseSet<const char *> slipsReported; ///< Places in the source.
   llvm::StringMap<LtsRef> processCache, compositeCache, componentCache;
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
-  llvm::DenseMap<const Lts *, std::pair<LtsRef, std::vector<std::string>>> namesOf;
   std::vector<std::shared_ptr<ControlTask>> tasks;
   llvm::StringSet<> tasksInProgress;
   llvm::StringMap<FlatSystem> flatCache;

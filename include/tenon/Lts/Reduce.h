@@ -2,7 +2,7 @@
 //
 // The search for ERROR and deadlock with less than the reachable product: partial-order reduction leaves out
 // interleavings, symmetry reduction leaves out states that differ only in the names of replicated components. What both
-// do, and why nothing is missed, is told in docs/engine.md.
+// do, and why nothing is missed, is told in lib/Lts/PartialOrder.h and Symmetry.h.
 //
 //===----------------------------------------------------------------------===//
 
