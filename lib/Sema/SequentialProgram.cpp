@@ -16,14 +16,43 @@ std::optional<FunctionId> Program::findFunction(llvm::StringRef name) const {
   return std::nullopt;
 }
 
-int64_t Program::normalize(ScalarType type, int64_t value) {
-  if (type.width == 0 || type.width == 1)
-    return value != 0;
-  if (type.width >= 64)
-    return value;
-  unsigned unused = 64U - type.width;
-  uint64_t high = static_cast<uint64_t>(value) << unused;
-  return type.isSigned ? static_cast<int64_t>(high) >> unused : static_cast<int64_t>(high >> unused);
+TypeId Program::innermost(TypeId type) const {
+  while (types[type].kind == ObjectType::Kind::Array)
+    type = types[type].element;
+  return type;
+}
+
+static const ObjectType::Member &memberAt(const ObjectType &type, int64_t cell) {
+  return *std::prev(llvm::partition_point(type.members, [&](const auto &member) { return member.cell <= cell; }));
+}
+
+ScalarType Program::cellType(TypeId type, int64_t cell) const {
+  const ObjectType &inner = types[innermost(type)];
+  if (inner.kind != ObjectType::Kind::Struct)
+    return inner.scalar;
+  cell %= inner.cells;
+  const ObjectType::Member &member = memberAt(inner, cell);
+  cell -= member.cell;
+  return cell < types[member.type].cells ? cellType(member.type, cell) : ScalarType::truth();
+}
+
+std::string Program::cellName(const Variable &variable, int64_t cell) const {
+  std::string name = variable.name;
+  for (TypeId id = variable.layout; id != None && types[id].kind != ObjectType::Kind::Scalar;) {
+    if (types[id].kind == ObjectType::Kind::Struct) {
+      const ObjectType::Member &member = memberAt(types[id], cell);
+      name += "." + member.name;
+      cell -= member.cell;
+      id = member.type;
+      continue;
+    }
+    id = types[id].element;
+    // Where the length of a row is not constant, elements are counted from the first row.
+    int64_t step = types[id].cells;
+    name += "[" + std::to_string(step ? cell / step : 0) + "]";
+    cell = step ? cell % step : cell;
+  }
+  return name;
 }
 
 bool Program::isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const {

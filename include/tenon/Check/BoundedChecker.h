@@ -25,6 +25,7 @@ struct BoundedOptions {
   unsigned bound = 5;
   bool checkBounds = false;
   bool certify = false;
+  bool checkUndefined = true;
 };
 
 /// Whether some execution fails. Holds: none does, and none is cut off by the bound. Violated: with the inputs nearest
@@ -38,6 +39,9 @@ CheckResult checkBounded(const seq::Program &program, const llvm::SourceMgr &sou
 Counterexample describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
                            const seq::RunOptions &options, const seq::Substitution &mutants,
                            std::vector<Valuation> named, seq::Outcome &outcome);
+
+/// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
+std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// After Satisfiable: for each input, what the execution of the model takes, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);

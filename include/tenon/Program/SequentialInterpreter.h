@@ -4,7 +4,8 @@
 // them, and to refute candidates of a repair before a solver sees them. It shares nothing with the program formula
 // except the program.
 //
-// The body of a loop is entered at most `bound` times; an execution that would go on is no evidence of anything.
+// The body of a loop is entered at most `bound` times, and a function calls itself at most so deep; an execution
+// that would go on is no evidence of anything.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,6 +16,7 @@
 
 #include "llvm/ADT/DynamicAPInt.h"
 
+#include <functional>
 #include <memory>
 
 namespace tenon::seq {
@@ -25,28 +27,41 @@ using Number = llvm::DynamicAPInt;
 /// array takes one for each element. Values need not be normal for their type.
 using InputValues = std::vector<std::vector<Number>>;
 
+constexpr unsigned NoBound = ~0U;
+
 struct RunOptions {
   unsigned bound = 5;
   bool checkBounds = false;       ///< An access outside an array ends the run. Otherwise it reads 0, or writes nothing.
   uint64_t maxSteps = 10'000'000; ///< Evaluations of nodes.
+  bool checkUndefined = false;    ///< All undefined behavior ends the run, that of `checkBounds` too.
+  LoopRounds rounds = LoopRounds();
+  /// The standard input of a test. Without it, what the program reads is among its InputValues.
+  std::optional<llvm::StringRef> input = std::nullopt;
+  /// With `input`, this is given each character of the standard output; false ends the run.
+  std::function<bool(char)> output = nullptr;
 };
 
 struct Outcome {
   enum class Kind : uint8_t {
     Finished,
     AssertionFailed, ///< `statement`
-    OutOfBounds,     ///< `expr`: an Element or an Assign
+    OutOfBounds,     ///< `expr` reaches no cell of a living object.
+    Undefined,       ///< `expr` has some other undefined behavior.
+    WrongOutput,
     AssumptionFailed,
-    BoundReached, ///< `statement`: the loop
-    StepsExhausted,
+    BoundReached,   ///< `statement` is the loop, or else `expr` the recursive call.
+    StepsExhausted, ///< Or the room for calls or objects is.
   };
   Kind kind = Kind::Finished;
   StmtId statement = None;
   ExprId expr = None;
-  bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::OutOfBounds; }
+  /// What is undefined, as in "division by 0", and with which values, as in "7 / 0".
+  std::string what, detail;
+  bool isUndefined() const { return kind == Kind::OutOfBounds || kind == Kind::Undefined; }
+  bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
 };
 
-/// Told what a run does, in order. Numbers of elements are 0 for scalars.
+/// Told what a run does, in order. Numbers of elements are 0 for scalars; the variable of the heap is None.
 class RunObserver {
 public:
   virtual ~RunObserver() = default;
@@ -69,11 +84,11 @@ public:
   Interpreter &operator=(const Interpreter &) = delete;
 
   /// Runs the entry function. `mutants`: sites that are replaced; `unknowns`: the values of Op::Unknown, by number.
-  /// Linear in the steps made and, once for a run, in the number of variables and array elements.
+  /// Linear in the steps made and, once for a run, in the number of variables and initial values.
   Outcome run(const InputValues &inputs, const RunOptions &options, const Substitution &mutants = Substitution(),
               llvm::ArrayRef<Number> unknowns = {}, RunObserver *observer = nullptr);
 
-  /// The value of a variable's element after the last run.
+  /// The value of a global variable's cell after the last run.
   Number valueOf(VarId variable, uint64_t element = 0) const;
 
 private:

@@ -3,7 +3,7 @@
 // A sequential program as a set of constraints: calls are put in place, the body of each loop is entered at most
 // `bound` times, and every value that a unit computes has a name of its own (Clarke, Kroening and Lerda, "A tool for
 // checking ANSI-C programs", 2004; Frenkel, Grumberg, Rothenberg and Sheinvald, "Automated program repair using formal
-// verification techniques", 2022, section 2.4). Arrays are one value for each element, so all terms are of machine
+// verification techniques", 2022, section 2.4). Reads of memory are resolved here, so all terms are of machine
 // words (or mathematical integers) and truth values.
 //
 // The formula is
@@ -37,10 +37,10 @@ struct UnwindOptions {
   /// Units whose values have names; none: of no unit. A value without a name is put in its place and simplified there.
   /// Loops whose condition has a name are always unwound to the bound.
   std::function<bool(UnitId)> isNamed;
-  /// Replacements of a site with calls, assignments or inputs that are not below the site itself, or without some that
-  /// are. Each has a variable in `choices`, which must be true exactly if the site is replaced so. Others need not be
-  /// known here.
-  std::vector<std::pair<ExprId, ExprId>> alternatives;
+  bool checkUndefined = false; ///< All undefined behavior is an error, that of `checkBounds` too.
+  LoopRounds rounds;
+  /// Loops go on beyond the bound while constants decide that they do. If one seems not to end, the limit is States.
+  bool followsConstants = false;
   /// The formula ends after so many statements and changes of variables, and then says so.
   uint64_t maxSteps = 50'000'000;
 };
@@ -53,6 +53,7 @@ struct Definition {
     Right,   ///< That the right side of `root` (&& or ||) is evaluated.
     Branch1, ///< That the first branch of `root` (?:) is.
     Branch2,
+    Fault, ///< That the evaluation of `root` has undefined behavior.
   };
   Term name = nullptr;
   Term value = nullptr; ///< In the program as it is.
@@ -74,14 +75,15 @@ struct InputInstance {
 /// A way to fail.
 struct Violation {
   StmtId assertion = None; ///< Or else
-  ExprId access = None;    ///< outside an array.
+  ExprId access = None;    ///< the expression in which something is undefined.
   Term condition = nullptr;
 };
 
 /// Where executions are cut off.
 struct Cut {
-  StmtId loop = None;
+  StmtId loop = None; ///< It is None for a recursion.
   Term condition = nullptr;
+  llvm::SMRange range; ///< Of the loop, of the recursive call, or of the call of the library that has the loop.
 };
 
 class UnwoundFormula {
@@ -99,8 +101,8 @@ public:
   llvm::ArrayRef<Cut> cuts() const;
   /// True in all executions: the domains of inputs.
   llvm::ArrayRef<Term> assumptions() const;
-  /// Of the options' alternatives, in their order.
-  llvm::ArrayRef<Term> choices() const;
+  /// The loops that `followsConstants` took beyond the bound.
+  const LoopRounds &rounds() const;
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.
   Budget::Limit limit() const;
 
@@ -115,6 +117,9 @@ private:
   class Builder;
   std::unique_ptr<Builder> builder;
 };
+
+/// The `rounds` of a formula that follows constants; none if that is too large.
+LoopRounds constantRounds(const Program &program, unsigned bound, const Budget &budget);
 
 } // namespace tenon::seq
 

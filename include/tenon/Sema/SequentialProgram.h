@@ -13,7 +13,10 @@
 // condition. Every node belongs to one. An operand of `&&`, `||` or `?:` is a unit of its own if there is a call in its
 // right side (the branches): these operands are evaluated one by one.
 //
-// No recursion, so each variable of a function exists once at a time: locals and parameters are in the flat table too.
+// Memory. Arrays, structs, variables whose address is taken and what `malloc` gives are *objects*: rows of *cells*,
+// each of which holds one number or pointer. A pointer is the number of an object times 2^32 plus the position of a
+// cell; NULL is 0, and the object of the global variable v has the number v + 1. Locals and parameters are in the flat
+// table too; a recursive call puts those of its function aside until it returns.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,19 +44,68 @@ using UnitId = uint32_t;
 using VarId = uint32_t;
 using FunctionId = uint32_t;
 using InputId = uint32_t;
+using TypeId = uint32_t;
 constexpr uint32_t None = ~0U; ///< Of every kind of number above.
+
+/// No object has more cells, and no pointer moves further in one step.
+constexpr int64_t MostCells = int64_t(1) << 28;
+constexpr int64_t pointerTo(int64_t object) {
+  return object << 32;
+}
+constexpr int64_t objectOf(int64_t pointer) {
+  return ((pointer >> 31) + 1) >> 1;
+}
+constexpr int64_t cellOf(int64_t pointer) {
+  return static_cast<int32_t>(pointer);
+}
 
 /// A type with one value. Under `--int=math` integers are mathematical, and widths matter for `nondet_…()` only.
 struct ScalarType {
   uint8_t width = 32; ///< 8, 16, 32, 64; 1: `_Bool`; 0: a truth value, that no variable has.
   bool isSigned = true;
+  bool isStruct = false; ///< The value of a struct is handed around as a pointer to it.
+  TypeId pointee = None; ///< What a pointer points to.
 
   static constexpr ScalarType truth() { return {0, false}; }
   static constexpr ScalarType boolean() { return {1, false}; }
   static constexpr ScalarType integer() { return {32, true}; }
   static constexpr ScalarType character() { return {8, true}; }
+  static constexpr ScalarType wide() { return {64, true}; }
+  static constexpr ScalarType pointer(TypeId pointee) { return {64, true, false, pointee}; }
+  bool isPointer() const { return pointee != None; }
+  /// Whether a cell of this type may be read and written as one of the other.
+  bool isLike(ScalarType other) const { return width == other.width && isPointer() == other.isPointer(); }
   bool isTruth() const { return width == 0; }
   friend bool operator==(const ScalarType &, const ScalarType &) = default;
+};
+
+/// Any type of C.
+struct ObjectType {
+  enum class Kind : uint8_t { Void, Scalar, Array, Struct };
+  struct Member {
+    std::string name;
+    TypeId type = None;
+    int64_t cell = 0; ///< An array is followed by a cell that belongs to no member, so that running over it is seen.
+  };
+  Kind kind = Kind::Void;
+  ScalarType scalar;
+  TypeId element = None;
+  int64_t length = 0;          ///< It is 0 if the length is not declared, or not constant.
+  VarId lengthVariable = None; ///< Holds a length that is not constant.
+  std::string tag;
+  std::vector<Member> members;
+  int64_t cells = 0, bytes = 0, alignment = 1; ///< The sizes are 0 unless they are known and constant.
+};
+
+/// What the library and the operations on structs are made of. Counts are in cells, of the type `wide`.
+enum class Primitive : uint8_t {
+  Allocate, ///< (count) gives a new object without values, or NULL if that would be too large.
+  Free,     ///< (pointer)
+  Extent,   ///< (pointer) gives the count of its object.
+  Fill,     ///< (pointer, byte, count) gives the pointer.
+  Copy,     ///< (to, from, count) gives `to`. Cells without a value may be copied; the two may overlap.
+  Text,     ///< () gives the standard input of a test as a string, or NULL.
+  Put,      ///< (character) writes to the standard output of a test.
 };
 
 enum class Op : uint8_t {
@@ -74,7 +126,7 @@ enum class Op : uint8_t {
   BitAnd,
   BitOr,
   BitXor,
-  ShiftLeft, ///< The type is that of operand 0.
+  ShiftLeft, ///< The type is that of operand 0. If a wide count has widened it, `constant` is its width in C.
   ShiftRight,
   Less, ///< Both operands have one type; the result is a truth value.
   LessEqual,
@@ -85,9 +137,16 @@ enum class Op : uint8_t {
   And, ///< Of truth values; the right operand only if the left is true.
   Or,
   Conditional, ///< Condition (a truth value), then, else.
-  Call,        ///< Operands are the arguments of scalar parameters; see `arrays`.
+  Call,        ///< Operands are the arguments.
   Assign,      ///< Operand 0 is the value; an element's index is operand 1. The result is the value, see `isPostfix`.
   Comma,       ///< The value of operand 1, after operand 0.
+  Address,     ///< Points to the first cell of `variable`.
+  Offset,      ///< The pointer operand 0, moved by operand 1 times `constant` cells.
+  Distance,    ///< Of two pointers, in steps of `constant` cells.
+  Index,       ///< The value of operand 0, which has to be at least 0 and less than operand 1.
+  Load,        ///< The cell that operand 0 points to.
+  Store,       ///< As Assign, to the cell that operand 1 points to.
+  Primitive,   ///< `constant` says which.
 };
 
 struct Expr {
@@ -99,15 +158,15 @@ struct Expr {
   /// An operator that is written as a part of its assignment, `+=` or `++`: there is `mark`. The 1 of the latter is
   /// implicit, and what is assigned to is operand 0 (below a conversion perhaps).
   bool isCompound = false;
+  bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
   UnitId unit = None;
   int64_t constant = 0;     ///< Constant: normal for its type; of 64 bits without sign: as bits.
-  VarId variable = None;    ///< Variable, Element, Assign: which.
+  VarId variable = None;    ///< Variable, Element, Assign, Address: which.
   FunctionId callee = None; ///< Call
   InputId input = None;     ///< Input
   SourceSpan source;        ///< All of it, with the parentheses around it.
   SourceSpan mark;          ///< The operator, the constant, the name.
   llvm::SmallVector<ExprId, 2> operands;
-  llvm::SmallVector<VarId, 1> arrays; ///< Call: the array for each array parameter, in their order.
 };
 
 enum class StmtKind : uint8_t {
@@ -120,8 +179,14 @@ enum class StmtKind : uint8_t {
   Return,          ///< `expr` (None), which `variable` of the function takes
   Assume,          ///< Executions in which `expr` is false end here, without an error.
   Assert,          ///< `expr`
-  Arbitrary,       ///< `variable` takes an arbitrary value (`input`): declared without one.
-  ArbitraryString, ///< The array `variable` takes arbitrary values, its last element 0.
+  Arbitrary,       ///< `variable` takes arbitrary values (`input`).
+  ArbitraryString, ///< The array that `expr` points into takes arbitrary values, its last element 0.
+  /// `variable` lives from here to the end of the block, and has no value; `expr` (None) counts its cells. Where
+  /// undefined behavior is ignored, it takes those of `input` (None).
+  Declare,
+  Goto, ///< To `label`, which is a later item of a block around it.
+  Label,
+  Exit, ///< The program ends.
 };
 
 struct Stmt {
@@ -130,6 +195,7 @@ struct Stmt {
   bool isUnbounded = false; ///< Loop: of a library function, which ends by itself.
   ExprId expr = None;
   StmtId first = None, second = None;
+  StmtId label = None;
   std::vector<StmtId> items;
   VarId variable = None;
   InputId input = None;
@@ -138,22 +204,29 @@ struct Stmt {
 
 struct Variable {
   std::string name;
-  ScalarType type;     ///< Of the elements, for an array.
-  uint64_t length = 0; ///< 0: a scalar. An array parameter has none of its own.
-  bool isArray = false;
-  bool isArrayParameter = false; ///< Stands for an array of the caller.
-  bool isHidden = false;         ///< Made by Tenon: a literal's text, a function's result.
-  FunctionId function = None;    ///< None: global, and 0 unless `initial` says another value.
-  FunctionId owner = None;       ///< Of a global: the function in which alone its name is known.
-  std::vector<int64_t> initial;  ///< Globals, one for each element; empty: all 0.
-  llvm::SMRange range;           ///< Of the name where it is declared.
+  ScalarType type;              ///< Of the elements, for an array.
+  uint64_t length = 0;          ///< The cells of an array or a struct, if their number is constant.
+  TypeId layout = None;         ///< The whole type of an array or a struct.
+  bool isArray = false;         ///< It has one dimension and scalar elements, which Element and Assign reach.
+  bool isAggregate = false;     ///< It is another array or a struct, which only Address reaches.
+  bool isAddressed = false;     ///< Address may be applied to it.
+  bool isLiteral = false;       ///< It must not be written to.
+  bool isHidden = false;        ///< Made by Tenon: a literal's text, a function's result.
+  FunctionId function = None;   ///< None: global, and 0 unless `initial` says another value.
+  FunctionId owner = None;      ///< Of a global: the function in which alone its name is known.
+  std::vector<int64_t> initial; ///< Globals, one for each element; empty: all 0.
+  llvm::SMRange range;          ///< Of the name where it is declared.
   /// Of a global: its name in each declaration outside of functions.
   llvm::SmallVector<llvm::SMRange, 1> declared;
+
+  bool isScalar() const { return !isArray && !isAggregate; }
+  bool isObject() const { return !isScalar() || isAddressed; }
+  int64_t cells() const { return isScalar() ? 1 : static_cast<int64_t>(length); }
 };
 
 struct Function {
   std::string name;
-  std::vector<VarId> parameters;    ///< In order, arrays too. Those of the entry take arbitrary values in its body.
+  std::vector<VarId> parameters;    ///< In order. Those of the entry take arbitrary values in its body.
   std::optional<ScalarType> result; ///< None: void.
   VarId resultVariable = None;      ///< Holds what is returned.
   StmtId body = None;
@@ -183,12 +256,16 @@ struct Input {
 /// itself is not replaced, its operands are. So a replacement with the original inside needs a clone of that.
 using Substitution = llvm::DenseMap<ExprId, ExprId>;
 
+/// How often loops may be entered whatever the bound is, because that number does not depend on inputs.
+using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
+
 struct Program {
   bool isMath = false; ///< `--int=math`
   std::vector<Expr> exprs;
   std::vector<Stmt> stmts;
   std::vector<Variable> variables;
   std::vector<Function> functions;
+  std::vector<ObjectType> types;
   std::vector<Unit> units;
   std::vector<Input> inputs;
   FunctionId entry = None;
@@ -203,8 +280,23 @@ struct Program {
   std::optional<FunctionId> findFunction(llvm::StringRef name) const;
   /// Whether a place comes after one of the declarations, in the same file.
   bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
+  /// What remains of a type without the dimensions of arrays.
+  TypeId innermost(TypeId type) const;
+  /// The type of a cell in a row of objects of a type; a truth value if the cell belongs to no member.
+  ScalarType cellType(TypeId type, int64_t cell) const;
+  ScalarType cellType(const Variable &variable, int64_t cell) const {
+    return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
+  }
+  /// As in `grid[1][2].x`.
+  std::string cellName(const Variable &variable, int64_t cell) const;
   /// `value` as a variable of that type holds it.
-  static int64_t normalize(ScalarType type, int64_t value);
+  static int64_t normalize(ScalarType type, int64_t value) {
+    if (type.width <= 1)
+      return value != 0;
+    unsigned unused = 64U - type.width;
+    uint64_t high = static_cast<uint64_t>(value) << unused;
+    return type.isSigned ? static_cast<int64_t>(high) >> unused : static_cast<int64_t>(high >> unused);
+  }
 };
 
 } // namespace tenon::seq
