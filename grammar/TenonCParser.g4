@@ -29,23 +29,23 @@ initializer
   | designators+=designator+ Equal designated=initializer
   ;
 
-designator : LeftBracket conditional RightBracket | Dot (Identifier | TypeName) ;
+designator : LeftBracket index=conditional RightBracket | Dot name=(Identifier | TypeName) ;
 
 specifiers : items+=specifier+ ;
 
 specifier
   : word=( Typedef | Extern | Static | Auto | Register | Inline | Const | Volatile | Restrict | Void | Char | Short
          | Int | Long | Signed | Unsigned | Bool | Float | Double | TypeName )
-  | kind=(Struct | Union) (tag=Identifier | TypeName)? (LeftBrace members+=member* RightBrace)?
+  | kind=(Struct | Union) tag=(Identifier | TypeName)? (open=LeftBrace members+=member* RightBrace)?
   | kind=Enum (tag=Identifier | TypeName)?
     (open=LeftBrace constants+=enumerator (Comma constants+=enumerator)* Comma? RightBrace)?
   ;
 
 enumerator : name=Identifier (Equal value=conditional)? ;
 
-member : specs=specifiers (memberDeclarator (Comma memberDeclarator)*)? Semicolon ;
+member : specs=specifiers (items+=memberDeclarator (Comma items+=memberDeclarator)*)? Semicolon ;
 
-memberDeclarator : declarator (Colon conditional)? | Colon conditional ;
+memberDeclarator : name=declarator (Colon bits=conditional)? | Colon bits=conditional ;
 
 declarator
   : (stars+=Star (Const | Volatile | Restrict)*)* (name=Identifier | LeftParen inner=declarator RightParen)
@@ -81,9 +81,9 @@ statement
   | kind=For LeftParen (declares=declaration | initial=expression? Semicolon) condition=expression? Semicolon
     step=expression? RightParen content=statement
   | kind=Switch LeftParen condition=expression RightParen content=statement
-  | kind=Case value=conditional (Ellipsis conditional)? Colon
+  | kind=Case value=conditional (more=Ellipsis conditional)? Colon
   | kind=Default Colon
-  | kind=Goto (Identifier | Star expression) Semicolon
+  | kind=Goto (label=Identifier | Star expression) Semicolon
   | label=Identifier Colon
   | kind=(Break | Continue) Semicolon
   | kind=Return value2=expression? Semicolon
@@ -111,7 +111,7 @@ conditional
 
 cast
   : LeftParen type=typeName RightParen (operand=cast
-    | LeftBrace initializer (Comma initializer)* Comma? RightBrace suffix*)
+    | LeftBrace items+=initializer (Comma items+=initializer)* Comma? RightBrace suffixes+=suffix*)
   | value=unary
   ;
 
@@ -124,7 +124,7 @@ unary
 suffix
   : LeftBracket index=expression RightBracket
   | call=LeftParen (args+=assignment (Comma args+=assignment)*)? RightParen
-  | access=(Dot | Arrow) (Identifier | TypeName)
+  | access=(Dot | Arrow) name=(Identifier | TypeName)
   | op=(PlusPlus | MinusMinus)
   ;
 

@@ -75,7 +75,8 @@ private:
   }
   void visit(const ast::CDeclaration &declaration) {
     for (const ast::CDeclarator &item : declaration.items) {
-      visit(item.size);
+      for (const ast::CType *type = &item.type; type && !type->isNamed; type = type->inner)
+        visit(type->size);
       visit(item.initial);
       if (owner)
         bind(SymbolKind::DataVariable, item.name, declaration.range);
@@ -86,6 +87,7 @@ private:
   void visit(const ast::CInitializer *initializer) {
     if (!initializer)
       return;
+    visit(initializer->index);
     visit(initializer->value);
     for (const ast::CInitializer *item : initializer->items)
       visit(item);
@@ -110,6 +112,7 @@ private:
       return;
     if (expr->kind == ast::CExpr::Kind::Name || expr->kind == ast::CExpr::Kind::Call)
       use(expr->name, expr->mark);
+    visit(expr->initial);
     for (const ast::CExpr *operand : expr->operands)
       visit(operand);
   }

@@ -5,8 +5,13 @@
 #include "CLibrary.h"
 
 #include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+#include <set>
 
 namespace tenon::seq {
+
+using TypeKind = ObjectType::Kind;
 
 //===----------------------------------------------------------------------===//
 // Names
@@ -16,6 +21,10 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
   for (Scope &scope : llvm::reverse(scopes))
     if (auto found = scope.find(name); found != scope.end())
       return &found->second;
+  if (isLibrary) {
+    auto found = libraryGlobals.find(name);
+    return found == libraryGlobals.end() ? nullptr : &found->second;
+  }
   if (file < statics.size())
     if (auto found = statics[file].find(name); found != statics[file].end())
       return &found->second;
@@ -56,125 +65,93 @@ llvm::StringRef CElaborator::suggestion(llvm::StringRef name) const {
 // Variables
 //===----------------------------------------------------------------------===//
 
-std::optional<uint64_t> CElaborator::arrayLength(const ast::CDeclarator &declarator) {
-  constexpr int64_t Most = 65536;
-  if (!declarator.size) {
-    const ast::CInitializer *initial = declarator.initial;
-    if (!initial)
-      return std::nullopt;
-    if (initial->value)
-      return initial->value->text.size() + 1;
-    return std::max<uint64_t>(1, initial->items.size());
-  }
-  if (declarator.size->kind == ast::CExpr::Kind::Bad)
-    return 1;
-  std::optional<int64_t> length = constantValue(declarator.size, "the size of an array");
-  if (!length)
-    return 1;
-  if (*length < 1 || *length > Most) {
-    error(declarator.size, "an array has 1 to " + llvm::Twine(Most) + " elements, not " + llvm::Twine(*length));
-    return 1;
-  }
-  return static_cast<uint64_t>(*length);
+void CElaborator::setType(VarId id, TypeId type) {
+  Variable &variable = program.variables[id];
+  const ObjectType &info = program.types[type];
+  variable.type = valueType(program.innermost(type));
+  if (info.kind == TypeKind::Scalar)
+    return;
+  variable.layout = type;
+  variable.length = static_cast<uint64_t>(info.cells);
+  variable.isArray = is(info.element, TypeKind::Scalar);
+  variable.isAggregate = !variable.isArray;
 }
 
-VarId CElaborator::addVariable(const ast::CDeclarator &declarator, llvm::StringRef name) {
-  std::optional<uint64_t> length = declarator.isArray ? arrayLength(declarator) : std::nullopt;
-  Variable variable;
-  variable.name = name.str();
-  variable.type = scalar(declarator.type);
-  variable.isArray = declarator.isArray;
-  variable.length = length.value_or(0);
+VarId CElaborator::addVariable(TypeId type, const ast::CName &name) {
+  auto id = static_cast<VarId>(program.variables.size());
+  Variable &variable = program.variables.emplace_back();
+  variable.name = name.name.empty() ? "#" + std::to_string(++hidden) : name.name.str();
+  variable.isHidden = name.name.empty() || isLibrary;
   variable.function = function;
-  variable.range = isLibrary ? llvm::SMRange() : declarator.name.source.range;
-  program.variables.push_back(variable);
-  return static_cast<VarId>(program.variables.size() - 1);
+  variable.range = shown(name.source).range;
+  setType(id, type);
+  return id;
 }
 
-/// Of a variable that exists from the start.
-std::vector<int64_t> CElaborator::initialValues(const ast::CDeclarator &declarator, VarId id) {
-  std::vector<int64_t> result;
-  const ast::CInitializer *initial = declarator.initial;
-  if (!initial)
-    return result;
-  ScalarType type = program.variables[id].type;
-  auto add = [&](const ast::CExpr *expr) {
-    int64_t value = constantValue(expr, "the initial value of a global variable").value_or(0);
-    result.push_back(program.isMath ? value : Program::normalize(type, value));
-  };
-  if (initial->value && initial->value->kind == ast::CExpr::Kind::String) {
-    result.assign(initial->value->text.begin(), initial->value->text.end());
-    return result;
+VarId CElaborator::temporary(TypeId type) {
+  VarId id = addVariable(type, {});
+  if (function != None) {
+    temporaries.push_back(add(StmtKind::Declare, {}));
+    program.stmts.back().variable = id;
   }
-  if (initial->value) {
-    if (program.variables[id].isArray)
-      error(initial->value, "the initial value of an array is a list in braces, or a string");
-    else
-      add(initial->value);
-    return result;
+  return id;
+}
+
+StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
+  const Variable &variable = program.variables[id];
+  StmtId made = add(kind, variable.range);
+  program.stmts[made].variable = id;
+  if (variable.cells() > 0 && variable.cells() <= MostArbitraryCells) {
+    program.stmts[made].input = static_cast<InputId>(program.inputs.size());
+    program.inputs.push_back({variable.name, variable.type, variable.isScalar() ? None : id, variable.range});
+  } else if (kind == StmtKind::Arbitrary) {
+    diagnostics.error(variable.range, "`" + variable.name + "` is too large to take arbitrary values");
   }
-  for (const ast::CInitializer *item : initial->items)
-    if (item->value)
-      add(item->value);
-    else
-      diagnostics.error(item->range, "arrays of arrays are outside the subset of C");
-  uint64_t most = program.variables[id].isArray ? program.variables[id].length : 1;
-  if (result.size() > most)
-    diagnostics.error(initial->range, "there are more initial values than elements");
-  return result;
+  for (int64_t i = 0; kind == StmtKind::Arbitrary && i < std::min(variable.cells(), MostArbitraryCells); ++i)
+    if (program.cellType(variable, i).isPointer()) {
+      diagnostics.error(variable.range, "it is not known what `" + program.cellName(variable, i) + "` points to")
+          .note("write a `main` that says so");
+      break;
+    }
+  return made;
 }
 
 void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &item) {
   Symbol symbol;
   symbol.range = item.name.source.range;
-  symbol.isConst = declaration.isConst;
-  Scope &scope = declaration.isStatic ? statics[file] : globals;
-  if (item.isBad || item.isUnusedPointer) {
-    if (item.isUnusedPointer)
-      diagnostics.error(item.name.source.range, "pointers are outside the subset of C");
-    bind(scope, item.name, symbol);
-    return;
-  }
-  if (item.type.kind == ast::CType::Kind::Void) {
-    diagnostics.error(item.name.source.range, "a variable cannot be `void`");
-    return;
-  }
-  FunctionId outer = std::exchange(function, None);
+  symbol.isConst = item.type.isConst;
+  Scope &scope = isLibrary ? libraryGlobals : declaration.isStatic ? statics[file] : globals;
+  TypeId type = declaredType(item);
+  if (type == None)
+    return bind(scope, item.name, symbol);
+  llvm::SaveAndRestore outer(function, None);
   auto known = scope.find(item.name.name);
   if (known != scope.end() && known->second.kind == Symbol::Kind::Variable) {
-    // Declared again: extern, or without an initial value.
-    Variable &variable = program.variables[known->second.id];
-    bool isSame = variable.type == scalar(item.type) && variable.isArray == item.isArray;
-    if (!isSame) {
-      diagnostics.error(symbol.range, "`" + item.name.name + "` is declared with another type")
+    symbol.id = known->second.id;
+    TypeId before = whole(symbol.id).type;
+    int64_t cells = program.types[type].cells, cellsBefore = program.types[before].cells;
+    bool isSame = isCompatible(before, type) &&
+                  program.variables[symbol.id].type.isSigned == valueType(program.innermost(type)).isSigned;
+    llvm::StringRef clash = !isSame                                        ? "is declared with another type"
+                            : cells && cellsBefore && cells != cellsBefore ? "is declared with another size"
+                            : item.initial && !program.variables[symbol.id].initial.empty() ? "has two initial values"
+                                                                                            : "";
+    if (!clash.empty()) {
+      diagnostics.error(symbol.range, "`" + item.name.name + "` " + clash)
           .note(known->second.range, "it is declared here, too");
-    } else if (item.initial && !variable.initial.empty()) {
-      diagnostics.error(symbol.range, "`" + item.name.name + "` has two initial values")
-          .note(known->second.range, "it has one here");
+      return;
     }
-    if (isSame && item.isArray && (item.size || item.initial)) {
-      uint64_t length = arrayLength(item).value_or(0);
-      Variable &array = program.variables[known->second.id];
-      if (array.length && length != array.length)
-        diagnostics.error(symbol.range, "`" + item.name.name + "` is declared with another size")
-            .note(known->second.range, "it is declared here, too");
-      array.length = length;
-    }
-    if (isSame && item.initial)
-      program.variables[known->second.id].initial = initialValues(item, known->second.id);
-    if (outer == None)
-      program.variables[known->second.id].declared.push_back(symbol.range);
-    function = outer;
-    return;
+    if (cells)
+      setType(symbol.id, type);
+  } else {
+    symbol.kind = Symbol::Kind::Variable;
+    symbol.id = addVariable(type, item.name);
+    bind(scope, item.name, symbol);
   }
-  VarId id = addVariable(item, item.name.name);
-  symbol.kind = Symbol::Kind::Variable;
-  symbol.id = id;
-  bind(scope, item.name, symbol);
-  program.variables[id].initial = initialValues(item, id);
-  if (outer == None)
-    program.variables[id].declared.push_back(symbol.range);
-  function = outer;
+  isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
+  initializeStatic(symbol.id, item.initial);
+  if (outer.get() == None && !isLibrary)
+    program.variables[symbol.id].declared.push_back(symbol.range);
 }
 
 void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
@@ -244,77 +221,88 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
   bind(scope, declared.name, symbol);
 }
 
-void CElaborator::defineParameters(const ast::CFunction &declared, Function &result) {
+void CElaborator::resolveSignature(Callable &callable) {
+  callable.id = static_cast<FunctionId>(program.functions.size());
+  program.functions.emplace_back();
+  callable.result = resolve(callable.declaration.result);
+  if (callable.result != None && !is(callable.result, TypeKind::Void) &&
+      !hasSize(callable.result, callable.declaration.result.range))
+    callable.result = None;
+  for (const ast::CDeclarator &formal : callable.declaration.parameters)
+    callable.parameters.push_back(parameterType(formal.type, nullptr));
+}
+
+/// Gives the statements that compute the lengths in their types.
+std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared) {
+  std::vector<StmtId> items;
   for (const ast::CDeclarator &formal : declared.parameters) {
     Symbol symbol;
     symbol.range = formal.name.source.range;
-    if (formal.isBad || formal.isUnusedPointer) {
-      if (!formal.isBad)
-        symbol.kind = Symbol::Kind::Pointer;
-      if (!formal.name.name.empty())
-        bind(scopes.back(), formal.name, symbol);
-      continue;
+    if (TypeId type = parameterType(formal.type, &items); hasSize(type, symbol.range)) {
+      symbol.kind = Symbol::Kind::Variable;
+      symbol.id = addVariable(type, formal.name);
+      program.functions[function].parameters.push_back(symbol.id);
     }
-    ast::CDeclarator single = formal;
-    VarId id = addVariable(single, formal.name.name);
-    program.variables[id].isArrayParameter = formal.isArray;
-    result.parameters.push_back(id);
-    symbol.kind = Symbol::Kind::Variable;
-    symbol.id = id;
     if (!formal.name.name.empty())
       bind(scopes.back(), formal.name, symbol);
+  }
+  return items;
+}
+
+/// A parameter that is an object becomes a local variable, so that calls pass nothing but scalars.
+void CElaborator::copyParameters(std::vector<StmtId> &items) {
+  UnitScope scope(*this, None);
+  for (VarId &parameter : program.functions[function].parameters) {
+    if (!program.variables[parameter].isObject())
+      continue;
+    Place local = whole(parameter);
+    items.push_back(add(StmtKind::Declare, {}));
+    program.stmts.back().variable = parameter;
+    parameter = addVariable(typeFor(ScalarType::integer()), {});
+    program.variables[parameter].type = valueType(local.type);
+    program.variables[parameter].name = program.variables[local.variable].name;
+    unit = newUnit(UnitKind::Assignment, {}, true);
+    ExprId given = make(Op::Variable, valueType(local.type), {}, {});
+    program.exprs[given].variable = parameter;
+    items.push_back(evaluation(assign(local, given, &nowhere), {}));
   }
 }
 
 void CElaborator::defineFunction(uint32_t number) {
-  const ast::CFunction declared = callables[number].declaration;
-  file = callables[number].file;
+  const Callable &callable = callables[number];
+  const ast::CFunction &declared = callable.declaration;
+  file = callable.file;
   caller = number;
-  function = callables[number].id;
+  function = callable.id;
+  instance = callable.instance;
+  llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
   undeclared.clear();
-  scopes.clear();
-  scopes.emplace_back();
-  Function result;
+  scopes.assign(1, Scope());
+  std::vector<StmtId> lengths = defineParameters(declared);
+  Function &result = program.functions[function];
   result.name = declared.name.name.str();
-  result.isLibrary = callables[number].isLibrary;
+  result.isLibrary = isLibrary;
   result.range = shown(declared.name.source).range;
-  result.declared = callables[number].declared;
-  defineParameters(declared, result);
-  if (declared.result.kind != ast::CType::Kind::Void) {
-    result.result = scalar(declared.result);
-    ast::CDeclarator place;
-    place.type = declared.result;
-    result.resultVariable = addVariable(place, result.name);
-    program.variables[result.resultVariable].isHidden = true;
+  result.declared = callable.declared;
+  if (callable.result != None && !is(callable.result, TypeKind::Void)) {
+    result.result = valueType(callable.result);
+    // The caller has the room for a struct, and passes its address last.
+    TypeId type = result.result->isStruct ? typeFor(ScalarType::pointer(callable.result)) : callable.result;
+    if (result.result->isStruct)
+      result.parameters.push_back(addVariable(type, {}));
+    result.resultVariable = addVariable(type, {declared.name.name, {}});
+    program.variables.back().isHidden = true;
   }
-  program.functions[function] = result;
   StmtId body = block(declared.body);
+  std::vector<StmtId> first = std::exchange(temporaries, {});
+  copyParameters(first);
+  llvm::append_range(first, lengths);
+  std::vector<StmtId> &items = program.stmts[body].items;
+  items.insert(items.begin(), first.begin(), first.end());
   program.functions[function].body = body;
   scopes.clear();
   function = None;
   caller = None;
-}
-
-/// Made when it is first used, aside from the function at work.
-uint32_t CElaborator::callableOfLibrary(llvm::StringRef name) {
-  for (uint32_t i = 0; i < callables.size(); ++i)
-    if (callables[i].isLibrary && callables[i].declaration.name.name == name)
-      return i;
-  Callable callable;
-  callable.declaration = parseLibrary(libraryText(name));
-  callable.isDefined = callable.isLibrary = true;
-  callable.id = static_cast<FunctionId>(program.functions.size());
-  program.functions.emplace_back();
-  callables.push_back(callable);
-  uint32_t number = static_cast<uint32_t>(callables.size() - 1);
-  auto outer = std::tuple(std::move(scopes), file, caller, function, unit, loopDepth, inClaim, isStatement, undeclared);
-  isLibrary = true;
-  loopDepth = 0;
-  inClaim = false;
-  defineFunction(number);
-  isLibrary = false;
-  std::tie(scopes, file, caller, function, unit, loopDepth, inClaim, isStatement, undeclared) = std::move(outer);
-  return number;
 }
 
 //===----------------------------------------------------------------------===//
@@ -327,6 +315,8 @@ void CElaborator::declareAll(const ast::CFile &source) {
     statics.back()[name] = Symbol();
   for (const ast::CExternal &item : source.items) {
     declareConstants(item.constants);
+    if (item.record)
+      defineStruct(item.record);
     if (item.function)
       declareFunction(*item.function);
     if (item.declaration)
@@ -334,75 +324,58 @@ void CElaborator::declareAll(const ast::CFile &source) {
   }
 }
 
-/// Each function that can come to call itself, at the first call that leads back to it.
-void CElaborator::reportRecursion() {
-  for (uint32_t start = 0; start < callables.size(); ++start) {
-    for (const Callable::Site &first : callables[start].calls) {
-      llvm::SmallVector<uint32_t, 8> pending{first.callee};
-      std::vector<bool> seen(callables.size());
-      bool isBack = false;
-      while (!pending.empty() && !isBack) {
-        uint32_t next = pending.pop_back_val();
-        isBack = next == start;
-        if (seen[next])
-          continue;
-        seen[next] = true;
-        for (const Callable::Site &site : callables[next].calls)
-          pending.push_back(site.callee);
-      }
-      if (!isBack)
-        continue;
-      const ast::CFunction &declared = callables[start].declaration;
-      diagnostics.error(first.range, "recursion is outside the subset of C: `" + declared.name.name + "` calls itself" +
-                                         (first.callee == start ? "" : " through this call"));
-      break;
-    }
-  }
-}
-
-/// Its parameters have arbitrary values.
+/// Its parameters have arbitrary values, and so have the variables that no file defines.
 void CElaborator::makeEntry(Callable &callable) {
   program.entry = callable.id;
+  file = callable.file;
+  auto isUsed = [&](VarId id) {
+    return llvm::any_of(program.exprs, [&](const Expr &use) { return use.variable == id; });
+  };
   std::vector<StmtId> items;
-  size_t position = 0;
-  for (const ast::CDeclarator &formal : callable.declaration.parameters) {
-    if (formal.isBad || formal.isUnusedPointer)
-      continue;
-    VarId id = program.functions[program.entry].parameters[position++];
-    Variable &variable = program.variables[id];
-    if (variable.isArray && variable.length == 0) {
-      diagnostics.error(formal.name.source.range, "the size of `" + variable.name + "` is not known: nothing calls `" +
+  for (auto [id, isDefined] : isDefinedGlobal)
+    if (!isDefined && isUsed(id))
+      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+  auto pointToNew = [&](VarId parameter, TypeId type, const ast::CName &name) {
+    VarId object = addVariable(type, name);
+    UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
+    ScalarType pointer = program.variables[parameter].type;
+    ExprId given = make(Op::Assign, pointer, {}, {}, address(whole(object), pointer, &nowhere));
+    program.exprs[given].variable = parameter;
+    items.push_back(evaluation(given, {}));
+    return object;
+  };
+  const std::vector<VarId> parameters = program.functions[program.entry].parameters;
+  for (auto [formal, id] : llvm::zip(callable.declaration.parameters, parameters)) {
+    ScalarType type = program.variables[id].type;
+    if (!type.isPointer()) {
+      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+    } else if (type.isStruct || formal.type.size) {
+      if (TypeId object = resolve(formal.type); object != None)
+        items.push_back(arbitrary(pointToNew(id, object, formal.name), StmtKind::Arbitrary));
+    } else if (spell(type.pointee) != "char *") {
+      diagnostics.error(formal.name.source.range, "the size of `" + formal.name.name +
+                                                      "` is not known: nothing calls `" +
                                                       callable.declaration.name.name + "`");
-      continue;
+    } else if (isUsed(id)) {
+      pointToNew(id, arrayOf(type.pointee, 1), {});
+      if (readsStrings.isValid())
+        diagnostics.error(readsStrings, "the arguments of a program are outside the subset of C: `" + formal.name.name +
+                                            "` can only be passed on");
     }
-    variable.isArrayParameter = false;
-    StmtId made = add(StmtKind::Arbitrary, formal.name.source.range);
-    program.stmts[made].variable = id;
-    program.stmts[made].input = static_cast<InputId>(program.inputs.size());
-    program.inputs.push_back({variable.name, variable.type, variable.isArray ? id : None, formal.name.source.range});
-    items.push_back(made);
   }
-  if (items.empty())
-    return;
-  items.push_back(program.functions[program.entry].body);
-  StmtId body = add(StmtKind::Block, callable.declaration.range);
-  program.stmts[body].items = std::move(items);
-  program.functions[program.entry].body = body;
+  if (is(callable.result, TypeKind::Struct))
+    pointToNew(parameters.back(), callable.result, {});
+  program.start = sequence(std::move(items));
 }
 
 void CElaborator::chooseEntry() {
-  std::vector<bool> isCalled(callables.size());
-  for (const Callable &callable : callables)
-    for (const Callable::Site &site : callable.calls)
-      isCalled[site.callee] = true;
   std::vector<Callable *> candidates;
-  for (uint32_t i = 0; i < callables.size(); ++i) {
-    Callable &callable = callables[i];
+  for (Callable &callable : callables) {
     if (!callable.isDefined || callable.isLibrary)
       continue;
     if (callable.declaration.name.name == "main")
       return makeEntry(callable);
-    if (!isCalled[i])
+    if (!callable.isCalled)
       candidates.push_back(&callable);
   }
   if (candidates.size() == 1)
@@ -420,22 +393,21 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
     file = statics.size();
     declareAll(source);
   }
-  size_t written = callables.size();
-  for (uint32_t i = 0; i < written; ++i)
-    if (callables[i].isDefined) {
-      callables[i].id = static_cast<FunctionId>(program.functions.size());
-      program.functions.emplace_back();
+  // The functions of the library join the list when they are first called.
+  for (uint32_t i = 0; i < callables.size(); ++i)
+    if (callables[i].isDefined && !callables[i].isLibrary) {
+      file = callables[i].file;
+      resolveSignature(callables[i]);
     }
-  for (uint32_t i = 0; i < written; ++i)
+  for (uint32_t i = 0; i < callables.size(); ++i)
     if (callables[i].isDefined)
       defineFunction(i);
-  for (const auto &entry : globals) {
-    const Symbol &symbol = entry.second;
-    if (symbol.kind == Symbol::Kind::Variable && program.variables[symbol.id].isArray &&
-        program.variables[symbol.id].length == 0)
-      diagnostics.error(symbol.range, "the size of the array `" + entry.getKey() + "` is not declared");
-  }
-  reportRecursion();
+  for (auto [id, isDefined] : isDefinedGlobal)
+    if (const Variable &variable = program.variables[id]; variable.cells() == 0)
+      diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
+  if (wideToVoid.isValid() && voidToBytes.isValid())
+    diagnostics.error(voidToBytes, "the bytes of other types are outside the subset of C")
+        .note(wideToVoid, "a `void *` may come from here");
   if (!diagnostics.hasErrors())
     chooseEntry();
 }
@@ -466,19 +438,80 @@ ExprId CElaborator::condition(const ast::CExpr *expr, UnitKind kind, bool isFixe
   return result;
 }
 
-StmtId CElaborator::block(const ast::CStmt *stmt) {
+StmtId CElaborator::sequence(std::vector<StmtId> items, llvm::SMRange range) {
+  llvm::erase(items, None);
+  StmtId id = add(StmtKind::Block, range);
+  program.stmts[id].items = std::move(items);
+  return id;
+}
+
+/// `items` come first.
+StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   scopes.emplace_back();
-  StmtId id = add(StmtKind::Block, stmt->range);
-  std::vector<StmtId> items;
+  for (const ast::CStmt *item : stmt->items)
+    if (item->kind == ast::CStmt::Kind::Label)
+      labelsAhead[item->label] = labels[item] = add(StmtKind::Label, item->range);
   for (const ast::CStmt *item : stmt->items) {
     if (item->kind == ast::CStmt::Kind::Declare)
       declare(item->declaration, items);
     else if (StmtId made = statement(item); made != None)
       items.push_back(made);
   }
-  program.stmts[id].items = std::move(items);
   scopes.pop_back();
+  // A variable exists even if a jump passes its declaration.
+  auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
+  auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
+  std::stable_partition(items.begin(), end, [&](StmtId id) {
+    const Stmt &item = program.stmts[id];
+    if (item.kind == StmtKind::Declare && item.expr != None)
+      diagnostics.error(item.range,
+                        "an array of variable length before a label of its block is outside the subset of C");
+    return item.kind == StmtKind::Declare;
+  });
+  return sequence(std::move(items), stmt->range);
+}
+
+StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
+  StmtId id = add(StmtKind::Goto, range);
+  program.stmts[id].label = label;
   return id;
+}
+
+/// The value is compared with one case after the other.
+StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
+  ExprId given = numeric(stmt->expr);
+  given = given == None ? number(0, ScalarType::integer(), &nowhere, true) : promoted(given);
+  Place chosen = whole(temporary(typeFor(node(given).type)));
+  std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
+  llvm::SaveAndRestore outer(switchEnd, add(StmtKind::Label, {}));
+  StmtId otherwise = switchEnd;
+  std::set<int64_t> seen;
+  for (const ast::CStmt *item : stmt->first->items) {
+    if (item->kind != ast::CStmt::Kind::Case)
+      continue;
+    StmtId label = labels[item] = add(StmtKind::Label, item->range);
+    if (!item->expr) {
+      otherwise = label;
+      continue;
+    }
+    std::optional<int64_t> wanted = constantValue(item->expr, "a case", chosen.type);
+    if (wanted && !seen.insert(*wanted).second)
+      error(item->expr, "this case is there twice");
+    unit = newUnit(UnitKind::Condition, item->range, true);
+    SourceSpan source;
+    source.range = {item->range.Start, item->expr->source.range.End};
+    ExprId test = make(Op::Equal, ScalarType::truth(), source, source,
+                       {read(chosen, &nowhere), number(wanted.value_or(0), valueType(chosen.type), &nowhere, true)});
+    StmtId leap = goTo(label, {});
+    items.push_back(add(StmtKind::If, item->range));
+    program.stmts.back().expr = test;
+    program.stmts.back().first = leap;
+  }
+  items.push_back(goTo(otherwise, {}));
+  if (stmt->first->kind != ast::CStmt::Kind::Block)
+    diagnostics.error(stmt->range, "`switch` without braces is outside the subset of C");
+  return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
 }
 
 StmtId CElaborator::statement(const ast::CStmt *stmt) {
@@ -509,7 +542,22 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::For:
     return loop(stmt);
   case ast::CStmt::Kind::Break:
-    return jump(stmt, StmtKind::Break, "break");
+    return switchEnd != None ? goTo(switchEnd, stmt->range) : jump(stmt, StmtKind::Break, "break");
+  case ast::CStmt::Kind::Switch:
+    return switchStatement(stmt);
+  case ast::CStmt::Kind::Goto:
+    if (labelsAhead.contains(stmt->label))
+      return goTo(labelsAhead[stmt->label], stmt->range);
+    diagnostics.error(stmt->range,
+                      "this `goto` is outside the subset of C: its label has to come later, in a block around it");
+    return None;
+  case ast::CStmt::Kind::Case:
+  case ast::CStmt::Kind::Label:
+    labelsAhead.erase(stmt->label);
+    if (labels.contains(stmt))
+      return labels[stmt];
+    diagnostics.error(stmt->range, "a label within another statement is outside the subset of C");
+    return None;
   case ast::CStmt::Kind::Continue:
     return jump(stmt, StmtKind::Continue, "continue");
   case ast::CStmt::Kind::Return:
@@ -538,6 +586,7 @@ StmtId CElaborator::loop(const ast::CStmt *stmt) {
   ExprId test = None;
   if (stmt->kind != ast::CStmt::Kind::DoWhile && stmt->expr)
     test = condition(stmt->expr, UnitKind::Condition);
+  llvm::SaveAndRestore outer(switchEnd, None);
   ++loopDepth;
   StmtId body = statement(stmt->first);
   --loopDepth;
@@ -549,7 +598,8 @@ StmtId CElaborator::loop(const ast::CStmt *stmt) {
   result.first = body;
   result.second = step;
   result.isDoWhile = stmt->kind == ast::CStmt::Kind::DoWhile;
-  result.isUnbounded = isLibrary;
+  llvm::StringRef owner = program.functions[function].name;
+  result.isUnbounded = isLibrary && !owner.starts_with("__any") && owner != "qsort";
   scopes.pop_back();
   if (items.empty())
     return id;
@@ -562,18 +612,21 @@ StmtId CElaborator::loop(const ast::CStmt *stmt) {
 StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
   StmtId id = add(StmtKind::Return, stmt->range);
   VarId place = program.functions[function].resultVariable;
-  if (!stmt->expr)
+  if (!stmt->expr || callables[caller].result == None)
     return id;
+  if (place == None && (stmt->expr->kind == ast::CExpr::Kind::Call || program.functions[function].name == "main"))
+    return sequence({expressionStatement(stmt->expr, stmt->range), id});
   if (place == None) {
     diagnostics.error(stmt->expr->source.range,
                       "`" + program.functions[function].name + "` is `void`: it gives back no value");
     return id;
   }
   UnitScope scope(*this, newUnit(UnitKind::Returned, stmt->expr->source.range));
-  ExprId result = value(stmt->expr);
-  if (result == None)
-    return id;
-  result = convert(integer(result), program.variables[place].type);
+  TypeId type = callables[caller].result;
+  ExprId result = valueAs(stmt->expr, valueType(type));
+  if (result != None && is(type, TypeKind::Struct))
+    result = assign({type, None, None, read(whole(program.functions[function].parameters.back()), &nowhere)}, result,
+                    stmt->expr);
   program.stmts[id].expr = result;
   program.stmts[id].variable = place;
   return id;
@@ -601,22 +654,27 @@ StmtId CElaborator::claim(const ast::CExpr *call, bool isAssert, llvm::SMRange r
 
 /// `strcpy(array, nondet())`
 StmtId CElaborator::arbitraryString(const ast::CExpr *call, llvm::SMRange range) {
-  ast::CDeclarator formal;
-  formal.isArray = true;
-  formal.type.width = 8;
-  std::optional<VarId> array = arrayArgument(call->operands[0], formal);
-  if (!array)
+  const ast::CExpr *array = call->operands[0];
+  UnitScope scope(*this, newUnit(UnitKind::Argument, array->source.range, true));
+  ExprId pointer = valueAs(array, ScalarType::pointer(typeFor(ScalarType::character())));
+  if (pointer == None)
     return None;
-  Input input;
-  input.name = call->operands[0]->name.str();
-  input.type = program.variables[*array].type;
-  input.array = *array;
-  input.range = call->operands[0]->source.range;
+  if (array->kind != ast::CExpr::Kind::Name || !find(array->name)) {
+    error(array, "this argument must be the name of an array of characters");
+    return None;
+  }
   StmtId id = add(StmtKind::ArbitraryString, range);
-  program.stmts[id].variable = *array;
+  program.stmts[id].expr = pointer;
   program.stmts[id].input = static_cast<InputId>(program.inputs.size());
-  program.inputs.push_back(input);
+  program.inputs.push_back({array->name.str(), ScalarType::character(), find(array->name)->id, array->source.range});
   return id;
+}
+
+void CElaborator::discard(const ast::CExpr *expr) {
+  discarded.insert(expr);
+  if (expr->kind == ast::CExpr::Kind::Comma || expr->kind == ast::CExpr::Kind::Conditional)
+    for (const ast::CExpr *part : expr->operands.drop_front())
+      discard(part);
 }
 
 StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange range) {
@@ -632,6 +690,11 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   }
   if (expr->kind == E::Cast && expr->type.kind == ast::CType::Kind::Void)
     return expressionStatement(expr->operands[0], range);
+  // `(void)x;` only keeps the compiler quiet.
+  if (expr->kind == E::Name && find(expr->name))
+    return None;
+  if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
+    return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
   if (expr->kind == E::Call) {
     Symbol *symbol = find(expr->name);
     bool isDefined = symbol && symbol->kind == Symbol::Kind::Function && callables[symbol->id].isDefined;
@@ -641,7 +704,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
       if (isAssert || isAssume)
         return claim(expr, isAssert, range);
       bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
-      if (isCopy && nondetType(expr->operands[1]->name))
+      if (isCopy && isProvided(expr->operands[1]->name) && nondetType(expr->operands[1]))
         return arbitraryString(expr, range);
       bool isUnknown = symbol && symbol->kind == Symbol::Kind::Function;
       if (isUnknown && callables[symbol->id].declaration.result.kind == ast::CType::Kind::Void &&
@@ -650,10 +713,8 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
     }
   }
   UnitScope scope(*this, newUnit(UnitKind::Effect, expr->source.range));
-  isStatement = expr->kind == E::Call;
-  ExprId made = value(expr);
-  isStatement = false;
-  return evaluation(made, range);
+  discard(expr);
+  return evaluation(value(expr), range);
 }
 
 //===----------------------------------------------------------------------===//
@@ -665,11 +726,16 @@ void CElaborator::declare(const ast::CDeclaration &declaration, std::vector<Stmt
     declareLocal(declaration, item, items);
 }
 
+static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
+  return expr && (expr->name == name ||
+                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentions(part, name); }));
+}
+
 void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::CDeclarator &item,
                                std::vector<StmtId> &items) {
   Symbol symbol;
   symbol.range = item.name.source.range;
-  symbol.isConst = declaration.isConst;
+  symbol.isConst = item.type.isConst;
   if (declaration.isExtern) {
     // Another name for what is outside.
     if (!globals.count(item.name.name))
@@ -677,95 +743,33 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
     bind(scopes.back(), item.name, globals[item.name.name]);
     return;
   }
-  if (item.isBad || item.isUnusedPointer) {
-    if (item.isUnusedPointer)
-      diagnostics.error(item.name.source.range, "pointers are outside the subset of C");
-    bind(scopes.back(), item.name, symbol);
-    return;
-  }
-  if (item.type.kind == ast::CType::Kind::Void) {
-    diagnostics.error(item.name.source.range, "a variable cannot be `void`");
-    bind(scopes.back(), item.name, symbol);
-    return;
-  }
-  VarId id = addVariable(item, item.name.name);
+  TypeId type = declaredType(item, declaration.isStatic || (item.initial && item.type.size) ? nullptr : &items);
+  if (!hasSize(type, symbol.range))
+    return bind(scopes.back(), item.name, symbol);
+  VarId id = addVariable(type, item.name);
   symbol.kind = Symbol::Kind::Variable;
   symbol.id = id;
-  if (declaration.isStatic) {
-    program.variables[id].initial = initialValues(item, id);
-    program.variables[id].owner = std::exchange(program.variables[id].function, None);
-    bind(scopes.back(), item.name, symbol);
-    return;
-  }
-  if (item.isArray && item.initial) {
-    bind(scopes.back(), item.name, symbol);
-    return initializeArray(item, id, items);
-  }
-  if (!item.initial) {
-    bind(scopes.back(), item.name, symbol);
-    Input input{item.name.name.str(), program.variables[id].type, item.isArray ? id : None, item.name.source.range};
-    StmtId made = add(StmtKind::Arbitrary, item.name.source.range);
-    program.stmts[made].variable = id;
-    program.stmts[made].input = static_cast<InputId>(program.inputs.size());
-    program.inputs.push_back(input);
-    items.push_back(made);
-    return;
-  }
   // The name is known in its own initial value, as in C.
   bind(scopes.back(), item.name, symbol);
-  const ast::CInitializer *initial = item.initial;
-  while (!initial->value && initial->items.size() == 1)
-    initial = initial->items[0];
-  if (!initial->value) {
-    diagnostics.error(initial->range, "a single variable has a single initial value");
-    return;
+  if (declaration.isStatic) {
+    program.variables[id].owner = std::exchange(program.variables[id].function, None);
+    return initializeStatic(id, item.initial);
   }
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, initial->range));
-  ExprId given = value(initial->value);
-  if (given == None)
+  bool mayBeUnset =
+      !item.initial || mentions(item.initial->value, item.name.name) || switchEnd != None || !labelsAhead.empty();
+  StmtId made = mayBeUnset && !isLibrary ? arbitrary(id, StmtKind::Declare) : add(StmtKind::Declare, symbol.range);
+  program.stmts[made].variable = id;
+  items.push_back(made);
+  if (program.types[type].cells == 0) {
+    UnitScope scope(*this, newUnit(UnitKind::Operand, symbol.range, true));
+    program.stmts[made].expr = size(type, &ObjectType::cells);
+    program.exprs[program.stmts[made].expr].source = shown(item.name.source);
+  }
+  if (!item.initial)
     return;
-  ast::CExpr target;
-  target.source = {llvm::SMRange(item.name.source.range.Start, initial->value->source.range.End), {}, {}};
-  target.mark = item.name.source;
-  items.push_back(
-      evaluation(assign({id, None, None, program.variables[id].type}, given, &target), target.source.range));
-}
-
-void CElaborator::initializeArray(const ast::CDeclarator &item, VarId variable, std::vector<StmtId> &items) {
-  const Variable info = program.variables[variable];
   UnitScope scope(*this, newUnit(UnitKind::Assignment, item.initial->range));
-  auto put = [&](uint64_t position, ExprId given, const ast::CExpr &where) {
-    if (given == None)
-      return;
-    ExprId index = number(static_cast<int64_t>(position), ScalarType::integer(), &where, true);
-    program.exprs[index].source = program.exprs[index].mark = SourceSpan();
-    Place target{variable, index, None, info.type};
-    items.push_back(evaluation(assign(target, given, &where), where.source.range));
-  };
-  ast::CExpr rest;
-  rest.source.range = rest.mark.range = item.initial->range;
-  uint64_t position = 0;
-  if (const ast::CExpr *text = item.initial->value) {
-    if (text->kind != ast::CExpr::Kind::String) {
-      error(text, "the initial value of an array is a list in braces, or a string");
-      return;
-    }
-    for (char c : text->text.take_front(info.length))
-      put(position++, number(static_cast<signed char>(c), info.type, text, true), *text);
-  }
-  for (const ast::CInitializer *part : item.initial->items) {
-    if (position == info.length) {
-      diagnostics.error(part->range, "the array has " + llvm::Twine(info.length) + " elements only");
-      return;
-    }
-    if (!part->value) {
-      diagnostics.error(part->range, "arrays of arrays are outside the subset of C");
-      return;
-    }
-    put(position++, value(part->value), *part->value);
-  }
-  while (position < info.length)
-    put(position++, number(0, info.type, &rest, true), rest);
+  for (ExprId step : initialize(id, item))
+    items.push_back(evaluation(step, node(step).source.range));
 }
 
 //===----------------------------------------------------------------------===//
@@ -824,6 +828,8 @@ ExprId CElaborator::integer(ExprId id) {
 ExprId CElaborator::truth(ExprId id) {
   if (node(id).type.isTruth())
     return id;
+  if (node(id).type.isStruct)
+    diagnostics.error(node(id).source.range, "a struct is no condition");
   ExprId zero = make(Op::Constant, node(id).type, {}, {});
   program.exprs[zero].isImplicit = true;
   ExprId result = make(Op::NotEqual, ScalarType::truth(), {}, {}, {id, zero});
@@ -860,7 +866,7 @@ bool CElaborator::hasCall(const ast::CExpr *expr) {
 
 bool CElaborator::hasEffect(const ast::CExpr *expr) {
   return expr->kind == Kind::Call || expr->kind == Kind::Assign || expr->kind == Kind::Step ||
-         llvm::any_of(expr->operands, hasEffect);
+         expr->kind == Kind::Literal || llvm::any_of(expr->operands, hasEffect);
 }
 
 UnitId CElaborator::newUnit(UnitKind kind, llvm::SMRange range, bool isFixed) {
@@ -878,41 +884,40 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
     return None;
   case Kind::Integer:
     return number(static_cast<int64_t>(expr->value), scalar(expr->type), expr, false);
-  case Kind::String:
-    error(expr, "a string can be an argument or an array's initial value, nothing else");
-    return None;
   case Kind::Name:
     return name(expr);
+  case Kind::String:
   case Kind::Element:
-    return element(expr);
+  case Kind::Dereference:
+  case Kind::Member:
+  case Kind::Literal: {
+    std::optional<Place> where = place(expr);
+    return where ? read(*where, expr) : None;
+  }
+  case Kind::Address: {
+    std::optional<Place> where = place(expr->operands[0], true);
+    return where ? address(*where, ScalarType::pointer(where->type), expr) : None;
+  }
   case Kind::Call:
     return call(expr);
   case Kind::Unary:
     return unary(expr);
-  case Kind::Step:
-    return step(expr);
   case Kind::Binary:
     return binary(expr);
   case Kind::Conditional:
     return conditional(expr);
+  case Kind::Step:
   case Kind::Assign:
     return assignment(expr);
   case Kind::Comma: {
+    discard(expr->operands[0]);
     ExprId first = value(expr->operands[0]), second = value(expr->operands[1]);
     if (first == None || second == None)
       return None;
     return make(Op::Comma, node(second).type, expr->source, expr->mark, {first, second});
   }
-  case Kind::Cast: {
-    ExprId inner = value(expr->operands[0]);
-    if (inner == None || expr->type.kind == ast::CType::Kind::Void)
-      return inner;
-    inner = integer(inner);
-    if (node(inner).type == scalar(expr->type))
-      return inner;
-    ExprId result = make(Op::Convert, scalar(expr->type), expr->source, expr->mark, {inner});
-    return result;
-  }
+  case Kind::Cast:
+    return cast(expr);
   case Kind::SizeOf:
     return sizeOf(expr);
   }
@@ -940,31 +945,37 @@ ExprId CElaborator::name(const ast::CExpr *expr) {
   case Symbol::Kind::Function:
     error(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
     return None;
-  case Symbol::Kind::Pointer:
-    error(expr, "pointers are outside the subset of C: `" + expr->name + "` can be a parameter, but cannot be used")
-        .note(symbol->range, "it is declared here");
-    return None;
   case Symbol::Kind::Variable:
     break;
   }
-  const Variable &variable = program.variables[symbol->id];
-  if (variable.isArray) {
-    error(expr, "pointers are outside the subset of C: `" + expr->name + "` is an array")
-        .note("an array can be an argument, or one of its elements can be used: `" + expr->name + "[…]`");
-    return None;
-  }
-  ExprId id = make(Op::Variable, variable.type, expr->source, expr->mark);
-  program.exprs[id].variable = symbol->id;
-  return id;
+  return read(whole(symbol->id), expr);
 }
 
-ExprId CElaborator::element(const ast::CExpr *expr) {
-  std::optional<Place> where = place(expr, true);
-  return where ? read(*where, expr) : None;
+ExprId CElaborator::numeric(const ast::CExpr *expr) {
+  ExprId id = value(expr);
+  return id != None && node(id).type.isPointer() ? coerce(id, ScalarType::integer(), expr) : id;
+}
+
+ExprId CElaborator::cast(const ast::CExpr *expr) {
+  TypeId type = resolve(expr->type);
+  if (type == None)
+    return None;
+  if (is(type, TypeKind::Void)) {
+    discard(expr->operands[0]);
+    return value(expr->operands[0]);
+  }
+  ScalarType wanted = valueType(type);
+  if (wanted.isPointer())
+    return valueAs(expr->operands[0], wanted);
+  ExprId inner = value(expr->operands[0]);
+  if (inner == None || node(inner).type.isPointer())
+    return coerce(inner, wanted, expr);
+  inner = integer(inner);
+  return node(inner).type == wanted ? inner : make(Op::Convert, wanted, expr->source, expr->mark, {inner});
 }
 
 ExprId CElaborator::unary(const ast::CExpr *expr) {
-  ExprId inner = value(expr->operands[0]);
+  ExprId inner = expr->unaryOp == ast::UnaryOperator::Not ? value(expr->operands[0]) : numeric(expr->operands[0]);
   if (inner == None)
     return None;
   switch (expr->unaryOp) {
@@ -1041,6 +1052,8 @@ bool CElaborator::refuseMath(Op op, const ast::CExpr *expr) {
 ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
   if (left == None || right == None || refuseMath(op, expr))
     return None;
+  if (node(left).type.isPointer() || node(right).type.isPointer())
+    return pointerArithmetic(op, left, right, expr);
   left = promoted(left);
   right = promoted(right);
   bool isShift = op == Op::ShiftLeft || op == Op::ShiftRight;
@@ -1053,6 +1066,8 @@ ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExp
   left = convert(left, wide);
   right = convert(right, wide);
   ExprId result = make(op, isComparison ? ScalarType::truth() : wide, expr->source, expr->mark, {left, right});
+  if (wide != type)
+    program.exprs[result].constant = type.width;
   return wide == type ? result : convert(result, type);
 }
 
@@ -1093,7 +1108,13 @@ ExprId CElaborator::conditional(const ast::CExpr *expr) {
   if (condition == None || first == None || second == None)
     return None;
   ScalarType type = ScalarType::truth();
-  if (!node(first).type.isTruth() || !node(second).type.isTruth()) {
+  if (node(first).type.isPointer() || node(second).type.isPointer()) {
+    type = node(node(first).type.isPointer() && fold(first) != 0 ? first : second).type;
+    first = coerce(first, type, expr->operands[1]);
+    second = coerce(second, type, expr->operands[2]);
+    if (first == None || second == None)
+      return None;
+  } else if (!node(first).type.isTruth() || !node(second).type.isTruth()) {
     first = promoted(first);
     second = promoted(second);
     type = common(first, second);
@@ -1104,145 +1125,48 @@ ExprId CElaborator::conditional(const ast::CExpr *expr) {
 }
 
 ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
-  auto bytes = [](ScalarType type) { return type.width == 1 ? 1 : type.width / 8; };
-  ScalarType sizeType{64, false};
-  if (expr->operands.empty())
-    return number(bytes(scalar(expr->type)), sizeType, expr, false);
-  const ast::CExpr *operand = expr->operands[0];
-  if (operand->kind == Kind::String)
-    return number(static_cast<int64_t>(operand->text.size()) + 1, sizeType, expr, false);
-  if (operand->kind == Kind::Name)
-    if (Symbol *symbol = find(operand->name); symbol && symbol->kind == Symbol::Kind::Variable) {
-      const Variable &variable = program.variables[symbol->id];
-      if (variable.isArrayParameter) {
-        error(operand, "`" + operand->name + "` is a parameter: its size is not known here");
-        return None;
-      }
-      if (variable.isArray)
-        return number(bytes(variable.type) * static_cast<int64_t>(variable.length), sizeType, expr, false);
-    }
-  size_t mark = program.exprs.size();
-  ExprId inner = value(operand); // For its type only: it is not evaluated.
-  if (inner == None)
+  TypeId type = expr->operands.empty() ? resolve(expr->type) : typeOf(expr->operands[0]);
+  if (!hasSize(type, expr->source.range))
     return None;
-  ScalarType type = node(integer(inner)).type;
-  program.exprs.resize(mark);
-  return number(bytes(type), sizeType, expr, false);
+  ScalarType sizeType{64, false};
+  if (int64_t bytes = program.types[type].bytes)
+    return number(bytes, sizeType, expr, false);
+  return make(Op::Convert, sizeType, expr->source, expr->mark, size(type, &ObjectType::bytes));
 }
 
 //===----------------------------------------------------------------------===//
 // Assignments
 //===----------------------------------------------------------------------===//
 
-std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, bool isRead) {
-  bool isElement = expr->kind == Kind::Element;
-  if (expr->kind != Kind::Name && !isElement) {
-    if (expr->kind != Kind::Bad)
-      error(expr, "only a variable or an element of an array can be changed");
-    return std::nullopt;
-  }
-  const ast::CExpr *base = isElement ? expr->operands[0] : expr;
-  Symbol *symbol = find(base->name);
-  if (!symbol || symbol->kind != Symbol::Kind::Variable || program.variables[symbol->id].isArray != isElement) {
-    if (symbol && symbol->kind == Symbol::Kind::Variable && isElement)
-      error(base, "`" + base->name + "` is no array").note(symbol->range, "it is declared here");
-    else if (symbol && symbol->kind == Symbol::Kind::Constant)
-      error(base, "`" + base->name + "` is a constant");
-    else
-      (void)name(base);
-    if (isElement)
-      (void)value(expr->operands[1]);
-    return std::nullopt;
-  }
-  if (symbol->isConst && !isRead)
-    error(base, "`" + base->name + "` is constant").note(symbol->range, "it is declared here");
-  Place result;
-  result.variable = symbol->id;
-  result.type = program.variables[symbol->id].type;
-  if (!isElement)
-    return result;
-  result.index = value(expr->operands[1]);
-  if (result.index == None)
-    return std::nullopt;
-  result.index = promoted(result.index);
-  return result;
-}
-
-ExprId CElaborator::read(const Place &place, const ast::CExpr *expr) {
-  ExprId id = place.index == None ? make(Op::Variable, place.type, expr->source, expr->mark)
-                                  : make(Op::Element, place.type, expr->source, expr->mark, {place.index});
-  program.exprs[id].variable = place.variable;
-  return id;
-}
-
-ExprId CElaborator::assign(const Place &place, ExprId value, const ast::CExpr *expr) {
-  value = convert(integer(value), place.type);
-  ExprId id = make(Op::Assign, place.type, expr->source, expr->mark, {value});
-  program.exprs[id].variable = place.variable;
-  if (place.index != None)
-    program.exprs[id].operands.push_back(place.index);
-  ExprId taken = value;
-  while (node(taken).op == Op::Convert)
-    taken = node(taken).operands[0];
-  if (node(taken).op == Op::Input && !program.variables[place.variable].isHidden)
-    program.inputs[node(taken).input].name = program.variables[place.variable].name;
-  return id;
-}
-
-/// An index that does something is evaluated once, into a variable of its own.
-static bool needsOwnIndex(const ast::CExpr *target, bool (*hasEffect)(const ast::CExpr *)) {
-  return target->kind == Kind::Element && hasEffect(target->operands[1]);
-}
-
 ExprId CElaborator::assignment(const ast::CExpr *expr) {
-  const ast::CExpr *target = expr->operands[0], *source = expr->operands[1];
+  const ast::CExpr *left = expr->operands[0];
+  bool isStep = expr->kind == Kind::Step;
   UnitScope scope(*this, newUnit(UnitKind::Assignment, expr->source.range));
-  std::optional<Place> where = place(target, false);
-  if (where && expr->isCompound && needsOwnIndex(target, hasEffect)) {
-    ast::CDeclarator declarator;
-    VarId variable = addVariable(declarator, "index#" + std::to_string(++hidden));
-    program.variables[variable].isHidden = true;
-    program.variables[variable].type = node(where->index).type;
-    Place own{variable, None, None, node(where->index).type};
-    where->before = assign(own, where->index, target->operands[1]);
-    where->index = read(own, target->operands[1]);
-  }
-  ExprId right = value(source);
-  if (!where || right == None)
+  std::optional<Place> where = target(left);
+  if (!where) {
+    if (!isStep)
+      (void)value(expr->operands[1]);
     return None;
-  if (expr->isCompound) {
-    ExprId left = read(*where, target);
-    right = arithmetic(operatorOf(expr->binaryOp), left, right, expr);
-    if (right == None)
-      return None;
-    ExprId shown = node(right).op == Op::Convert ? node(right).operands[0] : right;
-    program.exprs[shown].isCompound = true;
   }
-  ExprId result = assign(*where, right, expr);
-  return where->before == None ? result
-                               : make(Op::Comma, node(result).type, expr->source, expr->mark, {where->before, result});
-}
-
-ExprId CElaborator::step(const ast::CExpr *expr) {
-  const ast::CExpr *target = expr->operands[0];
-  UnitScope scope(*this, newUnit(UnitKind::Assignment, expr->source.range));
-  std::optional<Place> where = place(target, false);
-  if (!where)
-    return None;
+  if (!isStep && !expr->isCompound)
+    return assign(*where, valueAs(expr->operands[1], valueType(where->type)), expr);
+  // An index or an address that does something is evaluated once, into a variable of its own.
   ExprId before = None;
-  if (needsOwnIndex(target, hasEffect)) {
-    ast::CDeclarator declarator;
-    VarId variable = addVariable(declarator, "index#" + std::to_string(++hidden));
-    program.variables[variable].isHidden = true;
-    program.variables[variable].type = node(where->index).type;
-    Place own{variable, None, None, node(where->index).type};
-    before = assign(own, where->index, target->operands[1]);
-    where->index = read(own, target->operands[1]);
+  if (hasEffect(left)) {
+    ExprId &way = where->index != None ? where->index : where->address;
+    const ast::CExpr *text = where->index != None ? left->operands[1] : left;
+    Place own = whole(temporary(typeFor(node(way).type)));
+    before = assign(own, way, text);
+    way = read(own, text);
   }
-  ExprId left = read(*where, target);
-  ExprId sum = arithmetic(operatorOf(expr->binaryOp), left, number(1, ScalarType::integer(), expr, true), expr);
-  program.exprs[sum].isCompound = true;
-  ExprId result = assign(*where, sum, expr);
+  ExprId right = isStep ? number(1, ScalarType::integer(), expr, true) : value(expr->operands[1]);
+  right = arithmetic(operatorOf(expr->binaryOp), read(*where, left), right, expr);
+  if (right == None)
+    return None;
+  program.exprs[node(right).op == Op::Convert ? node(right).operands[0] : right].isCompound = true;
+  ExprId result = assign(*where, right, expr);
+  if (result == None)
+    return None;
   program.exprs[result].isPostfix = expr->isPostfix;
   return before == None ? result : make(Op::Comma, node(result).type, expr->source, expr->mark, {before, result});
 }
@@ -1251,20 +1175,33 @@ ExprId CElaborator::step(const ast::CExpr *expr) {
 // Calls of C
 //===----------------------------------------------------------------------===//
 
-/// `nondet_int`, `__VERIFIER_nondet_uint`
-std::optional<ScalarType> CElaborator::nondetType(llvm::StringRef name) const {
+/// `nondet_int`, `__VERIFIER_nondet_uint`; a truth value if the name tells no type.
+std::optional<ScalarType> CElaborator::nondetType(const ast::CExpr *call) {
+  llvm::StringRef name = call->name;
   name.consume_front("__VERIFIER_");
   if (!name.consume_front("nondet"))
     return std::nullopt;
   name.consume_front("_");
-  bool isUnsigned = name.consume_front("unsigned_") || (name.size() > 1 && name.consume_front("u"));
+  name.consume_back("_t");
+  bool isUnsigned = name.consume_front("unsigned") || name.consume_front("u") || name == "size";
+  name.consume_front("signed");
+  name.consume_front("_");
+  name.consume_back("_int");
   unsigned width = llvm::StringSwitch<unsigned>(name)
-                       .Cases("bool", "_Bool", 1)
-                       .Case("char", 8)
-                       .Case("short", 16)
-                       .Cases("long", "longlong", "long_long", 64)
-                       .Default(32);
-  return ScalarType{static_cast<uint8_t>(width), width != 1 && !isUnsigned};
+                       .Cases("bool", "Bool", 1)
+                       .Cases("char", "schar", "int8", "8", "i8", "s8", 8)
+                       .Cases("short", "int16", "16", "i16", "s16", 16)
+                       .Cases("", "int", "int32", "32", "i32", "s32", 32)
+                       .Cases("long", "longlong", "long_long", "llong", "ll", "int64", "64", "i64", "s64", 64)
+                       .Cases("size", "ssize", "ptrdiff", "intptr", "intmax", 64)
+                       .Default(0);
+  return ScalarType{static_cast<uint8_t>(width), width > 1 && !isUnsigned};
+}
+
+/// Whether the program leaves the meaning of a name to Tenon.
+bool CElaborator::isProvided(llvm::StringRef name) {
+  Symbol *symbol = find(name);
+  return !symbol || (symbol->kind == Symbol::Kind::Function && !callables[symbol->id].isDefined);
 }
 
 ExprId CElaborator::call(const ast::CExpr *expr) {
@@ -1276,11 +1213,10 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
         .note(symbol->range, "it is declared here");
     return None;
   }
-  bool isDefined = symbol && callables[symbol->id].isDefined;
-  if (!isDefined && !libraryText(expr->name).empty())
-    return functionCall(expr, callableOfLibrary(expr->name));
-  if (symbol && isDefined)
+  if (!isProvided(expr->name))
     return functionCall(expr, symbol->id);
+  if (std::optional<ExprId> made = libraryCall(expr))
+    return *made;
   if (llvm::StringRef what = refusedLibrary(expr->name); !what.empty()) {
     diagnostics.error(expr->mark.range, what + " outside the subset of C: `" + expr->name + "`");
     return None;
@@ -1293,15 +1229,27 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   }
   if (symbol) {
     const ast::CFunction &declared = callables[symbol->id].declaration;
-    if (declared.result.kind == ast::CType::Kind::Void) {
+    if (declared.isBad)
+      return None;
+    if (declared.result.kind != ast::CType::Kind::Integer && declared.result.kind != ast::CType::Kind::Bool) {
       diagnostics.error(expr->mark.range, "`" + expr->name + "` is declared, but defined nowhere")
           .note("a function that gives back a number may be without a definition: its values are arbitrary");
       return None;
     }
     return inputCall(expr, scalar(declared.result));
   }
-  if (std::optional<ScalarType> type = nondetType(expr->name))
-    return inputCall(expr, *type);
+  if (std::optional<ScalarType> type = nondetType(expr)) {
+    if (!type->isTruth())
+      return inputCall(expr, *type);
+    if (llvm::any_of(std::array{"float", "double", "128", "pointer"},
+                     [&](const char *word) { return expr->name.contains(word); }))
+      error(expr, "the type of `" + expr->name + "` is outside the subset of C");
+    else
+      diagnostics.warning(expr->mark.range,
+                          "`" + expr->name +
+                              "` gives an `int`, because neither its name nor a prototype tells another type");
+    return inputCall(expr, ScalarType::integer());
+  }
   llvm::StringRef near = suggestion(expr->name);
   Diagnostic &message = diagnostics.error(expr->mark.range, "the function `" + expr->name + "` is not declared");
   if (!near.empty())
@@ -1316,19 +1264,24 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
 
 /// A value from outside, whatever the arguments are.
 ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
-  isStatement = false;
   ExprId id = make(Op::Input, type, expr->source, expr->mark);
   Input input;
-  input.name = expr->name.str();
+  input.name = isLibrary ? "stdin" : expr->name.str();
+  if (!instance.targets.empty() && type.width > 1) {
+    input.name = instance.targets.front();
+    instance.targets.erase(instance.targets.begin());
+  }
   input.type = type;
   input.range = shown(expr->source).range;
   program.exprs[id].input = static_cast<InputId>(program.inputs.size());
   program.inputs.push_back(input);
-  for (const ast::CExpr *argument : expr->operands) {
+  for (const ast::CExpr *argument : llvm::reverse(expr->operands)) {
     if (argument->kind == Kind::String)
       continue;
     ExprId before = value(argument);
-    if (before != None && hasEffect(argument))
+    if (before != None && node(before).type.isPointer())
+      error(argument, "`" + expr->name + "` is defined nowhere, so it is not known what it does with this argument");
+    if (before != None)
       id = make(Op::Comma, type, expr->source, expr->mark, {before, id});
   }
   return id;
@@ -1341,99 +1294,30 @@ bool CElaborator::checkCount(const ast::CExpr *expr, const ast::CFunction &decla
   Diagnostic &message = diagnostics.error(expr->mark.range, "`" + expr->name + "` has " + llvm::Twine(wanted) +
                                                                 (wanted == 1 ? " parameter" : " parameters") +
                                                                 ", not " + llvm::Twine(given));
-  if (!isLibrary && declared.name.source.range.isValid() && libraryText(expr->name).empty())
+  if (!isProvided(expr->name))
     message.note(declared.name.source.range, "it is declared here");
   return false;
 }
 
-seq::VarId CElaborator::literalArray(const ast::CExpr *literal) {
-  ast::CDeclarator declarator;
-  declarator.isArray = true;
-  VarId id = addVariable(declarator, "text#" + std::to_string(++hidden));
-  Variable &variable = program.variables[id];
-  variable.isHidden = true;
-  variable.function = None;
-  variable.type = ScalarType::character();
-  variable.length = literal->text.size() + 1;
-  variable.initial.assign(literal->text.begin(), literal->text.end());
-  return id;
-}
-
-std::optional<VarId> CElaborator::arrayArgument(const ast::CExpr *expr, const ast::CDeclarator &formal) {
-  ScalarType wanted = scalar(formal.type);
-  if (expr->kind == Kind::String && wanted.width == 8)
-    return literalArray(expr);
-  if (expr->kind == Kind::Bad)
-    return std::nullopt;
-  Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
-  if (symbol && symbol->kind == Symbol::Kind::Bad)
-    return std::nullopt;
-  if (!symbol || symbol->kind != Symbol::Kind::Variable || !program.variables[symbol->id].isArray) {
-    if (expr->kind == Kind::Name && !symbol)
-      (void)name(expr);
-    else
-      error(expr, "this argument must be the name of an array" +
-                      llvm::Twine(wanted.width == 8 ? " of characters, or a string" : ""));
-    return std::nullopt;
-  }
-  const Variable &variable = program.variables[symbol->id];
-  if (variable.type.width != wanted.width) {
-    error(expr, "the elements of `" + expr->name + "` have another type than those of the parameter")
-        .note(symbol->range, "it is declared here");
-    return std::nullopt;
-  }
-  return symbol->id;
-}
-
-/// `NULL`, or an `argv` that is passed on: nothing uses it.
-bool CElaborator::isUnusedArgument(const ast::CExpr *argument) {
-  Symbol *symbol = argument->kind == Kind::Name ? find(argument->name) : nullptr;
-  if (argument->kind == Kind::Integer || (symbol && symbol->kind == Symbol::Kind::Pointer))
-    return true;
-  if (argument->kind != Kind::Bad)
-    error(argument, "pointers are outside the subset of C: only `NULL` can be passed here");
-  return false;
-}
-
-ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t callable) {
-  bool mayBeVoid = std::exchange(isStatement, false);
-  if (caller != None)
-    callables[caller].calls.push_back({callable, expr->mark.range});
-  const ast::CFunction &declared = callables[callable].declaration;
-  if (declared.isBad || !checkCount(expr, declared))
+ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
+  Callable &callable = callables[number];
+  callable.isCalled |= caller != number;
+  if (callable.declaration.isBad || callable.result == None || !checkCount(expr, callable.declaration))
     return None;
   llvm::SmallVector<ExprId, 4> arguments;
-  llvm::SmallVector<VarId, 1> arrays;
-  bool isGood = true;
-  for (size_t i = 0; i < expr->operands.size(); ++i) {
-    const ast::CDeclarator &formal = declared.parameters[i];
-    const ast::CExpr *argument = expr->operands[i];
-    if (formal.isBad)
-      return None;
-    if (formal.isUnusedPointer) {
-      isGood &= isUnusedArgument(argument);
-      continue;
-    }
-    if (formal.isArray) {
-      std::optional<VarId> array = arrayArgument(argument, formal);
-      isGood &= array.has_value();
-      arrays.push_back(array.value_or(0));
-      continue;
-    }
+  for (auto [argument, type] : llvm::zip(expr->operands, callable.parameters)) {
     UnitScope scope(*this, newUnit(UnitKind::Argument, argument->source.range));
-    ExprId given = value(argument);
-    isGood &= given != None;
-    if (given != None)
-      arguments.push_back(convert(integer(given), scalar(formal.type)));
+    arguments.push_back(type == None ? None : valueAs(argument, valueType(type)));
   }
-  if (!isGood)
+  if (llvm::is_contained(arguments, None))
     return None;
-  bool isVoid = declared.result.kind == ast::CType::Kind::Void;
-  ExprId id =
-      make(Op::Call, isVoid ? ScalarType::integer() : scalar(declared.result), expr->source, expr->mark, arguments);
-  program.exprs[id].callee = callables[callable].id;
-  program.exprs[id].arrays = arrays;
-  if (isVoid && !mayBeVoid) {
+  if (is(callable.result, TypeKind::Struct))
+    arguments.push_back(
+        implicit(address(whole(temporary(callable.result)), ScalarType::pointer(callable.result), &nowhere)));
+  ExprId id = make(Op::Call, valueType(callable.result), expr->source, expr->mark, arguments);
+  program.exprs[id].callee = callable.id;
+  program.exprs[id].isDiscarded = discarded.contains(expr);
+  if (is(callable.result, TypeKind::Void) && !node(id).isDiscarded) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` gives back no value");
     return None;
   }
@@ -1518,6 +1402,17 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
     return operands[0] || operands[1];
   case Op::Conditional:
     return operands[0] ? operands[1] : operands[2];
+  case Op::Address:
+    return program.variables[expr.variable].function == None ? std::optional(pointerTo(expr.variable + 1))
+                                                             : std::nullopt;
+  case Op::Offset:
+    if (operands[1] < 0 || operands[1] > MostCells / std::abs(expr.constant))
+      return std::nullopt;
+    return operands[0] + operands[1] * expr.constant;
+  case Op::Index:
+    return operands[0];
+  case Op::Load:
+  case Op::Primitive:
   case Op::Variable:
   case Op::Element:
   case Op::Input:
@@ -1533,17 +1428,13 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   return result ? std::optional(Program::normalize(expr.type, *result)) : std::nullopt;
 }
 
-/// The nodes that this takes are no sites: they go again.
-std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what) {
-  size_t errors = diagnostics.errorCount(), inputs = program.inputs.size();
-  ExprId mark = static_cast<ExprId>(program.exprs.size());
-  size_t units = program.units.size();
-  ExprId id = value(expr);
-  std::optional<int64_t> result = id == None ? std::nullopt : fold(id);
-  program.exprs.resize(mark);
-  program.units.resize(units);
-  program.inputs.resize(inputs);
-  if (!result && id != None && diagnostics.errorCount() == errors)
+std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {
+  size_t errors = diagnostics.errorCount();
+  Trial trial(program);
+  bool isConverted = type != None && (!program.isMath || valueType(type).isPointer());
+  ExprId id = isConverted ? valueAs(expr, valueType(type)) : numeric(expr);
+  std::optional<int64_t> result = id == None || node(id).type.isStruct ? std::nullopt : fold(id);
+  if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())
     error(expr, what + " must be constant");
   return result;
 }

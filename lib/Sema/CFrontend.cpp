@@ -37,12 +37,8 @@ const seq::Program *CFrontend::analyze(bool isMath) {
     StringRef text = sources.getMemoryBuffer(file.bufferId)->getBuffer();
     analyzed->files.emplace_back(SMLoc::getFromPointer(text.begin()), SMLoc::getFromPointer(text.end()));
   }
-  auto parseLibrary = [&](StringRef text) {
-    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(text, "library"), SMLoc());
-    return *parseC(sources, id, {}, context, diagnostics).items.front().function;
-  };
   size_t mark = diagnostics.all().size();
-  seq::CElaborator(*analyzed, diagnostics, parseLibrary).run(parsed);
+  seq::CElaborator(*analyzed, diagnostics).run(parsed);
   if (any_of(parsed, [](const ast::CFile &file) { return file.hasSyntaxErrors; })) {
     // Parts are missing. What is outside of the subset is so whatever they say; other mistakes may come from that.
     for (const Diagnostic &diagnostic : diagnostics.takeSince(mark))

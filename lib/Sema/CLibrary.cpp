@@ -1,43 +1,244 @@
 //===- CLibrary.cpp - The functions of C that Tenon provides --------------===//
+//
+// The library is written in C, so the interpreter and the formula need to know nothing of it. Its texts have some words
+// of their own:
+//   - `struct T` is the type that the caller's first argument points to, or that the result of `malloc` is to point to.
+//     `__cells()` counts its cells, and `__compare` is the function that was given to `qsort`.
+//   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
+//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text` and `__write` are the seq::Primitives, and
+//     `__exit` and `__unsupported` are statements.
+//   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
+// There are no operators on bits, since mathematical integers have none.
+//
+//===----------------------------------------------------------------------===//
 
 #include "CLibrary.h"
 
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSwitch.h"
+
+#include <mutex>
 
 namespace tenon {
 
-// A character outside an array is 0, so each loop ends at the end of its array at the latest.
-llvm::StringRef libraryText(llvm::StringRef name) {
-  return llvm::StringSwitch<llvm::StringRef>(name)
-      .Case("strlen", "unsigned long strlen(char s[]) { int n = 0; while (s[n] != 0) n = n + 1; return n; }")
-      .Case("strcpy", "void strcpy(char to[], char from[]) {"
-                      "  int i = 0; while (from[i] != 0) { to[i] = from[i]; i = i + 1; } to[i] = 0; }")
-      .Case("strcmp", "int strcmp(char a[], char b[]) {"
-                      "  int i = 0; while (a[i] != 0 && a[i] == b[i]) i = i + 1;"
-                      "  if (a[i] == b[i]) return 0; if ((unsigned char)a[i] < (unsigned char)b[i]) return -1;"
-                      "  return 1; }")
-      .Case("toupper", "int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return c; }")
-      .Case("tolower", "int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return c; }")
-      .Case("isupper", "int isupper(int c) { return c >= 'A' && c <= 'Z'; }")
-      .Case("islower", "int islower(int c) { return c >= 'a' && c <= 'z'; }")
-      .Case("isalpha", "int isalpha(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }")
-      .Case("isdigit", "int isdigit(int c) { return c >= '0' && c <= '9'; }")
-      .Case("isspace", "int isspace(int c) { return c == ' ' || (c >= 9 && c <= 13); }")
-      .Case("abs", "int abs(int x) { if (x < 0) return -x; return x; }")
-      .Case("exit", "void exit(int status) { assume(0); }")
-      .Case("abort", "void abort(void) { assume(0); }")
-      .Default("");
+/// A function begins at the start of a line.
+static constexpr llvm::StringLiteral CLibrarySource = R"c(
+int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return c; }
+int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return c; }
+int isupper(int c) { return c >= 'A' && c <= 'Z'; }
+int islower(int c) { return c >= 'a' && c <= 'z'; }
+int isalpha(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+int isdigit(int c) { return c >= '0' && c <= '9'; }
+int isalnum(int c) { return isalpha(c) || isdigit(c); }
+int isxdigit(int c) { return __digit(c) < 16; }
+int isspace(int c) { return c == ' ' || (c >= 9 && c <= 13); }
+int isblank(int c) { return c == ' ' || c == 9; }
+int isprint(int c) { return c >= ' ' && c < 127; }
+int ispunct(int c) { return c > ' ' && c < 127 && !isalnum(c); }
+int abs(int x) { if (x < 0) return -x; return x; }
+long labs(long x) { if (x < 0) return -x; return x; }
+long llabs(long x) { return labs(x); }
+void exit(int status) { __exit(); }
+void abort(void) { assume(0); }
+
+size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
+size_t strnlen(char *s, size_t most) { int n = 0; while (n != most && s[n]) n++; return n; }
+char *strcpy(char *to, char *from) { int i = 0; while ((to[i] = from[i])) i++; return to; }
+char *strncpy(char *to, char *from, size_t n) {
+  size_t length = strnlen(from, n);
+  memcpy(to, from, length);
+  memset(to + length, 0, n - length);
+  return to;
+}
+char *strcat(char *to, char *from) { strcpy(to + strlen(to), from); return to; }
+char *strncat(char *to, char *from, size_t n) {
+  n = strnlen(from, n);
+  memcpy(to + strlen(to), from, n)[n] = 0;
+  return to;
+}
+int strcmp(char *a, char *b) { return strncmp(a, b, -1); }
+int strncmp(unsigned char *a, unsigned char *b, size_t n) {
+  for (int i = 0; i != n; i++) {
+    if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1;
+    if (!a[i] || !b[i]) break;
+  }
+  return 0;
+}
+int memcmp(unsigned char *a, unsigned char *b, size_t n) {
+  for (int i = 0; i != n; i++) if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1;
+  return 0;
+}
+char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s; }
+char *strrchr(char *s, char c) { char *last = 0; do if (*s == c) last = s; while (*s++); return last; }
+char *strstr(char *s, char *part) { for (int n = strlen(part); strncmp(s, part, n); s++) if (!*s) return 0; return s; }
+size_t strspn(char *s, char *set) { int n = 0; while (s[n] && strchr(set, s[n])) n++; return n; }
+size_t strcspn(char *s, char *set) { int n = 0; while (s[n] && !strchr(set, s[n])) n++; return n; }
+char *strdup(char *s) { return strcpy(malloc(strlen(s) + 1), s); }
+int atoi(char *s) { return atol(s); }
+long atol(char *s) { long n = 0; sscanf(s, "%ld", &n); return n; }
+long atoll(char *s) { return atol(s); }
+
+struct T *malloc(size_t n) { return __allocate(n / sizeof(struct T) * __cells()); }
+struct T *calloc(size_t n, size_t size) {
+  if (n > 4294967295 || size > 4294967295) return 0;
+  struct T *p = malloc(n * size);
+  return p ? __fill(p, (unsigned char)0, __extent(p)) : p;
+}
+struct T *realloc(struct T *old, size_t n) {
+  if (old && !n) { __free(old); return 0; }
+  struct T *p = malloc(n);
+  if (p && old) { __copy(p, old, __extent(p) < __extent(old) ? __extent(p) : __extent(old)); __free(old); }
+  return p;
+}
+void free(struct T *p) { if (p) __free(p); }
+struct T *memset(struct T *p, unsigned char c, size_t n) {
+  if (n % sizeof *p) __unsupported();
+  return __fill(p, c, n / sizeof *p * __cells());
+}
+struct T *memcpy(struct T *to, struct T *from, size_t n) { return memmove(to, from, n); }
+struct T *memmove(struct T *to, struct T *from, size_t n) {
+  if (n % sizeof *to) __unsupported();
+  return __copy(to, from, n / sizeof *to * __cells());
+}
+void qsort(struct T *a, long n, size_t size) {
+  if (size != sizeof *a) __unsupported();
+  struct T held;
+  for (int i = 1; i < n; i++)
+    for (int j = i; j > 0 && __compare((void *)(a + j - 1), (void *)(a + j)) > 0; j--) {
+      __copy(&held, a + j, __cells());
+      __copy(a + j, a + j - 1, __cells());
+      __copy(a + j - 1, &held, __cells());
+    }
+}
+
+char *tenon_output(void) { return __output; }
+void __put(char c) {
+  if (__room >= 0) {
+    if (__count < __room - 1) __to[__count] = c;
+  } else {
+    __write(c);
+    if (__is_seen()) { if (__length >= sizeof __output - 1) __unsupported(); __output[__length++] = c; }
+  }
+  __count++;
+}
+void __put_some(char *s, int n) { for (int i = 0; i != n && s[i]; i++) __put(s[i]); }
+void __pad(int width, int used, char c) { for (int i = 0; i < width; i++) if (i >= used) __put(c); }
+void __put_string(char *s, int width, int most) {
+  int n = width ? strnlen(s, most) : 0;
+  __pad(width, n, ' '); __put_some(s, most); __pad(-width, n, ' ');
+}
+void __put_number(struct T *size, int sign, unsigned base, int ten, int width, int least, int zeros) {
+  char digits[22];
+  int n = 0, most = base == 10 ? sizeof *size * 5 / 2 : sizeof *size * 11 / 4;
+  for (struct T v = *size; n < most && (v || (!n && least)); v /= base) digits[n++] = v % base;
+  int used = (n < least ? least : n) + (sign != 0);
+  if (least >= 0) zeros = 0;
+  if (width && !zeros) __pad(width, used, ' ');
+  if (sign) __put(sign);
+  if (zeros) __pad(width, used, '0'); else if (least > 0) __pad(least, n, '0');
+  for (int i = __text() ? n : most; i-- > 0;) if (i < n) __put(digits[i] + (digits[i] < 10 ? '0' : ten - 10));
+  if (width) __pad(-width, used, ' ');
+}
+int __print_plain(char *s) { if (strchr(s, '%')) __unsupported(); return printf("%s", s); }
+int putchar(int c) { __count = 0; __put(c); return (unsigned char)c; }
+int putc(int c) { return putchar(c); }
+int fputc(int c) { return putchar(c); }
+int puts(char *s) { __count = 0; __put_some(s, -1); __put('\n'); return __count; }
+int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
+int fflush(void) { return 0; }
+
+void tenon_input(char *text) { __in = text; }
+int __has_text(void) { return __in || (__in = __text()); }
+int __ends(void) { return __ended || (__ended = nondet_bool()); }
+int getchar(void) {
+  if (__has_text()) return *__in ? (unsigned char)*__in++ : -1;
+  if (__ended) return -1;
+  int c = nondet_short();
+  assume(c >= -1 && c <= 255);
+  __ended = c < 0;
+  return c;
+}
+int getc(void) { return getchar(); }
+int fgetc(void) { return getchar(); }
+void __skip(void) { while (isspace(*__in)) __in++; }
+int __digit(int c) { return c >= '0' && c <= '9' ? c - '0' : isalpha(c) ? tolower(c) - 'a' + 10 : 99; }
+int __has_digits(long n, int most) { for (int i = 0; i < most && i < 20; i++) if (i || n > 0) n /= 10; return !n; }
+int __get_number(int base, int most) {
+  __skip();
+  int isMinus = *__in == '-', found = 0, digit;
+  if (isMinus || *__in == '+') __in++, most--;
+  if (base % 16 == 0 && most > 1 && *__in == '0' && tolower(__in[1]) == 'x') __in += 2, most -= 2, base = 16, found = 1;
+  if (!base) base = *__in == '0' ? 8 : 10;
+  for (__number = 0; *__in && most-- > 0 && (digit = __digit(*__in)) < base; __in++, found = 1)
+    __number = __number * base + digit;
+  if (isMinus) __number = -__number;
+  return found;
+}
+int __is_among(unsigned char c, unsigned char *ranges) {
+  for (; *ranges; ranges += 2) if (c <= ranges[1] && c >= *ranges) return 1;
+  return 0;
+}
+int __get_word(char *to, int isKept, int most, char *ranges, int wanted) {
+  int n = 0;
+  for (; n < most && *__in && __is_among(*__in, ranges) == wanted; n++, __in++) if (isKept) to[n] = *__in;
+  if (isKept && n) to[n] = 0;
+  return n;
+}
+void __any_word(char *to, int most, char *ranges, int wanted) {
+  for (int n = 0; (to[n] = n < most ? nondet_char() : 0); n++) assume(__is_among(to[n], ranges) == wanted);
+  assume(*to);
+}
+char *__any_line(char *to, int most, int end) {
+  int n = 0, c = 0;
+  while (n < most && c != '\n' && (c = getchar()) >= 0) to[n++] = c == '\n' ? end : c;
+  if (c < 0 && !n) return 0;
+  if (end || c != '\n') to[n] = 0;
+  return to;
+}
+char *gets(char *to) { to = __any_line(to, 2147483647, 0); assume(to || __is_used() || __in); return to; }
+char *fgets(char *to, int n) { to = __any_line(to, n - 1, '\n'); assume(to || __is_used() || __in); return to; }
+)c";
+
+llvm::StringRef libraryVariables() {
+  return "char *__in, *__to, __output[65536]; int __ended, __count, __length; long __room = -1; size_t __number;";
+}
+
+std::string libraryText(llvm::StringRef name) {
+  static const llvm::StringMap<std::string> texts = [] {
+    llvm::StringMap<std::string> result;
+    llvm::StringRef current;
+    for (llvm::StringRef line : llvm::split(CLibrarySource, '\n')) {
+      if (!line.empty() && llvm::isAlpha(line.front()))
+        current = line.split('(').first.rsplit(' ').second.ltrim('*');
+      result[current] += line;
+    }
+    return result;
+  }();
+  return texts.lookup(name);
+}
+
+llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
+  static std::mutex mutex;
+  static llvm::SourceMgr sources;
+  static ast::AstContext context;
+  static llvm::StringMap<ast::CFile> files;
+  std::lock_guard lock(mutex);
+  auto [entry, isNew] = files.try_emplace(text);
+  if (isNew) {
+    DiagnosticEngine diagnostics(sources);
+    unsigned id = sources.AddNewSourceBuffer(llvm::MemoryBuffer::getMemBufferCopy(text, "library"), llvm::SMLoc());
+    entry->second = parseC(sources, id, {}, context, diagnostics);
+    assert(!diagnostics.hasErrors());
+  }
+  return entry->second.items;
 }
 
 llvm::StringRef refusedLibrary(llvm::StringRef name) {
   return llvm::StringSwitch<llvm::StringRef>(name)
-      .Cases("malloc", "calloc", "realloc", "free", "the heap is")
-      .Cases("printf", "fprintf", "sprintf", "snprintf", "puts", "putchar", "input and output are")
-      .Cases("scanf", "fscanf", "sscanf", "gets", "getchar", "getc", "input and output are")
-      .Cases("fgets", "fopen", "fclose", "fread", "fwrite", "fputs", "perror", "input and output are")
-      .Cases("sqrt", "pow", "floor", "ceil", "fabs", "floating point numbers are")
-      .Cases("memcpy", "memset", "memmove", "qsort", "bsearch", "pointers to memory are")
-      .Cases("strcat", "strncpy", "strncmp", "strchr", "strstr", "strtok", "atoi", "this function is")
+      .Cases("fopen", "freopen", "fclose", "fread", "fwrite", "feof", "perror", "setbuf", "setvbuf", "files are")
+      .Cases("sqrt", "pow", "floor", "ceil", "fabs", "round", "log", "log2", "log10", "floating point numbers are")
+      .Cases("bsearch", "strtok", "strtol", "strtoul", "strtoll", "memchr", "ungetc", "getline", "this function is")
       .Cases("rand", "srand", "time", "clock", "system", "getenv", "the surroundings of a program are")
       .Cases("setjmp", "longjmp", "signal", "raise", "jumps out of a function are")
       .Default("");

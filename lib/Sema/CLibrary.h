@@ -3,14 +3,30 @@
 #ifndef TENON_LIB_SEMA_CLIBRARY_H
 #define TENON_LIB_SEMA_CLIBRARY_H
 
-#include "llvm/ADT/StringRef.h"
+#include "tenon/Syntax/AstC.h"
 
 namespace tenon {
 
 /// The text of a function of the standard library that can be used; empty if it cannot.
-llvm::StringRef libraryText(llvm::StringRef name);
+std::string libraryText(llvm::StringRef name);
 
-/// Why another one cannot: `input and output are`; empty if it is unknown.
+/// The text that declares the state of the streams.
+llvm::StringRef libraryVariables();
+
+/// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
+llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
+
+/// A function of the family of `printf` or `scanf`, made for one format.
+struct FormatFunction {
+  std::string text;
+  std::vector<unsigned> widths; ///< The bits of each argument behind the format; 0 for a string.
+  std::string refused;          ///< A conversion that the library does not have.
+};
+/// `eprintf` is `fprintf` to the standard error, which nobody sees.
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format);
+FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format);
+
+/// Why a function cannot be used: `files are`; empty if it is unknown.
 llvm::StringRef refusedLibrary(llvm::StringRef name);
 
 } // namespace tenon

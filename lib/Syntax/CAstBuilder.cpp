@@ -23,13 +23,13 @@ enum Word { CharWord, ShortWord, IntWord, LongWord, SignedWord, UnsignedWord, Vo
 
 void CAstBuilder::namedType(const CToken &word, Specifiers &result) {
   if (auto known = typedefs.find(word.text); known != typedefs.end()) {
-    result.type = known->second.type;
-    result.isKnown &= known->second.isKnown;
+    result.type = known->second;
+    result.type.isNamed = true;
     return;
   }
   if (word.text == "FILE" || word.text == "time_t") {
     refuse(word.source, "the type `" + word.text + "` is");
-    result.isKnown = false;
+    result.type.kind = CType::Kind::Bad;
     return;
   }
   llvm::StringRef bare = word.text;
@@ -56,6 +56,10 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
     return;
   case CTokenType::Const:
     result.isConst = true;
+    return;
+  case CTokenType::Volatile:
+    diagnostics.warning(word.source.range, "`volatile` has no effect here: only the program changes its variables")
+        .note("a value from outside comes from a function like `nondet_int()`");
     return;
   case CTokenType::Char:
     ++counts[CharWord];
@@ -84,7 +88,7 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
   case CTokenType::Float:
   case CTokenType::Double:
     refuse(word.source, "floating point numbers (`" + word.text + "`) are");
-    result.isKnown = false;
+    result.type.kind = CType::Kind::Bad;
     return;
   case CTokenType::TypeName:
     return namedType(word, result);
@@ -135,110 +139,122 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule) {
       addWord(token(item->word), result, counts);
     } else if (token(item->kind).type == CTokenType::Enum) {
       enumeration(item, result);
+    } else if (token(item->kind).type == CTokenType::Struct) {
+      structure(item, result);
     } else {
       refuse(span(item->kind), llvm::Twine(token(item->kind).text) + "s are");
-      result.isKnown = false;
+      result.type.kind = CType::Kind::Bad;
     }
   }
   finishType(result, counts);
   result.type.range = range(rule);
+  result.type.isConst |= result.isConst;
   return result;
 }
 
-CType CAstBuilder::typeName(P::TypeNameContext *rule, bool &isKnown) {
-  Specifiers specs = specifiers(rule->specs);
-  isKnown = specs.isKnown;
-  if (auto *abstract = rule->abstract) {
-    refuse(span(abstract), "types of pointers and arrays are");
-    isKnown = false;
+void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result) {
+  llvm::StringRef tag = rule->tag ? token(rule->tag).text : "";
+  CStruct *record = tag.empty() ? nullptr : tags.lookup(tag);
+  if (!record || (rule->open && !record->members.empty())) {
+    record = tags[tag] = context.create<CStruct>();
+    record->tag = tag;
   }
-  return specs.type;
+  result.type.kind = CType::Kind::Struct;
+  result.type.record = record;
+  if (!rule->open)
+    return;
+  if (rule->members.empty())
+    refuse(span(rule), "structs without members are");
+  std::vector<CDeclarator> members;
+  for (P::MemberContext *member : rule->members) {
+    Specifiers specs = specifiers(member->specs);
+    addConstants(specs);
+    if (member->items.empty())
+      refuse(span(member), "members without a name are");
+    for (P::MemberDeclaratorContext *item : member->items) {
+      if (item->bits)
+        refuse(span(item), "bit fields are");
+      if (item->name)
+        members.push_back(declared(shape(specs, item->name)));
+    }
+  }
+  record->members = context.copy(members);
+  output->emplace_back().record = record;
+}
+
+CType CAstBuilder::typeName(P::TypeNameContext *rule) {
+  return declared(shape(specifiers(rule->specs), rule->abstract)).type;
 }
 
 //===----------------------------------------------------------------------===//
 // Declarators
 //===----------------------------------------------------------------------===//
 
-CAstBuilder::Shape CAstBuilder::shape(P::DeclaratorContext *rule, bool isParameter) {
-  Shape result;
-  size_t arrays = 0, functions = 0;
-  for (P::DeclaratorContext *part = rule; part; part = part->inner) {
-    if (!part->stars.empty() && result.stars == 0)
-      result.firstStar = span(part->stars.front()).range;
-    result.stars += part->stars.size();
-    for (P::DeclaratorSuffixContext *suffix : part->suffixes) {
-      ++(suffix->open ? arrays : functions);
-      (suffix->open ? result.array : result.function) = suffix;
+template <typename Declarator> CAstBuilder::Shape CAstBuilder::shape(const Specifiers &specs, Declarator *rule) {
+  Shape result{{}, specs.type};
+  auto derive = [&](CType::Kind kind, const CExpr *size) {
+    if (std::exchange(result.function, nullptr)) {
+      refuse(span(rule), "pointers to functions are");
+      result.type.kind = CType::Kind::Bad;
     }
-    if (part->name)
-      result.name = name(part->name);
+    if (result.type.kind == CType::Kind::Bad)
+      return;
+    CType outer;
+    outer.kind = kind;
+    outer.range = result.type.range;
+    outer.isConst = kind == CType::Kind::Array && result.type.isConst;
+    outer.inner = context.create<CType>(result.type);
+    outer.size = size;
+    result.type = outer;
+  };
+  for (Declarator *part = rule; part; part = part->inner) {
+    for (size_t i = 0; i < part->stars.size(); ++i)
+      derive(CType::Kind::Pointer, nullptr);
+    for (P::DeclaratorSuffixContext *suffix : llvm::reverse(part->suffixes))
+      if (suffix->open)
+        derive(CType::Kind::Array, suffix->size ? assignment(suffix->size) : nullptr);
+      else
+        result.function = suffix;
+    if constexpr (std::is_same_v<Declarator, P::DeclaratorContext>)
+      if (part->name)
+        result.name = name(part->name);
   }
-  if (arrays > 1) {
-    refuse(span(result.array), "arrays of arrays are");
-    result.isRefused = true;
-  } else if (arrays + functions > 1) {
-    refuse(span(rule), "arrays of functions are");
-    result.isRefused = true;
-  }
-  if (!result.isRefused)
-    result.isRefused = refuseShape(result, isParameter);
   return result;
 }
 
-/// `char *argv[]` may be there if nothing uses it.
-bool CAstBuilder::refuseShape(const Shape &shape, bool isParameter) {
-  bool isArgv = isParameter && !shape.function && (shape.stars == 2 || (shape.stars == 1 && shape.array));
-  if (shape.stars == 0 || isArgv)
-    return false;
-  Diagnostic &error = refuse(shape.firstStar, "pointers are");
-  if (isParameter && !shape.function && shape.stars == 1)
-    error.note("an array parameter is written `" + shape.name.name + "[]`");
-  return true;
-}
-
-const CInitializer *CAstBuilder::initializer(P::InitializerContext *rule) {
-  auto *node = context.create<CInitializer>();
-  node->range = range(rule);
-  if (rule->value)
-    node->value = assignment(rule->value);
-  if (rule->designated) {
-    refuse(span(rule->designators.front()), "designated initializers are");
-    initializer(rule->designated);
-    node->value = bad(span(rule));
-  }
+CInitializer *CAstBuilder::initializers(llvm::ArrayRef<P::InitializerContext *> rules, llvm::SMRange where) {
   std::vector<const CInitializer *> items;
-  for (P::InitializerContext *item : rule->items)
+  for (P::InitializerContext *item : rules)
     items.push_back(initializer(item));
+  auto *node = context.create<CInitializer>();
+  node->range = where;
   node->items = context.copy(items);
   return node;
 }
 
-CDeclarator CAstBuilder::declared(const Specifiers &specs, const Shape &shape, P::InitializerContext *initial) {
-  CDeclarator result;
-  result.name = shape.name;
-  result.type = specs.type;
-  result.isBad = shape.isRefused || !specs.isKnown;
-  if (shape.array) {
-    result.isArray = true;
-    if (shape.array->size)
-      result.size = assignment(shape.array->size);
+CInitializer *CAstBuilder::initializer(P::InitializerContext *rule) {
+  if (!rule->designated) {
+    CInitializer *node = initializers(rule->items, range(rule));
+    node->value = rule->value ? assignment(rule->value) : nullptr;
+    return node;
   }
-  if (shape.stars > 0 && !shape.isRefused)
-    result.isUnusedPointer = true;
-  if (initial)
-    result.initial = initializer(initial);
-  return result;
+  if (rule->designators.size() > 1)
+    refuse(span(rule->designators[1]), "several designators in a row are");
+  CInitializer *node = initializer(rule->designated);
+  if (P::DesignatorContext *first = rule->designators.front(); first->index)
+    node->index = conditional(first->index);
+  else
+    node->member = token(first->name).text;
+  return node;
 }
 
-void CAstBuilder::declareTypedef(const Specifiers &specs, const Shape &shape) {
-  Specifiers type;
-  type.type = specs.type;
-  type.isKnown = specs.isKnown && !shape.isRefused;
-  if (type.isKnown && (shape.array || shape.function)) {
-    refuse(shape.name.source, "names of types that are no numbers are");
-    type.isKnown = false;
+CDeclarator CAstBuilder::declared(const Shape &shape, P::InitializerContext *initial) {
+  CDeclarator result{shape.name, shape.type, initial ? initializer(initial) : nullptr};
+  if (shape.function) {
+    refuse(span(shape.function), "pointers to functions are");
+    result.type.kind = CType::Kind::Bad;
   }
-  typedefs[shape.name.name] = type;
+  return result;
 }
 
 void CAstBuilder::addConstants(const Specifiers &specs) {
@@ -252,11 +268,13 @@ void CAstBuilder::addConstants(const Specifiers &specs) {
 /// A variable goes to `items`, a prototype and a name of a type elsewhere.
 void CAstBuilder::addDeclared(const Specifiers &specs, P::DeclaratorContext *rule, P::InitializerContext *initial,
                               std::vector<CDeclarator> &items) {
-  Shape form = shape(rule, false);
-  if (specs.isTypedef)
-    return declareTypedef(specs, form);
+  Shape form = shape(specs, rule);
+  if (specs.isTypedef) {
+    typedefs[form.name.name] = declared(form).type;
+    return;
+  }
   if (!form.function) {
-    items.push_back(declared(specs, form, initial));
+    items.push_back(declared(form, initial));
     return;
   }
   CExternal item;
@@ -271,7 +289,6 @@ CDeclaration CAstBuilder::declaration(P::DeclarationContext *rule) {
   result.range = range(rule);
   result.isExtern = specs.isExtern;
   result.isStatic = specs.isStatic;
-  result.isConst = specs.isConst;
   std::vector<CDeclarator> items;
   for (P::InitDeclaratorContext *item : rule->items)
     addDeclared(specs, item->name, item->initial, items);
@@ -286,15 +303,9 @@ CDeclaration CAstBuilder::declaration(P::DeclarationContext *rule) {
 CDeclarator CAstBuilder::parameter(P::ParameterContext *rule) {
   Specifiers specs = specifiers(rule->specs);
   if (rule->name)
-    return declared(specs, shape(rule->name, true), nullptr);
-  CDeclarator result;
-  result.type = specs.type;
-  result.isBad = !specs.isKnown;
+    return declared(shape(specs, rule->name));
+  CDeclarator result = declared(shape(specs, rule->abstract));
   result.name.source = span(rule);
-  if (auto *abstract = rule->abstract) {
-    result.isArray = abstract->stars.empty() && abstract->suffixes.size() == 1 && abstract->suffixes.front()->open;
-    result.isUnusedPointer = !result.isArray;
-  }
   return result;
 }
 
@@ -302,10 +313,7 @@ std::vector<CDeclarator> CAstBuilder::parameters(P::DeclaratorSuffixContext *rul
   std::vector<CDeclarator> result;
   for (P::ParameterContext *item : rule->params)
     result.push_back(parameter(item));
-  if (rule->more)
-    refuse(span(rule->more), "functions with any number of arguments (`...`) are");
-  bool isVoid = result.size() == 1 && result[0].type.kind == CType::Kind::Void && result[0].name.name.empty() &&
-                !result[0].isArray && !result[0].isUnusedPointer;
+  bool isVoid = result.size() == 1 && result[0].type.kind == CType::Kind::Void && result[0].name.name.empty();
   if (isVoid)
     result.clear();
   return result;
@@ -317,7 +325,7 @@ std::vector<CDeclarator> CAstBuilder::oldStyleParameters(P::ExternalContext *rul
   for (P::DeclarationContext *item : rule->oldStyle) {
     Specifiers specs = specifiers(item->specs);
     for (P::InitDeclaratorContext *declares : item->items)
-      declarators.push_back(declared(specs, shape(declares->name, true), nullptr));
+      declarators.push_back(declared(shape(specs, declares->name)));
   }
   std::vector<CDeclarator> result;
   for (const antlr4::Token *word : suffix->names) {
@@ -338,9 +346,9 @@ CFunction CAstBuilder::function(const Specifiers &specs, const Shape &shape, llv
   CFunction result;
   result.range = where;
   result.name = shape.name;
-  result.result = specs.type;
+  result.result = shape.type;
   result.isStatic = specs.isStatic;
-  result.isBad = !specs.isKnown || shape.isRefused;
+  result.isBad = shape.type.kind == CType::Kind::Bad;
   std::vector<CDeclarator> formals = parameters(shape.function);
   result.hasParameters = !shape.function->params.empty();
   result.parameters = context.copy(formals);
@@ -354,13 +362,17 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
   if (!rule->first)
     return;
   if (rule->content) {
-    Shape form = shape(rule->first, false);
+    Shape form = shape(specs, rule->first);
     if (!form.function) {
       diagnostics.error(range(rule->first), "a function has parameters: `" + form.name.name + "()`");
       return;
     }
     CExternal item;
     item.function = function(specs, form, range(rule));
+    if (form.function->more) {
+      refuse(span(form.function->more), "functions with any number of arguments (`...`) are");
+      item.function->isBad = true;
+    }
     if (!form.function->names.empty() || !rule->oldStyle.empty()) {
       item.function->parameters = context.copy(oldStyleParameters(rule, form.function));
       item.function->hasParameters = true;
@@ -377,8 +389,7 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
   for (P::InitDeclaratorContext *other : tail->others)
     addDeclared(specs, other->name, other->initial, declarators);
   CExternal item;
-  item.declaration =
-      CDeclaration{range(rule), context.copy(declarators), specs.isExtern, specs.isStatic, specs.isConst};
+  item.declaration = CDeclaration{range(rule), context.copy(declarators), specs.isExtern, specs.isStatic};
   items.push_back(item);
 }
 
@@ -396,8 +407,10 @@ CStmt *CAstBuilder::make(CStmt::Kind kind, const Rule *rule) {
 const CStmt *CAstBuilder::block(P::BlockContext *rule) {
   CStmt *node = make(CStmt::Kind::Block, rule);
   std::vector<const CStmt *> items;
+  auto outer = std::pair(typedefs, tags);
   for (P::StatementContext *item : rule->items)
     items.push_back(statement(item));
+  std::tie(typedefs, tags) = std::move(outer);
   node->items = context.copy(items);
   return node;
 }
@@ -432,19 +445,25 @@ const CStmt *CAstBuilder::loop(P::StatementContext *rule, size_t word) {
     node->expr = expression(rule->condition);
   if (rule->step)
     node->step = expression(rule->step);
-  bool outer = std::exchange(inSwitch, false);
   node->first = statement(rule->content);
-  inSwitch = outer;
   return node;
 }
 
-const CStmt *CAstBuilder::switchStatement(P::StatementContext *rule) {
-  refuse(span(rule->kind).range, "`switch` is").note("write `if … else if …`");
-  expression(rule->condition);
-  bool outer = std::exchange(inSwitch, true);
-  const CStmt *result = statement(rule->content);
-  inSwitch = outer;
-  return result;
+const CStmt *CAstBuilder::jumpOrLabel(P::StatementContext *rule, CStmt::Kind kind) {
+  if (rule->more || (kind == CStmt::Kind::Goto && !rule->label)) {
+    refuse(span(rule), rule->more ? "ranges of cases are" : "`goto` to an address is");
+    return make(CStmt::Kind::Empty, rule);
+  }
+  CStmt *node = make(kind, rule);
+  if (rule->label)
+    node->label = token(rule->label).text;
+  if (rule->value)
+    node->expr = conditional(rule->value);
+  if (kind == CStmt::Kind::Switch) {
+    node->expr = expression(rule->condition);
+    node->first = statement(rule->content);
+  }
+  return node;
 }
 
 const CStmt *CAstBuilder::statement(P::StatementContext *rule) {
@@ -459,15 +478,14 @@ const CStmt *CAstBuilder::statement(P::StatementContext *rule) {
   case CTokenType::For:
     return loop(rule, word);
   case CTokenType::Switch:
-    return switchStatement(rule);
+    return jumpOrLabel(rule, CStmt::Kind::Switch);
   case CTokenType::Case:
   case CTokenType::Default:
-    return make(CStmt::Kind::Empty, rule); // Its `switch` has been reported.
+    return jumpOrLabel(rule, CStmt::Kind::Case);
   case CTokenType::Goto:
-    refuse(span(rule->kind), "`goto` is");
-    return make(CStmt::Kind::Empty, rule);
+    return jumpOrLabel(rule, CStmt::Kind::Goto);
   case CTokenType::Break:
-    return make(inSwitch ? CStmt::Kind::Empty : CStmt::Kind::Break, rule);
+    return make(CStmt::Kind::Break, rule);
   case CTokenType::Continue:
     return make(CStmt::Kind::Continue, rule);
   case CTokenType::Return: {
@@ -479,6 +497,8 @@ const CStmt *CAstBuilder::statement(P::StatementContext *rule) {
   default:
     break;
   }
+  if (rule->label)
+    return jumpOrLabel(rule, CStmt::Kind::Label);
   if (rule->declares) {
     CDeclaration declared = declaration(rule->declares);
     CStmt *node = make(CStmt::Kind::Declare, rule);
@@ -609,15 +629,14 @@ const CExpr *CAstBuilder::conditional(P::ConditionalContext *rule) {
 const CExpr *CAstBuilder::cast(P::CastContext *rule) {
   if (rule->value)
     return unary(rule->value);
-  bool isKnown = true;
-  CType type = typeName(rule->type, isKnown);
+  CType type = typeName(rule->type);
   if (!rule->operand) {
-    refuse(span(rule), "compound literals are");
-    return bad(span(rule));
+    CExpr *node = make(Kind::Literal, span(rule), span(rule->type));
+    node->type = type;
+    node->initial = initializers(rule->items, range(rule));
+    return postfixed(node, rule->suffixes);
   }
   const CExpr *operand = cast(rule->operand);
-  if (!isKnown)
-    return bad(span(rule));
   CExpr *node = make(Kind::Cast, span(rule), span(rule->type), {operand});
   node->type = type;
   return node;
@@ -625,20 +644,19 @@ const CExpr *CAstBuilder::cast(P::CastContext *rule) {
 
 const CExpr *CAstBuilder::unary(P::UnaryContext *rule) {
   if (rule->base)
-    return postfixed(rule);
+    return postfixed(primary(rule->base), rule->suffixes);
   return token(rule->op).type == CTokenType::Sizeof ? sizeOf(rule) : prefixed(rule);
 }
 
 const CExpr *CAstBuilder::sizeOf(P::UnaryContext *rule) {
-  bool isKnown = true;
   CExpr *node = nullptr;
   if (rule->type) {
     node = make(Kind::SizeOf, span(rule), span(rule));
-    node->type = typeName(rule->type, isKnown);
+    node->type = typeName(rule->type);
   } else {
     node = make(Kind::SizeOf, span(rule), span(rule), {unary(rule->value)});
   }
-  return isKnown ? node : bad(span(rule));
+  return node;
 }
 
 const CExpr *CAstBuilder::prefixed(P::UnaryContext *rule) {
@@ -653,11 +671,9 @@ const CExpr *CAstBuilder::prefixed(P::UnaryContext *rule) {
     return node;
   }
   case CTokenType::Star:
-    refuse(mark, "pointers (`*`) are");
-    return bad(source);
+    return make(Kind::Dereference, source, mark, {operand});
   case CTokenType::Ampersand:
-    refuse(mark, "addresses (`&`) are");
-    return bad(source);
+    return make(Kind::Address, source, mark, {operand});
   default:
     break;
   }
@@ -669,16 +685,11 @@ const CExpr *CAstBuilder::prefixed(P::UnaryContext *rule) {
   return node;
 }
 
-const CExpr *CAstBuilder::postfixed(P::UnaryContext *rule) {
-  const CExpr *result = primary(rule->base);
-  for (P::SuffixContext *suffix : rule->suffixes) {
+const CExpr *CAstBuilder::postfixed(const CExpr *result, llvm::ArrayRef<P::SuffixContext *> suffixes) {
+  for (P::SuffixContext *suffix : suffixes) {
     SourceSpan source = SourceSpan::join(result->source, span(suffix));
     if (suffix->index) {
-      const CExpr *index = expression(suffix->index);
-      if (result->kind == Kind::Element)
-        refuse(span(suffix), "arrays of arrays are");
-      bool isName = result->kind == Kind::Name;
-      result = isName ? make(Kind::Element, source, result->mark, {result, index}) : bad(source);
+      result = make(Kind::Element, source, result->mark, {result, expression(suffix->index)});
     } else if (suffix->call) {
       std::vector<const CExpr *> arguments;
       for (P::AssignmentContext *argument : suffix->args)
@@ -693,9 +704,11 @@ const CExpr *CAstBuilder::postfixed(P::UnaryContext *rule) {
         result = bad(source);
       }
     } else if (suffix->access) {
-      if (result->kind != Kind::Bad)
-        refuse(span(suffix->access), "structs (`" + token(suffix->access).text + "`) are");
-      result = bad(source);
+      if (token(suffix->access).type == CTokenType::Arrow)
+        result = make(Kind::Dereference, result->source, span(suffix->access), {result});
+      CExpr *member = make(Kind::Member, source, span(suffix->name), {result});
+      member->name = token(suffix->name).text;
+      result = member;
     } else {
       CExpr *step = make(Kind::Step, source, span(suffix->op), {result});
       step->binaryOp = token(suffix->op).type == CTokenType::PlusPlus ? BinaryOperator::Add : BinaryOperator::Subtract;

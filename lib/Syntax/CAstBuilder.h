@@ -29,17 +29,14 @@ private:
   /// What the specifiers of a declaration say.
   struct Specifiers {
     ast::CType type;
-    bool isKnown = true; ///< False: outside the subset, and reported.
     bool isTypedef = false, isExtern = false, isStatic = false, isConst = false;
     std::vector<ast::CConstant> constants;
   };
   /// What a declarator makes of them.
   struct Shape {
     ast::CName name;
-    size_t stars = 0;
-    llvm::SMRange firstStar;
-    P::DeclaratorSuffixContext *array = nullptr, *function = nullptr;
-    bool isRefused = false;
+    ast::CType type; ///< Of the result, for a function.
+    P::DeclaratorSuffixContext *function = nullptr;
   };
 
   // Declarations.
@@ -48,26 +45,26 @@ private:
   void addWord(const CToken &word, Specifiers &result, unsigned (&counts)[8]);
   void finishType(Specifiers &result, const unsigned (&counts)[8]);
   void namedType(const CToken &word, Specifiers &result);
-  Shape shape(P::DeclaratorContext *rule, bool isParameter);
-  bool refuseShape(const Shape &shape, bool isParameter);
-  ast::CDeclarator declared(const Specifiers &specs, const Shape &shape, P::InitializerContext *initial);
+  void structure(P::SpecifierContext *rule, Specifiers &result);
+  template <typename Declarator> Shape shape(const Specifiers &specs, Declarator *rule);
+  ast::CDeclarator declared(const Shape &shape, P::InitializerContext *initial = nullptr);
   ast::CDeclaration declaration(P::DeclarationContext *rule);
   void addDeclared(const Specifiers &specs, P::DeclaratorContext *rule, P::InitializerContext *initial,
                    std::vector<ast::CDeclarator> &items);
-  const ast::CInitializer *initializer(P::InitializerContext *rule);
+  ast::CInitializer *initializers(llvm::ArrayRef<P::InitializerContext *> rules, llvm::SMRange where);
+  ast::CInitializer *initializer(P::InitializerContext *rule);
   ast::CFunction function(const Specifiers &specs, const Shape &shape, llvm::SMRange where);
   void addConstants(const Specifiers &specs);
   std::vector<ast::CDeclarator> parameters(P::DeclaratorSuffixContext *rule);
   ast::CDeclarator parameter(P::ParameterContext *rule);
   std::vector<ast::CDeclarator> oldStyleParameters(P::ExternalContext *rule, P::DeclaratorSuffixContext *suffix);
-  ast::CType typeName(P::TypeNameContext *rule, bool &isKnown);
-  void declareTypedef(const Specifiers &specs, const Shape &shape);
+  ast::CType typeName(P::TypeNameContext *rule);
 
   // Statements.
   const ast::CStmt *statement(P::StatementContext *rule);
   const ast::CStmt *ifStatement(P::StatementContext *rule);
   const ast::CStmt *loop(P::StatementContext *rule, size_t word);
-  const ast::CStmt *switchStatement(P::StatementContext *rule);
+  const ast::CStmt *jumpOrLabel(P::StatementContext *rule, ast::CStmt::Kind kind);
   const ast::CStmt *block(P::BlockContext *rule);
   ast::CStmt *make(ast::CStmt::Kind kind, const Rule *rule);
 
@@ -79,7 +76,7 @@ private:
   const ast::CExpr *unary(P::UnaryContext *rule);
   const ast::CExpr *prefixed(P::UnaryContext *rule);
   const ast::CExpr *sizeOf(P::UnaryContext *rule);
-  const ast::CExpr *postfixed(P::UnaryContext *rule);
+  const ast::CExpr *postfixed(const ast::CExpr *result, llvm::ArrayRef<P::SuffixContext *> suffixes);
   const ast::CExpr *primary(P::PrimaryContext *rule);
   const ast::CExpr *integer(const CToken &token);
   const ast::CExpr *character(const CToken &token);
@@ -102,9 +99,9 @@ private:
   CTokenBuffer &tokens;
   ast::AstContext &context;
   DiagnosticEngine &diagnostics;
-  llvm::StringMap<Specifiers> typedefs;
+  llvm::StringMap<ast::CType> typedefs;
+  llvm::StringMap<ast::CStruct *> tags;
   std::vector<ast::CExternal> *output = nullptr;
-  bool inSwitch = false; ///< A `break` leaves a `switch`, which has been reported.
 };
 
 } // namespace tenon

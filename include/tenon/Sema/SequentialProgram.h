@@ -49,6 +49,8 @@ constexpr uint32_t None = ~0U; ///< Of every kind of number above.
 
 /// No object has more cells, and no pointer moves further in one step.
 constexpr int64_t MostCells = int64_t(1) << 28;
+/// No larger object takes arbitrary values, since each of them is an input.
+constexpr int64_t MostArbitraryCells = 65536;
 constexpr int64_t pointerTo(int64_t object) {
   return object << 32;
 }
@@ -180,13 +182,14 @@ enum class StmtKind : uint8_t {
   Assume,          ///< Executions in which `expr` is false end here, without an error.
   Assert,          ///< `expr`
   Arbitrary,       ///< `variable` takes arbitrary values (`input`).
-  ArbitraryString, ///< The array that `expr` points into takes arbitrary values, its last element 0.
+  ArbitraryString, ///< The array that `expr` points into takes arbitrary values from there on, its last element 0.
   /// `variable` lives from here to the end of the block, and has no value; `expr` (None) counts its cells. Where
   /// undefined behavior is ignored, it takes those of `input` (None).
   Declare,
   Goto, ///< To `label`, which is a later item of a block around it.
   Label,
-  Exit, ///< The program ends.
+  Exit,        ///< The program ends.
+  Unsupported, ///< The library cannot say what happens next, so the execution is cut off.
 };
 
 struct Stmt {
@@ -226,7 +229,7 @@ struct Variable {
 
 struct Function {
   std::string name;
-  std::vector<VarId> parameters;    ///< In order. Those of the entry take arbitrary values in its body.
+  std::vector<VarId> parameters;    ///< In order.
   std::optional<ScalarType> result; ///< None: void.
   VarId resultVariable = None;      ///< Holds what is returned.
   StmtId body = None;
@@ -269,6 +272,7 @@ struct Program {
   std::vector<Unit> units;
   std::vector<Input> inputs;
   FunctionId entry = None;
+  StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
   std::vector<llvm::SMRange> files; ///< The texts; empty if it is not one of C files.
 
   const Expr &expr(ExprId id) const { return exprs[id]; }

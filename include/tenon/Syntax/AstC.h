@@ -24,13 +24,22 @@ struct CName {
   SourceSpan source;
 };
 
-/// A scalar type: what the specifiers say.
+struct CExpr;
+struct CInitializer;
+struct CStruct;
+
+/// A type, with the names of types put in place.
 struct CType {
-  enum class Kind { Void, Bool, Integer };
+  enum class Kind { Void, Bool, Integer, Pointer, Array, Struct, Bad };
   Kind kind = Kind::Integer;
   unsigned width = 32;
   bool isSigned = true;
-  llvm::SMRange range;
+  bool isConst = false;
+  bool isNamed = false;         ///< It comes from a `typedef`.
+  llvm::SMRange range;          ///< Of the specifiers.
+  const CType *inner = nullptr; ///< Of a pointer or an array.
+  const CExpr *size = nullptr;  ///< Of an array; null: `[]`.
+  const CStruct *record = nullptr;
 };
 
 struct CExpr {
@@ -47,8 +56,12 @@ struct CExpr {
     Conditional, ///< operands 0 ? 1 : 2
     Assign,      ///< operand 0 = operand 1; with `binaryOp` if isCompound.
     Comma,
-    Cast,   ///< (`type`) operand 0
-    SizeOf, ///< operand 0, or `type` if there is none
+    Cast,        ///< (`type`) operand 0
+    SizeOf,      ///< operand 0, or `type` if there is none
+    Address,     ///< `&` operand 0
+    Dereference, ///< `*` operand 0
+    Member,      ///< operand 0 `.name`; `p->name` is `(*p).name`.
+    Literal,     ///< (`type`) `initial`
   };
   Kind kind = Kind::Bad;
   SourceSpan source; ///< With parentheses around it.
@@ -57,6 +70,7 @@ struct CExpr {
   llvm::StringRef name, text;
   uint64_t value = 0;
   CType type;
+  const CInitializer *initial = nullptr;
   UnaryOperator unaryOp = UnaryOperator::Plus;
   BinaryOperator binaryOp = BinaryOperator::Add;
   bool isPostfix = false, isCompound = false;
@@ -67,29 +81,49 @@ struct CInitializer {
   llvm::SMRange range;
   const CExpr *value = nullptr;
   llvm::ArrayRef<const CInitializer *> items;
+  const CExpr *index = nullptr; ///< `[index] =` stands before it,
+  llvm::StringRef member;       ///< or `.member =`.
 };
 
 struct CDeclarator {
   CName name;
   CType type;
-  bool isArray = false;
-  const CExpr *size = nullptr; ///< Of an array; null: `[]`.
   const CInitializer *initial = nullptr;
-  bool isBad = false;           ///< Outside the subset, and reported: uses of it are not.
-  bool isUnusedPointer = false; ///< A parameter `char *argv[]`, which must not be used.
+};
+
+struct CStruct {
+  llvm::StringRef tag;
+  llvm::ArrayRef<CDeclarator> members;
 };
 
 struct CDeclaration {
   llvm::SMRange range;
   llvm::ArrayRef<CDeclarator> items;
-  bool isExtern = false, isStatic = false, isConst = false;
+  bool isExtern = false, isStatic = false;
 };
 
 struct CStmt {
-  enum class Kind { Block, Declare, Expression, If, While, DoWhile, For, Break, Continue, Return, Empty };
+  enum class Kind {
+    Block,
+    Declare,
+    Expression,
+    If,
+    While,
+    DoWhile,
+    For,
+    Break,
+    Continue,
+    Return,
+    Empty,
+    Switch,
+    Case,
+    Goto,
+    Label
+  };
   Kind kind = Kind::Empty;
   llvm::SMRange range;
-  const CExpr *expr = nullptr;                     ///< The condition, the value; may be null for For and Return.
+  const CExpr *expr = nullptr;                     ///< The condition, the value; may be null for For, Return and Case.
+  llvm::StringRef label;                           ///< Goto, Label
   const CExpr *initial = nullptr, *step = nullptr; ///< For
   CDeclaration declaration;                        ///< Declare; For, if it has items
   const CStmt *first = nullptr, *second = nullptr; ///< The body, or the branches; null: no else
@@ -104,7 +138,7 @@ struct CFunction {
   const CStmt *body = nullptr; ///< Null: a prototype
   bool hasParameters = false;  ///< `()` says nothing about them.
   bool isStatic = false;       ///< Other files do not know it.
-  bool isBad = false;          ///< As for declarators.
+  bool isBad = false;          ///< It is outside the subset, and reported: uses of it are not.
 };
 
 /// `enum { NAME = e }`: a constant of type int.
@@ -114,11 +148,12 @@ struct CConstant {
   bool isFirst = false;         ///< Of its enum.
 };
 
-/// One of the three.
+/// One of the four.
 struct CExternal {
   std::optional<CFunction> function;
   std::optional<CDeclaration> declaration;
   llvm::ArrayRef<CConstant> constants;
+  const CStruct *record = nullptr; ///< It is defined here.
 };
 
 struct CFile {

@@ -1,0 +1,180 @@
+//===- CFormats.cpp - The formats of printf and scanf as functions --------===//
+
+#include "CLibrary.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+namespace tenon {
+
+namespace {
+
+/// What stands behind a `%`.
+struct FormatConversion {
+  llvm::StringRef text, flags, width, precision = "-1";
+  unsigned bits = 32;
+  char letter = 0;
+
+  FormatConversion(llvm::StringRef &rest, llvm::StringRef knownFlags) : text(rest) {
+    auto take = [&](llvm::StringRef letters) {
+      llvm::StringRef taken = rest.substr(0, rest.find_first_not_of(letters));
+      rest = rest.drop_front(taken.size());
+      return taken;
+    };
+    auto number = [&]() -> llvm::StringRef {
+      if (rest.consume_front("*"))
+        return "*";
+      llvm::StringRef digits = take("0123456789").ltrim('0').take_front(9);
+      return digits.empty() ? "0" : digits;
+    };
+    rest = rest.drop_front();
+    flags = take(knownFlags);
+    width = number();
+    if (rest.consume_front("."))
+      precision = number();
+    if (rest.consume_front("I64") || !take("lLjzt").empty())
+      bits = 64;
+    else if (rest.consume_front("h"))
+      bits = rest.consume_front("h") ? 8 : 16;
+    letter = rest.empty() ? '\0' : rest.front();
+    rest = rest.substr(1);
+    text = text.drop_back(rest.size());
+  }
+
+  bool isNumber() const { return llvm::StringRef("diuxXo").contains(letter); }
+  bool isSigned() const { return letter == 'd' || letter == 'i'; }
+  bool is(char wanted) const { return letter == wanted && bits == 32; }
+  int base() const { return letter == 'o' ? 8 : llvm::toLower(letter) == 'x' ? 16 : 10; }
+  int has(char flag) const { return flags.contains(flag); }
+  llvm::StringRef word() const { return bits == 8 ? "char" : bits == 16 ? "short" : bits == 32 ? "int" : "long"; }
+  std::string type() const { return (isSigned() ? "" : "unsigned ") + word().str(); }
+};
+
+} // namespace
+
+static std::string addParameter(FormatFunction &function, const std::string &type, unsigned width) {
+  std::string name = "a" + std::to_string(function.widths.size());
+  function.widths.push_back(width);
+  function.text += ", " + type + " " + name;
+  return name;
+}
+
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format) {
+  FormatFunction result;
+  bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
+  result.text =
+      llvm::formatv("int {0}({1}{2}char *format", name, isToString ? "char *to, " : "", hasRoom ? "long room, " : "");
+  std::string body, reads;
+  format = format.split('\0').first;
+  for (llvm::StringRef rest = format; !rest.empty();) {
+    if (size_t plain = rest.starts_with("%%") ? 1 : std::min(rest.find('%'), rest.size())) {
+      body += llvm::formatv("__put_some(format + {0}, {1});", format.size() - rest.size(), plain);
+      rest = rest.drop_front(rest.starts_with("%%") ? 2 : plain);
+      continue;
+    }
+    FormatConversion c(rest, "-+ 0");
+    std::string width = c.width == "*" ? addParameter(result, "int", 32) : c.width.str();
+    std::string precision = c.precision == "*" ? addParameter(result, "int", 32) : c.precision.str();
+    if (c.has('-'))
+      width = llvm::formatv("-abs({0})", width).str();
+    if (c.isNumber()) {
+      int plus = !c.isSigned() ? 0 : c.has('+') ? '+' : c.has(' ') ? ' ' : 0;
+      // The digits of 32 bits are much cheaper for the solver.
+      body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};"
+                            "__put_number(&size{0}, {0} < 0 ? '-' : {2}, {3}, '{4}', {5}, {6}, {7});",
+                            addParameter(result, c.type(), c.bits), c.bits == 64 ? "long" : "int", plus, c.base(),
+                            c.letter == 'X' ? 'A' : 'a', width, precision, c.has('0'));
+    } else if (c.is('c')) {
+      body += llvm::formatv("__pad({0}, 1, ' '); __put({1}); __pad(-({0}), 1, ' ');", width,
+                            addParameter(result, "int", 32));
+    } else if (c.is('s')) {
+      std::string string = addParameter(result, "char *", 0);
+      body += llvm::formatv("__put_string({0}, {1}, {2});", string, width, precision);
+      reads += llvm::formatv("strnlen({0}, {1});", string, precision);
+    } else {
+      result.refused = c.text.str();
+    }
+  }
+  result.text += ") { __count = 0;";
+  if (isToString || name == "eprintf") {
+    if (!isToString)
+      result.text += "if (!__is_used()) {" + reads + "return 0; } char *to = 0; int room = 0;";
+    else if (!hasRoom)
+      result.text += "int room = 2147483647;";
+    result.text +=
+        "__to = to; __room = room;" + body + "__room = -1; if (room) to[__count < room ? __count : room - 1] = 0;";
+  } else {
+    result.text += "if (__text() || __is_seen() || __is_used()) {" + body + "} else {" + reads + "}";
+  }
+  result.text += "return __count; }";
+  return result;
+}
+
+/// Takes the set behind `%[`, and gives the arguments that `__is_among` needs for it.
+static std::string scanSet(llvm::StringRef &rest) {
+  bool isInverse = rest.consume_front("^");
+  llvm::StringRef set = rest.substr(0, rest.find(']', 1));
+  rest = rest.substr(set.size() + 1);
+  std::string ranges;
+  for (size_t i = 0; i < set.size(); ++i) {
+    ranges += "\\x" + llvm::toHex(set.substr(i, 1));
+    i += i + 2 < set.size() && set[i + 1] == '-' ? 2U : 0U;
+    ranges += "\\x" + llvm::toHex(set.substr(i, 1));
+  }
+  return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
+}
+
+FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format) {
+  FormatFunction result;
+  bool isFromString = name == "sscanf";
+  result.text = llvm::formatv("int {0}({1}char *format", name, isFromString ? "char *from, " : "");
+  std::string fromText, arbitrary;
+  for (llvm::StringRef rest = format.split('\0').first; !rest.empty();) {
+    if (rest.front() != '%' || rest.starts_with("%%")) {
+      if (llvm::isSpace(rest.front()) || rest.consume_front("%"))
+        fromText += "__skip();";
+      if (!llvm::isSpace(rest.front()))
+        fromText += llvm::formatv("if (*__in != (char){0}) goto end; __in++;", static_cast<int>(rest.front()));
+      rest = rest.drop_front();
+      continue;
+    }
+    FormatConversion c(rest, "*");
+    llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
+    std::string store, any;
+    if (c.isNumber()) {
+      std::string to = c.has('*') ? "" : addParameter(result, c.type() + " *", c.bits);
+      fromText += llvm::formatv("if (!__get_number({0}, {1})) goto end;", c.letter == 'i' ? 0 : c.base(), most);
+      store = "*" + to + " = __number;";
+      any = llvm::formatv("*{0} = nondet_{1}{2}();", to, c.isSigned() ? "" : "u", c.word());
+      if (c.width != "0" && c.letter == 'd')
+        any += llvm::formatv("assume(__has_digits(*{0}, {1}));", to, most);
+    } else if (c.is('c') && (c.width == "0" || c.width == "1")) {
+      std::string to = c.has('*') ? "" : addParameter(result, "char *", 8);
+      fromText += "if (!*__in) goto end; __in++;";
+      store = "*" + to + " = __in[-1];";
+      any = "*" + to + " = nondet_char();";
+    } else if (c.is('s') || c.is('[')) {
+      std::string to = c.has('*') ? "0" : addParameter(result, "char *", 0);
+      std::string set = c.is('s') ? R"("\t\r  ", 0)" : scanSet(rest);
+      fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
+                                1 - c.has('*'), most, set);
+      any = llvm::formatv("__any_word({0}, {1}, {2});", to, most, set);
+    } else {
+      result.refused = c.text.str();
+    }
+    if (c.has('*'))
+      continue;
+    fromText += store + "n++;";
+    arbitrary += "if (__is_used() && __ends()) return n ? n : -1;";
+    if (c.isNumber() || c.is('['))
+      arbitrary += "if (__is_used() && nondet_bool()) return n;";
+    arbitrary += any + "n++;";
+  }
+  result.text += ") { int n = 0;";
+  result.text += isFromString ? "char *outer = __in; __in = from;" : "if (!__has_text()) {" + arbitrary + "return n; }";
+  result.text += fromText + "goto done; end: if (!n && !*__in) n = -1; done:";
+  result.text += isFromString ? "__in = outer; return n; }" : "return n; }";
+  return result;
+}
+
+} // namespace tenon

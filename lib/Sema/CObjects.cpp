@@ -1,0 +1,613 @@
+//===- CObjects.cpp - Types, places, pointers and initial values of C -----===//
+
+#include "CElaborator.h"
+
+namespace tenon::seq {
+
+using Kind = ast::CExpr::Kind;
+using TypeKind = ObjectType::Kind;
+
+//===----------------------------------------------------------------------===//
+// Types
+//===----------------------------------------------------------------------===//
+
+TypeId CElaborator::intern(const ObjectType &type) {
+  auto key = [](const ObjectType &t) { return std::tie(t.kind, t.scalar, t.element, t.length, t.lengthVariable); };
+  for (TypeId id = 0; id < program.types.size() && type.kind != TypeKind::Struct; ++id)
+    if (key(program.types[id]) == key(type))
+      return id;
+  program.types.push_back(type);
+  return static_cast<TypeId>(program.types.size() - 1);
+}
+
+TypeId CElaborator::typeFor(ScalarType scalar) {
+  if (scalar.isStruct)
+    return scalar.pointee;
+  ObjectType type;
+  type.kind = TypeKind::Scalar;
+  type.scalar = scalar.isTruth() ? ScalarType::integer() : scalar;
+  type.cells = 1;
+  type.bytes = type.alignment = (type.scalar.width + 7) / 8;
+  return intern(type);
+}
+
+TypeId CElaborator::arrayOf(TypeId element, int64_t length, VarId lengthVariable) {
+  ObjectType type;
+  type.kind = TypeKind::Array;
+  type.element = element;
+  type.length = length;
+  type.lengthVariable = lengthVariable;
+  type.cells = length * program.types[element].cells;
+  type.bytes = length * program.types[element].bytes;
+  type.alignment = program.types[element].alignment;
+  return intern(type);
+}
+
+TypeId CElaborator::structFor(const ast::CStruct *record) {
+  auto [entry, isNew] = structs.try_emplace(record);
+  if (isNew) {
+    ObjectType type;
+    type.kind = TypeKind::Struct;
+    type.tag = record->tag.str();
+    entry->second = intern(type);
+  }
+  return entry->second;
+}
+
+void CElaborator::defineStruct(const ast::CStruct *record) {
+  TypeId id = structFor(record);
+  ObjectType type = program.types[id];
+  auto align = [&](int64_t step) { type.bytes = (type.bytes + step - 1) / step * step; };
+  for (const ast::CDeclarator &item : record->members) {
+    TypeId member = resolve(item.type);
+    if (!hasSize(member, item.name.source.range)) {
+      structs[record] = None;
+      return;
+    }
+    const ObjectType &info = program.types[member];
+    type.members.push_back({item.name.name.str(), member, type.cells});
+    type.cells += info.cells + (info.kind == TypeKind::Array ? 1 : 0);
+    align(info.alignment);
+    type.bytes += info.bytes;
+    type.alignment = std::max(type.alignment, info.alignment);
+    if (type.cells > MostCells) {
+      diagnostics.error(item.name.source.range, "the struct is too large");
+      return;
+    }
+  }
+  align(type.alignment);
+  program.types[id] = type;
+}
+
+TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) {
+  // The lengths of a `typedef` are those where it stands, which only constants still are here.
+  if (type.isNamed)
+    items = nullptr;
+  switch (type.kind) {
+  case ast::CType::Kind::Bad:
+    return None;
+  case ast::CType::Kind::Void:
+    return intern({});
+  case ast::CType::Kind::Struct:
+    return isLibrary ? instance.element : structFor(type.record);
+  case ast::CType::Kind::Array:
+    return resolveArray(type, items);
+  case ast::CType::Kind::Pointer: {
+    TypeId inner = resolve(*type.inner, items);
+    return inner == None ? None : typeFor(ScalarType::pointer(inner));
+  }
+  default:
+    return typeFor(scalar(type));
+  }
+}
+
+TypeId CElaborator::resolveArray(const ast::CType &type, std::vector<StmtId> *items) {
+  TypeId element = resolve(*type.inner, items);
+  if (!hasSize(element, type.range))
+    return None;
+  if (!type.size)
+    return arrayOf(element, 0);
+  size_t errors = diagnostics.errorCount();
+  if (std::optional<int64_t> length = constantValue(type.size, items ? "" : "the size of an array")) {
+    int64_t most = MostCells / std::max<int64_t>(1, program.types[element].cells);
+    if (*length >= 1 && *length <= most)
+      return arrayOf(element, *length);
+    error(type.size, "an array has 1 to " + llvm::Twine(most) + " elements, not " + llvm::Twine(*length));
+  }
+  if (!items || diagnostics.errorCount() != errors)
+    return None;
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, type.size->source.range));
+  VarId length = temporary(typeFor(ScalarType::wide()));
+  ExprId given = assign(whole(length), value(type.size), type.size);
+  if (given == None)
+    return None;
+  items->push_back(evaluation(implicit(given), type.size->source.range));
+  return arrayOf(element, 0, length);
+}
+
+/// The initial value tells the length that `[]` leaves open.
+TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtId> *items) {
+  TypeId type = resolve(item.type, items);
+  if (!is(type, TypeKind::Array))
+    return hasSize(type, item.name.source.range) ? type : None;
+  if (item.type.size || !item.initial)
+    return type;
+  size_t errors = diagnostics.errorCount();
+  std::vector<InitialPart> parts;
+  Initializers rest(item.initial);
+  int64_t length = std::max<int64_t>(1, flatten(type, 0, rest, parts));
+  return diagnostics.errorCount() == errors ? arrayOf(program.types[type].element, length) : None;
+}
+
+/// Without `items` it is the type for callers, who need not know the lengths of rows.
+TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
+  ast::CType pointer = type;
+  if (type.inner)
+    pointer.kind = ast::CType::Kind::Pointer;
+  while (!items && pointer.inner && pointer.inner->kind == ast::CType::Kind::Array)
+    pointer.inner = pointer.inner->inner;
+  return resolve(pointer, items);
+}
+
+/// The expression is not evaluated, and an array does not become a pointer.
+TypeId CElaborator::typeOf(const ast::CExpr *expr) {
+  Trial trial(program);
+  Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
+  if (isPlace(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
+    return place(expr).value_or(Place()).type;
+  ExprId id = value(expr);
+  return id == None ? None : typeFor(node(id).type);
+}
+
+ScalarType CElaborator::valueType(TypeId type) const {
+  if (is(type, TypeKind::Struct))
+    return {64, true, true, type};
+  return is(type, TypeKind::Array) ? ScalarType::pointer(program.types[type].element) : program.types[type].scalar;
+}
+
+/// Signs and lengths do not count. Each file has structs of its own, which are compared by their members.
+bool CElaborator::isCompatible(TypeId a, TypeId b) const {
+  const ObjectType &x = program.types[a], &y = program.types[b];
+  if (a == b || x.kind != y.kind)
+    return a == b;
+  if (x.kind == TypeKind::Array)
+    return isCompatible(x.element, y.element);
+  if (x.kind == TypeKind::Scalar)
+    return x.scalar.isLike(y.scalar) && (!x.scalar.isPointer() || isCompatible(x.scalar.pointee, y.scalar.pointee));
+  auto isSame = [&](const ObjectType::Member &m, const ObjectType::Member &n) {
+    return m.name == n.name && m.cell == n.cell && spell(m.type) == spell(n.type);
+  };
+  return x.tag == y.tag && (!x.cells || !y.cells ||
+                            (x.cells == y.cells && std::equal(x.members.begin(), x.members.end(), y.members.begin(),
+                                                              y.members.end(), isSame)));
+}
+
+bool CElaborator::hasSize(TypeId type, llvm::SMRange where) {
+  if (type == None)
+    return false;
+  const ObjectType &info = program.types[type];
+  if (info.cells || info.length || info.lengthVariable != None)
+    return true;
+  diagnostics.error(where, "the size of `" + spell(type) + "` is not known here");
+  return false;
+}
+
+ExprId CElaborator::size(TypeId type, int64_t ObjectType::*measure) {
+  const ObjectType info = program.types[type];
+  if (info.*measure || info.kind != TypeKind::Array)
+    return number(info.*measure, ScalarType::wide(), &nowhere, true);
+  ExprId length = info.lengthVariable == None ? number(info.length, ScalarType::wide(), &nowhere, true)
+                                              : implicit(read(whole(info.lengthVariable), &nowhere));
+  return implicit(make(Op::Multiply, ScalarType::wide(), {}, {}, {length, size(info.element, measure)}));
+}
+
+std::string CElaborator::spell(TypeId type) const {
+  const ObjectType &info = program.types[type];
+  if (info.kind == TypeKind::Void)
+    return "void";
+  if (info.kind == TypeKind::Struct)
+    return info.tag.empty() ? "struct" : "struct " + info.tag;
+  if (info.kind == TypeKind::Array)
+    return spell(info.element) + "[]";
+  if (info.scalar.isPointer())
+    return spell(info.scalar.pointee) + " *";
+  unsigned width = info.scalar.width;
+  if (width == 1)
+    return "_Bool";
+  return std::string(info.scalar.isSigned ? "" : "unsigned ") + (width == 8    ? "char"
+                                                                 : width == 16 ? "short"
+                                                                 : width == 32 ? "int"
+                                                                               : "long");
+}
+
+//===----------------------------------------------------------------------===//
+// Places
+//===----------------------------------------------------------------------===//
+
+bool CElaborator::isPlace(const ast::CExpr *expr) {
+  return llvm::is_contained({Kind::Name, Kind::Element, Kind::Dereference, Kind::Member, Kind::String, Kind::Literal},
+                            expr->kind);
+}
+
+CElaborator::Place CElaborator::whole(VarId variable) {
+  const Variable &info = program.variables[variable];
+  return {info.isScalar() ? typeFor(info.type) : info.layout, variable};
+}
+
+std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, bool mayBeEnd) {
+  switch (expr->kind) {
+  case Kind::Name:
+    if (Symbol *symbol = find(expr->name); symbol && symbol->kind == Symbol::Kind::Variable)
+      return whole(symbol->id);
+    if (name(expr) != None)
+      error(expr, "`" + expr->name + "` is a constant");
+    return std::nullopt;
+  case Kind::Element:
+    return element(expr, mayBeEnd);
+  case Kind::Dereference:
+    return pointedTo(value(expr->operands[0]), expr->operands[0]);
+  case Kind::Member:
+    return member(expr);
+  case Kind::String:
+  case Kind::Literal:
+    return literal(expr);
+  default:
+    if (expr->kind != Kind::Bad)
+      error(expr, "only a variable or a part of one can be changed or pointed to");
+    return std::nullopt;
+  }
+}
+
+std::optional<CElaborator::Place> CElaborator::target(const ast::CExpr *expr) {
+  std::optional<Place> result = place(expr);
+  if (result && is(result->type, TypeKind::Array)) {
+    error(expr, "an array cannot be changed as a whole");
+    return std::nullopt;
+  }
+  const ast::CExpr *base = result && result->index != None ? expr->operands[0] : expr;
+  while (base->kind == Kind::Member)
+    base = base->operands[0];
+  if (Symbol *symbol = base->kind == Kind::Name ? find(base->name) : nullptr; symbol && symbol->isConst)
+    error(base, "`" + base->name + "` is constant").note(symbol->range, "it is declared here");
+  return result;
+}
+
+std::optional<CElaborator::Place> CElaborator::pointedTo(ExprId pointer, const ast::CExpr *expr) {
+  if (pointer == None)
+    return std::nullopt;
+  ScalarType type = node(pointer).type;
+  if (!type.isPointer() || type.isStruct) {
+    error(expr, (expr->kind == Kind::Name ? "`" + expr->name.str() + "`" : "this") + " is no array and no pointer");
+    return std::nullopt;
+  }
+  if (!hasSize(type.pointee, expr->source.range))
+    return std::nullopt;
+  if (!isLibrary && !readsStrings.isValid() && node(pointer).op != Op::Address && spell(type.pointee) == "char *")
+    readsStrings = expr->source.range;
+  return Place{type.pointee, None, None, pointer};
+}
+
+std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, bool mayBeEnd) {
+  const ast::CExpr *base = expr->operands[0];
+  Place array = isPlace(base) ? place(base).value_or(Place()) : Place();
+  bool isArray = is(array.type, TypeKind::Array);
+  bool isDirect = isArray && base->kind == Kind::Name && program.variables[array.variable].isArray;
+  std::optional<Place> result;
+  if (isDirect)
+    result = {program.types[array.type].element, array.variable};
+  else if (array.type != None || !isPlace(base))
+    result = pointedTo(array.type != None ? read(array, base) : value(base), base);
+  ExprId index = numeric(expr->operands[1]);
+  if (!result || index == None)
+    return std::nullopt;
+  index = promoted(index);
+  if (isDirect) {
+    result->index = index;
+    return result;
+  }
+  if (isArray && !mayBeEnd) {
+    VarId length = program.types[array.type].lengthVariable;
+    ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
+                                  : number(program.types[array.type].length, ScalarType::wide(), &nowhere, true);
+    index = implicit(make(Op::Index, node(index).type, expr->operands[1]->source, expr->mark, {index, limit}));
+  }
+  result->address = implicit(offset(result->address, index, 1, expr));
+  return result;
+}
+
+std::optional<CElaborator::Place> CElaborator::member(const ast::CExpr *expr) {
+  ExprId outer = value(expr->operands[0]);
+  if (outer == None)
+    return std::nullopt;
+  TypeId type = typeFor(node(outer).type);
+  for (const ObjectType::Member &item : program.types[type].members)
+    if (item.name == expr->name)
+      return part({type, None, None, outer}, item.cell, item.type, expr);
+  diagnostics.error(expr->mark.range, "`" + spell(type) + "` has no member `" + expr->name + "`");
+  return std::nullopt;
+}
+
+CElaborator::Place CElaborator::part(const Place &outer, int64_t cell, TypeId type, const ast::CExpr *expr) {
+  if (outer.type == type)
+    return outer;
+  ExprId index = number(cell, ScalarType::integer(), &nowhere, true);
+  if (outer.variable != None && program.variables[outer.variable].isArray)
+    return {type, outer.variable, index};
+  ExprId base = outer.address != None ? outer.address : implicit(read(outer, &nowhere));
+  ExprId id = implicit(make(Op::Offset, ScalarType::pointer(type), expr->source, expr->mark, {base, index}));
+  program.exprs[id].constant = 1;
+  return {type, None, None, id};
+}
+
+std::optional<CElaborator::Place> CElaborator::literal(const ast::CExpr *expr) {
+  if (expr->kind == Kind::String) {
+    VarId id = addVariable(arrayOf(typeFor(ScalarType::character()), static_cast<int64_t>(expr->text.size()) + 1), {});
+    Variable &variable = program.variables[id];
+    variable.function = None;
+    variable.isLiteral = true;
+    for (char c : expr->text)
+      variable.initial.push_back(static_cast<signed char>(c));
+    return whole(id);
+  }
+  ast::CDeclarator item{{"", expr->source}, expr->type, expr->initial};
+  TypeId type = declaredType(item);
+  if (type == None)
+    return std::nullopt;
+  VarId id = temporary(type);
+  std::vector<ExprId> steps = initialize(id, item);
+  ExprId result = implicit(address(whole(id), ScalarType::pointer(type), &nowhere));
+  for (ExprId step : llvm::reverse(steps))
+    result = implicit(make(Op::Comma, node(result).type, expr->source, expr->mark, {step, result}));
+  return Place{type, None, None, result};
+}
+
+ExprId CElaborator::address(const Place &place, ScalarType type, const ast::CExpr *expr) {
+  if (place.address != None)
+    return convert(place.address, type);
+  ExprId id = make(Op::Address, type, expr->source, expr->mark);
+  program.exprs[id].variable = place.variable;
+  program.variables[place.variable].isAddressed = true;
+  return place.index == None ? id : implicit(offset(implicit(id), place.index, 1, expr));
+}
+
+ExprId CElaborator::read(const Place &place, const ast::CExpr *expr) {
+  ScalarType type = valueType(place.type);
+  if (!is(place.type, TypeKind::Scalar))
+    return address(place, type, expr);
+  if (place.address != None)
+    return make(Op::Load, type, expr->source, expr->mark, place.address);
+  ExprId id = place.index == None ? make(Op::Variable, type, expr->source, expr->mark)
+                                  : make(Op::Element, type, expr->source, expr->mark, place.index);
+  program.exprs[id].variable = place.variable;
+  return id;
+}
+
+ExprId CElaborator::assign(const Place &place, ExprId value, const ast::CExpr *expr) {
+  ScalarType type = valueType(place.type);
+  value = coerce(value, type, expr);
+  if (value == None)
+    return None;
+  if (type.isStruct)
+    return primitive(Primitive::Copy, type,
+                     {address(place, type, &nowhere), value, size(place.type, &ObjectType::cells)}, expr);
+  ExprId id = make(place.address != None ? Op::Store : Op::Assign, type, expr->source, expr->mark, value);
+  program.exprs[id].variable = place.variable;
+  if (ExprId way = place.address != None ? place.address : place.index; way != None)
+    program.exprs[id].operands.push_back(way);
+  while (node(value).op == Op::Convert)
+    value = node(value).operands[0];
+  if (node(value).op == Op::Input && place.variable != None && !program.variables[place.variable].isHidden)
+    program.inputs[node(value).input].name = program.variables[place.variable].name;
+  return id;
+}
+
+//===----------------------------------------------------------------------===//
+// Pointers
+//===----------------------------------------------------------------------===//
+
+ExprId CElaborator::primitive(Primitive which, ScalarType type, llvm::ArrayRef<ExprId> operands,
+                              const ast::CExpr *expr) {
+  ExprId id = implicit(make(Op::Primitive, type, expr->source, expr->mark, operands));
+  program.exprs[id].constant = static_cast<int64_t>(which);
+  return id;
+}
+
+ExprId CElaborator::offset(ExprId pointer, ExprId index, int64_t sign, const ast::CExpr *expr) {
+  ScalarType type = node(pointer).type;
+  int64_t cells = program.types[type.pointee].cells;
+  if (cells == 0) {
+    SourceSpan source = node(index).source;
+    index = implicit(make(Op::Multiply, ScalarType::wide(), source, {},
+                          {convert(index, ScalarType::wide()), size(type.pointee, &ObjectType::cells)}));
+  }
+  ExprId id = make(Op::Offset, type, expr->source, expr->mark, {pointer, index});
+  program.exprs[id].constant = sign * std::max<int64_t>(cells, 1);
+  return id;
+}
+
+ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
+  ScalarType a = node(left).type, b = node(right).type, type = a.isPointer() ? a : b;
+  bool areBoth = a.isPointer() && b.isPointer(), isComparison = op >= Op::Less && op <= Op::NotEqual;
+  bool isMove = !areBoth && (op == Op::Add || (op == Op::Subtract && a.isPointer()));
+  bool isDistance = areBoth && op == Op::Subtract && program.types[type.pointee].cells;
+  if (a.isStruct || b.isStruct || !(isComparison || isMove || isDistance)) {
+    diagnostics.error(expr->mark.range,
+                      "this operator does not take `" + spell(typeFor(a)) + "` and `" + spell(typeFor(b)) + "`");
+    return None;
+  }
+  if (isMove) {
+    if (!a.isPointer())
+      std::swap(left, right);
+    return hasSize(type.pointee, expr->source.range) ? offset(left, promoted(right), op == Op::Add ? 1 : -1, expr)
+                                                     : None;
+  }
+  left = coerce(left, type, expr);
+  right = coerce(right, type, expr);
+  if (left == None || right == None)
+    return None;
+  if (isComparison)
+    return make(op, ScalarType::truth(), expr->source, expr->mark, {left, right});
+  ExprId id = make(Op::Distance, ScalarType::wide(), expr->source, expr->mark, {left, right});
+  program.exprs[id].constant = program.types[type.pointee].cells;
+  return id;
+}
+
+/// Converts as an assignment does.
+ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
+  if (id == None)
+    return None;
+  ScalarType from = node(id).type;
+  if (!from.isPointer() && !type.isPointer())
+    return convert(integer(id), type);
+  if (type == ScalarType::boolean())
+    return convert(truth(id), type);
+  if (type.isPointer() && !type.isStruct && fold(id) == 0)
+    return convert(id, type);
+  if (from.isPointer() && type.isPointer() && from.isStruct == type.isStruct) {
+    TypeId a = program.innermost(from.pointee), b = program.innermost(type.pointee);
+    if (isCompatible(a, b))
+      return convert(id, type);
+    if (is(b, TypeKind::Void) && program.types[a].bytes > 1 && !isLibrary)
+      wideToVoid = expr->source.range;
+    if (is(a, TypeKind::Void) && program.types[b].bytes == 1 && !isLibrary)
+      voidToBytes = expr->source.range;
+    if (is(a, TypeKind::Void) || is(b, TypeKind::Void))
+      return convert(id, type);
+  }
+  error(expr, "a conversion from `" + spell(typeFor(from)) + "` to `" + spell(typeFor(type)) +
+                  "` is outside the subset of C");
+  return None;
+}
+
+/// The type also tells `malloc` what it makes.
+ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type) {
+  if (expr->kind == Kind::Call && type.isPointer() && isProvided(expr->name))
+    if (std::optional<ExprId> made = libraryCall(expr, type.pointee))
+      return coerce(*made, type, expr);
+  return coerce(value(expr), type, expr);
+}
+
+//===----------------------------------------------------------------------===//
+// Initial values
+//===----------------------------------------------------------------------===//
+
+/// Takes what belongs to one object from `rest`, and gives the number of its elements.
+int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts) {
+  const ObjectType info = program.types[type];
+  const ast::CInitializer *first = rest.front();
+  const ast::CExpr *text = first->items.size() == 1 ? first->items[0]->value : first->value;
+  if (text && text->kind == Kind::String && is(info.element, TypeKind::Scalar) && valueType(info.element).width == 8) {
+    rest = rest.drop_front();
+    ast::CExpr letter = *text;
+    letter.kind = Kind::Integer;
+    for (char c : info.length ? text->text.take_front(static_cast<size_t>(info.length)) : text->text) {
+      letter.value = static_cast<uint64_t>(Program::normalize(ScalarType::character(), c));
+      parts.push_back({cell++, info.element, letter});
+    }
+    return static_cast<int64_t>(text->text.size()) + 1;
+  }
+  if (!first->value) {
+    rest = rest.drop_front();
+    Initializers items = first->items;
+    int64_t count = flattenItems(type, cell, items, true, parts);
+    if (!items.empty())
+      diagnostics.error(items.front()->range, "`" + spell(type) + "` has no place for this initial value");
+    return count;
+  }
+  bool isWhole = info.kind == TypeKind::Scalar;
+  if (info.kind == TypeKind::Struct && !(first->value->kind == Kind::Call && isProvided(first->value->name))) {
+    TypeId given = typeOf(first->value);
+    isWhole = given == None || isCompatible(given, type);
+  }
+  if (!isWhole)
+    return flattenItems(type, cell, rest, false, parts);
+  parts.push_back({cell, type, *first->value});
+  rest = rest.drop_front();
+  return 1;
+}
+
+int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced,
+                                  std::vector<InitialPart> &parts) {
+  const ObjectType info = program.types[type];
+  if (info.kind == TypeKind::Scalar)
+    return rest.empty() ? 0 : flatten(type, cell, rest, parts);
+  bool isArray = info.kind == TypeKind::Array;
+  int64_t step = isArray ? std::max<int64_t>(1, program.types[info.element].cells) : 0;
+  int64_t most = !isArray ? std::ssize(info.members) : info.length ? info.length : MostCells / step, count = 0;
+  for (int64_t i = 0; !rest.empty(); count = std::max(count, ++i)) {
+    const ast::CInitializer *item = rest.front();
+    // A designator belongs to the nearest braces.
+    if (!isBraced && i > 0 && (item->index || !item->member.empty()))
+      break;
+    if (isBraced && item->index)
+      i = isArray ? constantValue(item->index, "this index").value_or(0) : most;
+    if (isBraced && !item->member.empty())
+      i = isArray ? most : llvm::find_if(info.members, [&](const auto &m) {
+                             return m.name == item->member;
+                           }) - info.members.begin();
+    if (i < 0 || i >= most)
+      break;
+    if (isArray)
+      flatten(info.element, cell + i * step, rest, parts);
+    else
+      flatten(info.members[static_cast<size_t>(i)].type, cell + info.members[static_cast<size_t>(i)].cell, rest, parts);
+  }
+  return count;
+}
+
+std::vector<CElaborator::InitialPart> CElaborator::initialParts(VarId variable, const ast::CInitializer *initial) {
+  TypeId type = whole(variable).type;
+  if (initial->value && !is(type, TypeKind::Array))
+    return {{0, type, *initial->value}};
+  std::vector<InitialPart> parts;
+  Initializers rest(initial);
+  if (initial->value && initial->value->kind != Kind::String)
+    error(initial->value, "the initial value of an array is a list in braces, or a string");
+  else
+    flatten(type, 0, rest, parts);
+  return parts;
+}
+
+void CElaborator::initializeStatic(VarId variable, const ast::CInitializer *initial) {
+  if (!initial)
+    return;
+  std::vector<int64_t> values;
+  for (const InitialPart &item : initialParts(variable, initial)) {
+    auto cell = static_cast<size_t>(item.cell);
+    values.resize(std::max(values.size(), cell + 1));
+    values[cell] = constantValue(&item.value, "the initial value of a global variable", item.type).value_or(0);
+  }
+  program.variables[variable].initial = std::move(values);
+}
+
+std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarator &item) {
+  Place all = whole(variable);
+  std::vector<InitialPart> parts = initialParts(variable, item.initial);
+  std::vector<ExprId> steps;
+  bool isWhole = parts.size() == 1 && parts[0].type == all.type;
+  if (!isWhole) {
+    ScalarType pointer = ScalarType::pointer(all.type);
+    steps.push_back(primitive(Primitive::Fill, pointer,
+                              {implicit(address(all, pointer, &nowhere)), number(0, {8, false}, &nowhere, true),
+                               size(all.type, &ObjectType::cells)},
+                              &nowhere));
+  }
+  for (const InitialPart &one : parts) {
+    ExprId given = valueAs(&one.value, valueType(one.type));
+    if (given == None)
+      continue;
+    // The letters of a string are no constants in the text.
+    if (one.value.kind == Kind::Integer && !one.value.text.empty())
+      implicit(node(given).op == Op::Convert ? node(given).operands[0] : given);
+    ast::CExpr text = one.value;
+    if (isWhole) {
+      text.source = SourceSpan();
+      text.source.range = {item.name.source.range.Start, one.value.source.range.End};
+      text.mark = item.name.source;
+    }
+    steps.push_back(assign(part(all, one.cell, one.type, &nowhere), given, &text));
+  }
+  return steps;
+}
+
+} // namespace tenon::seq
