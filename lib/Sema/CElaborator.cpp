@@ -323,8 +323,6 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef name) {
 
 void CElaborator::declareAll(const ast::CFile &source) {
   statics.emplace_back();
-  for (llvm::StringRef name : source.refused)
-    statics.back()[name] = Symbol();
   for (const ast::CExternal &item : source.items) {
     declareConstants(item.constants);
     if (item.function)

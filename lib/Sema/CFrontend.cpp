@@ -5,6 +5,8 @@
 #include "CElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -23,10 +25,39 @@ bool CFrontend::parseText(StringRef text, StringRef name) {
   return parseBuffer(MemoryBuffer::getMemBufferCopy(text, name));
 }
 
+void CFrontend::provideHeader(StringRef text, StringRef path) {
+  unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text, path), SMLoc());
+  included[path.str()] = sources.getMemoryBuffer(id)->getBuffer();
+}
+
+std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place) {
+  StringRef includer = sources.getMemoryBuffer(sources.FindBufferContainingLoc(place))->getBufferIdentifier();
+  SmallVector<StringRef> searched{sys::path::parent_path(includer)};
+  append_range(searched, folders);
+  for (StringRef folder : searched) {
+    SmallString<128> path(sys::path::is_absolute(name) ? "" : folder);
+    sys::path::append(path, name);
+    // `patch` refuses paths with `..`, but behind a link they may lead elsewhere without it.
+    if (SmallString<128> direct = path; sys::path::remove_dots(direct, true) && sys::fs::equivalent(direct, path))
+      path = direct;
+    for (const auto &[known, text] : included)
+      if (known == path || sys::fs::equivalent(known, path))
+        return text;
+    if (!sys::fs::is_regular_file(path))
+      continue;
+    if (auto buffer = MemoryBuffer::getFile(path); buffer && !(*buffer)->getBuffer().contains('\0')) {
+      provideHeader((*buffer)->getBuffer(), path);
+      return included[std::string(path)];
+    }
+  }
+  return std::nullopt;
+}
+
 bool CFrontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
   unsigned errors = diagnostics.errorCount();
   unsigned id = sources.AddNewSourceBuffer(std::move(buffer), SMLoc());
-  parsed.push_back(parseC(sources, id, macros, context, diagnostics));
+  auto header = [this](StringRef name, SMLoc place) { return findHeader(name, place); };
+  parsed.push_back(parseC(sources, id, {macros, header}, context, diagnostics));
   return diagnostics.errorCount() == errors;
 }
 

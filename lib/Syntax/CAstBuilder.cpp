@@ -712,8 +712,6 @@ const CExpr *CAstBuilder::postfixed(P::UnaryContext *rule) {
 
 const CExpr *CAstBuilder::primary(P::PrimaryContext *rule) {
   if (rule->name) {
-    if (tokens.refusedMacros().contains(token(rule->name).text))
-      return bad(span(rule));
     CExpr *node = make(Kind::Name, span(rule), span(rule));
     node->name = token(rule->name).text;
     return node;

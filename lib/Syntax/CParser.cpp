@@ -72,8 +72,8 @@ private:
     Diagnostic &message =
         diagnostics.error(wrong.source.range, "unexpected `" + wrong.text + "`" +
                                                   (wanted.empty() ? "" : "; `" + wanted + "` can stand here"));
-    if (wrong.source.isInMacro())
-      message.note(wrong.source.macro, "it comes out of this macro");
+    if (wrong.source.isInMacro() && diagnostics.sourceManager().FindBufferContainingLoc(wrong.source.origin.Start))
+      message.note(wrong.source.origin, "it comes out of this macro");
   }
 
   static bool isOnOtherLine(const CToken &first, const CToken &second) {
@@ -156,7 +156,7 @@ bool nestsTooDeep(const CTokenBuffer &tokens, DiagnosticEngine &diagnostics) {
 
 } // namespace
 
-ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const std::map<std::string, std::string> &macros,
+ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurroundings &surroundings,
                   ast::AstContext &context, DiagnosticEngine &diagnostics) {
   ast::CFile file;
   file.bufferId = bufferId;
@@ -166,12 +166,7 @@ ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const std::
                       "this is not a text file: it has a zero byte here");
     return file;
   }
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> given;
-  for (const auto &[name, value] : macros)
-    given.emplace_back(context.copy(llvm::StringRef(name)), context.copy(llvm::StringRef(value)));
-  CTokenBuffer tokens(text, given, context, diagnostics);
-  for (const auto &entry : tokens.refusedMacros())
-    file.refused.push_back(context.copy(entry.getKey()));
+  CTokenBuffer tokens(text, surroundings, context, diagnostics);
   file.hasSyntaxErrors = tokens.hasErrors() || nestsTooDeep(tokens, diagnostics);
   if (!file.hasSyntaxErrors)
     CFileParser(tokens, context, diagnostics, file).run();

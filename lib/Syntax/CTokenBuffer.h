@@ -1,9 +1,4 @@
 //===- CTokenBuffer.h - The tokens of a C file, without macros ------------===//
-//
-// Directives are carried out when the tokens are read: macros are put in place, what is conditional is left out,
-// standard headers are known. A token keeps where it stands in the text and, out of a macro, where it is spelled.
-//
-//===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_SYNTAX_CTOKENBUFFER_H
 #define TENON_LIB_SYNTAX_CTOKENBUFFER_H
@@ -13,9 +8,8 @@
 
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Support/SourceSpan.h"
-#include "tenon/Syntax/Ast.h"
+#include "tenon/Syntax/AstC.h"
 
-#include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
 
 #include <deque>
@@ -49,15 +43,13 @@ public:
 
 class CTokenBuffer final : public antlr4::TokenStream {
 public:
-  /// `given`: macros with their texts, which stay as they are. `context` keeps words that go over the end of a line.
-  CTokenBuffer(llvm::StringRef text, llvm::ArrayRef<std::pair<llvm::StringRef, llvm::StringRef>> given,
-               ast::AstContext &context, DiagnosticEngine &diagnostics);
+  /// `context` keeps the texts that stand in no file, such as words that go over the end of a line.
+  CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
+               DiagnosticEngine &diagnostics);
 
   const CToken &at(size_t i) const { return *tokens[std::min(i, tokens.size() - 1)]; }
   size_t last() const { return tokens.size() - 1; } ///< The index of the token EOF.
-  /// Names of macros with parameters, which have been reported.
-  const llvm::StringSet<> &refusedMacros() const { return refused; }
-  bool hasErrors() const { return unreadable > 0; } ///< Tokens were left out.
+  bool hasErrors() const { return isIncomplete; }   ///< Tokens were left out.
 
   // antlr4::TokenStream
   antlr4::Token *LT(ssize_t k) override;
@@ -80,45 +72,13 @@ public:
   std::string getSourceName() const override { return {}; }
 
 private:
-  struct RawToken {
-    size_t type;
-    size_t begin, end; ///< Byte offsets in `text` of the reader.
-    llvm::StringRef spelling;
-  };
-  struct Macro {
-    std::vector<CToken> body; ///< Each with its range.
-    llvm::SMRange text;
-    bool isOpen = false;  ///< Being put in place.
-    bool isGiven = false; ///< From outside.
-  };
-
-  std::vector<RawToken> lex(llvm::StringRef whole, size_t begin, size_t end);
-  void reportUnreadable(const RawToken &token, llvm::StringRef whole);
-  void directive(llvm::StringRef whole, const RawToken &token);
-  void define(llvm::StringRef whole, const RawToken &directive, size_t begin);
-  void include(llvm::StringRef rest, llvm::SMRange where);
-  void condition(llvm::StringRef word, llvm::StringRef rest, llvm::SMRange where);
-  void predefine(llvm::StringRef name, llvm::StringRef text);
-  void put(const CToken &token);
-  /// `outer`: of the first macro in a row of them; null outside.
-  void expand(const CToken &token, const SourceSpan *outer);
   void markTypeNames();
   void declareTypes(size_t typedefToken, llvm::StringSet<> &names);
-  bool isSkipping() const;
 
-  ast::AstContext &context;
-  DiagnosticEngine &diagnostics;
-  llvm::StringMap<Macro> macros;
-  llvm::StringSet<> refused;
-  struct Conditional {
-    bool isActive, wasActive;
-    llvm::SMRange where;
-  };
-  std::vector<Conditional> conditionals;
   std::deque<CToken> storage;
   std::vector<CToken *> tokens; ///< Ends with one of type EOF.
   size_t position = 0;
-  unsigned unreadable = 0;
+  bool isIncomplete = false;
 };
 
 } // namespace tenon

@@ -17,9 +17,10 @@ namespace tenon {
 /// Owns everything that one run of the front end makes of C files (docs/c-subset.md), which are one program together.
 class CFrontend {
 public:
-  /// `macros`: values for macros, instead of those in the files.
-  explicit CFrontend(std::map<std::string, std::string> macros = {})
-      : diagnostics(sources), macros(std::move(macros)) {}
+  /// `macros`: values for macros, instead of those in the files. `folders`: where headers are looked for that are not
+  /// beside the file that includes them.
+  explicit CFrontend(std::map<std::string, std::string> macros = {}, std::vector<std::string> folders = {})
+      : diagnostics(sources), macros(std::move(macros)), folders(std::move(folders)) {}
   CFrontend(const CFrontend &) = delete;
   CFrontend &operator=(const CFrontend &) = delete;
 
@@ -27,11 +28,15 @@ public:
   bool parse(llvm::StringRef path);
   /// Parses a text that is in memory already.
   bool parseText(llvm::StringRef text, llvm::StringRef name);
+  /// Gives a header this text, instead of that on the disk. `path` is as in headers().
+  void provideHeader(llvm::StringRef text, llvm::StringRef path);
   /// Checks all files parsed so far; null if errors were reported. What the parser has reported does not hide other
   /// mistakes; a syntax error leaves those constructs that are outside the subset.
   const seq::Program *analyze(bool isMath);
 
   const std::deque<ast::CFile> &files() const { return parsed; }
+  /// The texts of the program's own headers, by their paths.
+  const std::map<std::string, llvm::StringRef> &headers() const { return included; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
   DiagnosticEngine &diagnosticEngine() { return diagnostics; }
   /// After analyze(); mutants are added to it.
@@ -39,10 +44,13 @@ public:
 
 private:
   bool parseBuffer(std::unique_ptr<llvm::MemoryBuffer> buffer);
+  std::optional<llvm::StringRef> findHeader(llvm::StringRef name, llvm::SMLoc place);
 
   llvm::SourceMgr sources;
   DiagnosticEngine diagnostics;
   std::map<std::string, std::string> macros;
+  std::vector<std::string> folders;
+  std::map<std::string, llvm::StringRef> included;
   ast::AstContext context;
   std::deque<ast::CFile> parsed;
   std::unique_ptr<seq::Program> analyzed;

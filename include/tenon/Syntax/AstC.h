@@ -13,6 +13,7 @@
 #include "tenon/Support/SourceSpan.h"
 #include "tenon/Syntax/Ast.h"
 
+#include <functional>
 #include <map>
 #include <string>
 
@@ -125,18 +126,23 @@ struct CFile {
   unsigned bufferId = 0;
   bool hasSyntaxErrors = false; ///< Parts of it are missing here.
   std::vector<CExternal> items;
-  /// Macros with parameters, which have been reported.
-  std::vector<llvm::StringRef> refused;
 };
 
 } // namespace tenon::ast
 
 namespace tenon {
 
+/// What a file gets from outside.
+struct CSurroundings {
+  /// They are defined from the start, and a `#define` of one has no effect.
+  std::map<std::string, std::string> macros;
+  /// The text of the header that is included at a place, at the same address each time; nullopt if there is none.
+  std::function<std::optional<llvm::StringRef>(llvm::StringRef name, llvm::SMLoc place)> header;
+};
+
 /// Parses one buffer as C. Everything outside the subset and every syntax error is reported, up to MaxSyntaxErrors of
 /// the latter.
-/// `macros` are defined from the start, and a `#define` of one has no effect.
-ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const std::map<std::string, std::string> &macros,
+ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurroundings &surroundings,
                   ast::AstContext &context, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
