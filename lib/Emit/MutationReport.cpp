@@ -66,6 +66,8 @@ static std::string othersOf(const MutationReport &report, const seq::MutationRep
     text += "; " + count(report.statistics.undecided, "candidate") + " undecided";
   if (report.statistics.unwritten)
     text += "; " + count(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
+  if (report.statistics.artefacts)
+    text += "; " + count(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
   if (report.trivial && isNone)
     text += "; " + count(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
   return text;
@@ -101,6 +103,16 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   }
   for (const seq::Refutation &one : result.refutations)
     report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
+  report.references = result.references;
+  if (!result.references.empty() && result.verdict != RepairVerdict::Correct)
+    report.notes.push_back("left alone as the reference: " + join(result.references, ", ") +
+                           " (--mutate lets a function change)");
+  if (result.verdict == RepairVerdict::None && result.failure.isUndefined() && options.checkUndefined)
+    report.notes.push_back("the program has undefined behavior: " + result.failure.what +
+                           " (--undefined=ignore looks at assertions only)");
+  if (result.verdict == RepairVerdict::None && result.hasCuts)
+    report.notes.push_back("a repair that enters a loop more than " + count(options.bound, "time") +
+                           " may need a higher --unwind");
   if (result.hasCuts && report.verdict == Verdict::Holds)
     report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
   if (result.verdict == RepairVerdict::Correct)
@@ -176,6 +188,9 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
   if (report.isComponent() && !isQuiet)
     os << report.system << "  repair " << report.component << " for " << report.property << "  "
        << (report.isVacuous ? "vacuous" : verdictName(report.verdict)) << '\n';
+  if (!isQuiet)
+    for (const std::string &note : report.notes)
+      os << note << '\n';
   for (const MutationReport::Refuted &refuted : report.refuted)
     os << "refuted: " << refuted.changes << "\n  must change one of " << join(refuted.places, ", ") << '\n';
 }
@@ -249,6 +264,10 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
   if (report.isVacuous)
     json.attribute("vacuous", true);
   json.attribute("reason", summary(report));
+  if (!report.notes.empty())
+    writeStrings(json, "remarks", report.notes);
+  if (!report.references.empty())
+    writeStrings(json, "references", report.references);
   json.attribute("complete", report.isComplete);
   json.attribute("finished_size", static_cast<int64_t>(report.finishedSize));
   json.attributeArray("repairs", [&] {

@@ -222,6 +222,11 @@ static json::Value repairProgram(const Snapshot &snapshot) {
     return failed("the program has errors");
   std::vector<seq::SourceFile> files = {{snapshot.document.path, snapshot.parsed.text()}};
   seq::MutationRepairOptions options = mutationOptions();
+  options.checkUndefined = true;
+  // An edit is offered for this document alone.
+  for (const seq::Function &function : frontend.program().functions)
+    if (!seq::lineOf(function.range.Start, files))
+      options.mutations.fixedFunctions.push_back(function.name);
   seq::MutationRepairResult result = seq::repairByMutation(frontend.program(), options, budget);
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
 }

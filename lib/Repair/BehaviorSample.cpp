@@ -54,9 +54,11 @@ BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runO
 }
 
 InputValues BehaviorSample::draw(std::mt19937_64 &random, ArrayRef<int64_t> constants) const {
+  constexpr uint64_t MostDrawn = 256;
   InputValues result;
   for (const Input &input : program.inputs) {
     uint64_t count = input.array == None ? 1 : std::max<uint64_t>(program.variables[input.array].length, 1);
+    count = std::min(count, MostDrawn);
     std::vector<Number> values;
     for (uint64_t i = 0; i < std::max<uint64_t>(count * 2, 8); ++i) {
       uint64_t way = random() % 8;
@@ -85,6 +87,36 @@ std::optional<size_t> BehaviorSample::sameRuns(const Substitution &mutants, Arra
     if (interpreter.run(inputs, options, mutants, constants).isError())
       return std::nullopt;
   return same;
+}
+
+Program withoutAssertions(Program program) {
+  for (Stmt &statement : program.stmts)
+    if (statement.kind == StmtKind::Assert)
+      statement.kind = StmtKind::Evaluate;
+  return program;
+}
+
+bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Number> constants) {
+  constexpr unsigned Tries = 100, Small = 12, Patience = 50;
+  if (!ending) {
+    ending.emplace();
+    Program lenient = withoutAssertions(program);
+    Interpreter original(lenient);
+    std::mt19937_64 random(7);
+    for (unsigned i = 0; i < Tries; ++i) {
+      InputValues inputs = draw(random, {0, 1, 2, 3});
+      for (std::vector<Number> &values : inputs)
+        for (Number &value : values)
+          value %= Small;
+      if (original.run(inputs, {NoBound, false, options.maxSteps}).kind == Outcome::Kind::Finished)
+        ending->push_back(std::move(inputs));
+    }
+  }
+  RunOptions unbounded{NoBound, options.checkBounds, options.maxSteps * Patience};
+  return llvm::none_of(*ending, [&](const InputValues &inputs) {
+    Outcome outcome = interpreter.run(inputs, unbounded, mutants, constants);
+    return outcome.kind == Outcome::Kind::AssertionFailed || outcome.kind == Outcome::Kind::StepsExhausted;
+  });
 }
 
 } // namespace tenon::seq

@@ -9,6 +9,9 @@
 
 namespace tenon::seq {
 
+/// The program in which no assertion fails. It shows how far executions would go if they had no error.
+Program withoutAssertions(Program program);
+
 /// Some runs of a program without an error, on inputs that are the same each time: small numbers, the program's own
 /// constants and their neighbors, and any others.
 class BehaviorSample {
@@ -19,6 +22,8 @@ public:
   /// How many runs decide, assign and return the same in a mutant; nullopt if it has an error in one of the runs that
   /// were tried.
   std::optional<size_t> sameRuns(const Substitution &mutants, llvm::ArrayRef<Number> constants);
+  /// Whether a mutant ends without an error, whatever the bound is, on small inputs on which the program ends.
+  bool holdsBeyondBound(const Substitution &mutants, llvm::ArrayRef<Number> constants);
 
 private:
   struct Run {
@@ -31,7 +36,8 @@ private:
   RunOptions options;
   Interpreter interpreter;
   std::vector<Run> runs;
-  std::vector<InputValues> others; ///< Inputs with an error.
+  std::vector<InputValues> others;                ///< Inputs with an error.
+  std::optional<std::vector<InputValues>> ending; ///< They are drawn when they are first needed.
 };
 
 } // namespace tenon::seq

@@ -8,6 +8,7 @@
 #ifndef TENON_LIB_REPAIR_FORMULARUN_H
 #define TENON_LIB_REPAIR_FORMULARUN_H
 
+#include "tenon/Program/SequentialInterpreter.h"
 #include "tenon/Program/UnwoundFormula.h"
 #include "tenon/Repair/Mutation.h"
 
@@ -18,11 +19,23 @@ namespace tenon::seq {
 /// The mutations of a unit, and which of them a candidate has: 0 is none, k is number k-1 of the unit's list.
 using Choice = uint32_t;
 
+/// What no execution of a repair may do.
+struct MutantRules {
+  RunOptions run;
+  bool mustEnd = false; ///< To reach the bound is an error.
+
+  UnwindOptions unwinding() const;
+  Term violation(TermContext &terms, const UnwoundFormula &formula) const;
+  bool isBrokenBy(const Outcome &outcome) const {
+    return outcome.isError() || (mustEnd && outcome.kind == Outcome::Kind::BoundReached);
+  }
+};
+
 /// The formula, and what mutants say in it.
 class MutantFormula {
 public:
-  MutantFormula(const Program &program, TermContext &terms, llvm::ArrayRef<Mutation> mutations, unsigned bound,
-                bool checkBounds, const Budget &budget);
+  MutantFormula(const Program &program, TermContext &terms, llvm::ArrayRef<Mutation> mutations,
+                const MutantRules &rules, const Budget &budget);
 
   struct Unit {
     UnitId id;
@@ -46,10 +59,11 @@ public:
   const Program &program;
   TermContext &terms;
   llvm::ArrayRef<Mutation> mutations;
+  const MutantRules &rules;
   std::vector<Unit> units;
 
 private:
-  UnwindOptions unwinding(unsigned bound, bool checkBounds);
+  UnwindOptions unwinding();
   UnwindOptions options; ///< The formula refers to it.
 
 public:

@@ -8,7 +8,16 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-UnwindOptions MutantFormula::unwinding(unsigned bound, bool checkBounds) {
+UnwindOptions MutantRules::unwinding() const {
+  UnwindOptions result;
+  result.bound = run.bound;
+  result.checkBounds = run.checkBounds;
+  result.checkUndefined = run.checkUndefined;
+  result.rounds = run.rounds;
+  return result;
+}
+
+UnwindOptions MutantFormula::unwinding() {
   DenseMap<UnitId, size_t> unitOfId;
   for (size_t i = 0; i < mutations.size(); ++i) {
     auto [entry, isNew] = unitOfId.try_emplace(mutations[i].unit, units.size());
@@ -16,24 +25,25 @@ UnwindOptions MutantFormula::unwinding(unsigned bound, bool checkBounds) {
       units.push_back({mutations[i].unit, {}, {}});
     units[entry->second].mutations.push_back(i);
   }
-  UnwindOptions result;
-  result.bound = bound;
-  result.checkBounds = checkBounds;
+  UnwindOptions result = rules.unwinding();
   result.isNamed = [named = unitOfId](UnitId unit) { return named.count(unit) > 0; };
   return result;
 }
 
-static Term anyViolation(TermContext &terms, const UnwoundFormula &formula) {
+Term MutantRules::violation(TermContext &terms, const UnwoundFormula &formula) const {
   std::vector<Term> conditions;
   for (const Violation &violation : formula.violations())
     conditions.push_back(violation.condition);
+  if (mustEnd)
+    for (const Cut &cut : formula.cuts())
+      conditions.push_back(cut.condition);
   return terms.orOf(conditions);
 }
 
 MutantFormula::MutantFormula(const Program &sequential, TermContext &context, ArrayRef<Mutation> allMutations,
-                             unsigned bound, bool checkBounds, const Budget &budget)
-    : program(sequential), terms(context), mutations(allMutations), options(unwinding(bound, checkBounds)),
-      formula(sequential, context, options, budget), violation(anyViolation(context, formula)) {
+                             const MutantRules &mutantRules, const Budget &budget)
+    : program(sequential), terms(context), mutations(allMutations), rules(mutantRules), options(unwinding()),
+      formula(sequential, context, options, budget), violation(rules.violation(context, formula)) {
   using Kind = Meaning::Kind;
   auto know = [&](Term name, Kind kind, size_t position) {
     if (meanings.size() <= name->variable())

@@ -60,8 +60,7 @@ bool MutantValidator::enter(ArrayRef<Choice> choices) {
   auto changed = std::make_unique<Program>(common.program);
   for (size_t mutation : alternatives)
     changed->exprs[common.mutations[mutation].site] = Expr(changed->exprs[common.mutations[mutation].replacement]);
-  auto formula = std::make_unique<MutantFormula>(*changed, common.terms, common.mutations, options.bound,
-                                                 options.checkBounds, budget);
+  auto formula = std::make_unique<MutantFormula>(*changed, common.terms, common.mutations, common.rules, budget);
   if (formula->formula.limit() != Budget::Limit::None || formula->inputNames.size() != common.inputNames.size())
     return false;
   worlds.push_back(std::make_unique<World>(std::move(alternatives), std::move(changed), std::move(formula)));

@@ -122,7 +122,7 @@ void MutationCollector::visit(ExprId id, ExprId parent, bool isStatement, Functi
   sites.push_back({id, parent, isStatement, function});
   const Expr &node = at(id);
   // The value of an assignment that is a statement belongs to it: `i++;`.
-  bool passesOn = node.op == Op::Assign || node.op == Op::Convert || node.isCompound;
+  bool passesOn = node.op == Op::Assign || node.op == Op::Store || node.op == Op::Convert || node.isCompound;
   for (auto [i, operand] : llvm::enumerate(node.operands)) {
     bool isPart = at(operand).isCompound || at(operand).isImplicit;
     visit(operand, id, isStatement && passesOn && isPart && (i == 0 || node.isCompound), function);
@@ -145,6 +145,8 @@ bool MutationCollector::canBeWritten(const Site &site) const {
 
 bool MutationCollector::isMutable(const Site &site) const {
   UnitId unit = at(site.id).unit;
+  if (at(site.id).type.isPointer() && at(site.id).op == Op::Constant)
+    return false;
   return isReachable[site.function] && !isFixed[site.function] && unit != None && !program.units[unit].isFixed;
 }
 
@@ -248,6 +250,10 @@ static std::array<SmallVector<Op, 3>, 3> replacements(Op op) {
 }
 
 void MutationCollector::operators(const Site &site) {
+  if (Expr node = at(site.id); node.op == Op::Offset && !node.isImplicit) {
+    node.constant = -node.constant;
+    mutations.push_back(mutation(Mutation::Kind::Operator, site, program.addExpr(std::move(node))));
+  }
   std::array<SmallVector<Op, 3>, 3> all = replacements(at(site.id).op);
   for (unsigned level = 0; level < options.level; ++level)
     for (Op op : all[level])
@@ -333,7 +339,10 @@ bool MutationCollector::isPureStatement(StmtId id) const {
   case StmtKind::Assert:
   case StmtKind::Arbitrary:
   case StmtKind::ArbitraryString:
+  case StmtKind::Exit:
     return false;
+  case StmtKind::Declare:
+    return statement.input == None && !program.variables[statement.variable].isObject();
   default:
     break;
   }
@@ -348,7 +357,8 @@ bool MutationCollector::isPureStatement(StmtId id) const {
 
 bool MutationCollector::isPure(ExprId id) const {
   const Expr &node = at(id);
-  if (node.op == Op::Assign || node.op == Op::Input || (node.op == Op::Call && !isPureFunction[node.callee]))
+  if (is_contained({Op::Assign, Op::Input, Op::Store, Op::Primitive}, node.op) ||
+      (node.op == Op::Call && !isPureFunction[node.callee]))
     return false;
   return llvm::all_of(node.operands, [&](ExprId operand) { return isPure(operand); });
 }
@@ -362,8 +372,8 @@ void MutationCollector::findForeign() {
   isForeign.assign(program.variables.size(), false);
   for (const Site &site : sites) {
     const Expr &node = at(site.id);
-    for (VarId array : node.arrays)
-      isOwn[array] = true;
+    if (node.op == Op::Address)
+      isOwn[node.variable] = true;
     if (node.op != Op::Assign || program.variables[node.variable].function != None)
       continue;
     if (isFixed[site.function] && site.function != program.entry)
@@ -413,12 +423,11 @@ bool MutationCollector::isKnown(FunctionId callee, const Site &site) const {
 /// Whether a condition, or a part of one, means the same there.
 bool MutationCollector::isUsable(ExprId condition, const Site &site) const {
   const Expr &node = at(condition);
-  if ((node.op == Op::Variable || node.op == Op::Element) && !isVisible(node.variable, site))
+  if (is_contained({Op::Variable, Op::Element, Op::Address}, node.op) && !isVisible(node.variable, site))
     return false;
   if (node.op == Op::Call && (rank[node.callee] >= rank[site.function] || !isKnown(node.callee, site)))
     return false;
-  return llvm::all_of(node.arrays, [&](VarId array) { return isVisible(array, site); }) &&
-         llvm::all_of(node.operands, [&](ExprId operand) { return isUsable(operand, site); });
+  return llvm::all_of(node.operands, [&](ExprId operand) { return isUsable(operand, site); });
 }
 
 //===----------------------------------------------------------------------===//
@@ -431,8 +440,6 @@ std::string MutationCollector::keyOf(ExprId id) const {
   std::string key = "(" + std::to_string(static_cast<int>(node.op)) + ":" + std::to_string(node.type.width) +
                     (node.type.isSigned ? "s" : "u") + std::to_string(node.constant) + "," +
                     std::to_string(node.variable) + "," + std::to_string(node.callee);
-  for (VarId array : node.arrays)
-    key += ";" + std::to_string(array);
   for (ExprId operand : node.operands)
     key += keyOf(operand);
   return key + ")";
@@ -536,14 +543,13 @@ void MutationCollector::names(const Site &site) {
     return;
   for (VarId variable = 0; variable < program.variables.size(); ++variable) {
     const Variable &info = program.variables[variable];
-    if (info.isArray != (op == Op::Element) || !(info.type == at(site.id).type) || variable == at(site.id).variable ||
-        !isVisible(variable, site))
+    if (info.isAggregate || info.isArray != (op == Op::Element) || !(info.type == at(site.id).type) ||
+        variable == at(site.id).variable || !isVisible(variable, site))
       continue;
     Expr node = at(site.id);
     if (op != Op::Element) {
       node.op = Op::Variable;
       node.operands.clear();
-      node.arrays.clear();
     }
     node.variable = variable;
     mutations.push_back(mutation(Mutation::Kind::Name, site, program.addExpr(std::move(node))));
@@ -554,7 +560,7 @@ void MutationCollector::swaps(const Site &site) {
   const Expr &node = at(site.id);
   bool isOrdered = node.op == Op::Subtract || node.op == Op::Divide || node.op == Op::Remainder ||
                    node.op == Op::ShiftLeft || node.op == Op::ShiftRight || node.op == Op::Conditional;
-  if (!isOrdered || node.isCompound || !isPure(site.id))
+  if (!isOrdered || node.isImplicit || node.isCompound || !isPure(site.id))
     return;
   size_t last = node.operands.size() - 1;
   if (!(at(node.operands[last - 1]).type == at(node.operands[last]).type))
@@ -621,10 +627,8 @@ void MutationCollector::callInstead(const Site &site, FunctionId callee) {
   call.callee = callee;
   call.unit = at(site.id).unit;
   bool isCall = at(site.id).op == Op::Call;
-  if (isCall) {
+  if (isCall)
     call.operands = at(site.id).operands;
-    call.arrays = at(site.id).arrays;
-  }
   ExprId replacement = program.addExpr(std::move(call));
   if (at(site.id).type.isTruth()) {
     Expr zero;
@@ -654,7 +658,7 @@ void MutationCollector::calls(const Site &site) {
   auto sameParameters = [&](const Function &a, const Function &b) {
     return llvm::equal(a.parameters, b.parameters, [&](VarId x, VarId y) {
       const Variable &left = program.variables[x], &right = program.variables[y];
-      return left.isArray == right.isArray && left.type == right.type;
+      return left.type == right.type;
     });
   };
   for (FunctionId callee = 0; callee < program.functions.size(); ++callee) {

@@ -74,6 +74,18 @@ static OperatorInfo infoOf(Op op) {
   }
 }
 
+/// The operator as it is written: a pointer is moved by `+` and `-`.
+static Op writtenOp(const Expr &node) {
+  if (node.op == Op::Offset)
+    return node.constant < 0 ? Op::Subtract : Op::Add;
+  return node.op == Op::Distance ? Op::Subtract : node.op == Op::Store ? Op::Assign : node.op;
+}
+
+/// Whether the node is a step of the way to an element or a member. Its operands lie apart in the text.
+static bool isAddressing(const Expr &node) {
+  return node.isImplicit && is_contained({Op::Offset, Op::Index, Op::Multiply, Op::Primitive}, node.op);
+}
+
 static bool isBinary(Op op) {
   return op >= Op::Add && op <= Op::Or;
 }
@@ -203,7 +215,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
   if (isParenthesized(text))
     return PrimaryLevel;
   bool isStep = text.ends_with("++") || text.ends_with("--") || text.starts_with("++") || text.starts_with("--");
-  if (node.isCompound || node.op == Op::Assign)
+  if (node.isCompound || writtenOp(node) == Op::Assign)
     return !isStep ? AssignLevel : text.ends_with("++") || text.ends_with("--") ? PrimaryLevel : UnaryLevel;
   switch (node.op) {
   case Op::Conditional:
@@ -216,7 +228,7 @@ unsigned MutationPrinter::levelOf(ExprId id, StringRef text) const {
   case Op::Convert:
     return UnaryLevel;
   default:
-    return infoOf(node.op).level;
+    return text.starts_with("*") && node.op == Op::Load ? UnaryLevel : infoOf(writtenOp(node)).level;
   }
 }
 
@@ -225,9 +237,11 @@ unsigned MutationPrinter::leastLevel(ExprId id, size_t operand) const {
   const Expr &node = at(id);
   if (node.isCompound)
     return operand == 0 ? PrimaryLevel : AssignLevel;
-  if (isBinary(node.op))
-    return infoOf(node.op).level + (operand == 1 ? 1 : 0);
-  switch (node.op) {
+  if (isAddressing(node))
+    return AnyLevel;
+  if (isBinary(writtenOp(node)))
+    return infoOf(writtenOp(node)).level + (operand == 1 ? 1 : 0);
+  switch (writtenOp(node)) {
   case Op::Not:
   case Op::Negate:
   case Op::Complement:
@@ -266,6 +280,15 @@ MutationPrinter::Splice MutationPrinter::hole(ExprId id, const SourceSpan &conta
   return {place, std::move(text.text)};
 }
 
+MutationPrinter::Splice MutationPrinter::whereTyped(const Mutation &mutation) const {
+  const Expr &site = at(mutation.site);
+  if (mutation.kind == Mutation::Kind::Operator && !site.isCompound)
+    return {site.mark.origin, infoOf(writtenOp(at(mutation.replacement))).text.str()};
+  if (site.op == Op::Constant && !site.isImplicit)
+    return {site.mark.origin, StringRef(mutated(mutation).text).trim("() ").str()};
+  return {site.op == Op::Variable ? site.mark.origin : site.source.origin, mutated(mutation).text};
+}
+
 MutationPrinter::Text MutationPrinter::print(ExprId id) const {
   const Mutation *mutation = mutationAt(id);
   return mutation ? mutated(*mutation) : own(id);
@@ -276,11 +299,13 @@ MutationPrinter::Text MutationPrinter::copied(ExprId id) const {
   return {text.str(), levelOf(id, text)};
 }
 
-std::vector<MutationPrinter::Splice> MutationPrinter::changedOperands(ExprId id) const {
+std::vector<MutationPrinter::Splice> MutationPrinter::changedOperands(ExprId id, const SourceSpan &container) const {
   std::vector<Splice> result;
   for (auto [i, operand] : enumerate(at(id).operands))
-    if (isChanged(operand))
-      result.push_back(hole(operand, at(id).source, leastLevel(id, i)));
+    if (isAddressing(at(operand)))
+      append_range(result, changedOperands(operand, container));
+    else if (isChanged(operand))
+      result.push_back(hole(operand, container, leastLevel(id, i)));
   return result;
 }
 
@@ -293,18 +318,18 @@ MutationPrinter::Text MutationPrinter::rebuild(ExprId id, std::vector<Splice> sp
 /// The expression, of which perhaps operands are mutated, but not the site itself.
 MutationPrinter::Text MutationPrinter::own(ExprId id) const {
   const Expr &node = at(id);
-  if (node.isImplicit && !node.operands.empty())
+  if (node.isImplicit && !node.operands.empty() && !isAddressing(node))
     return node.op == Op::NotEqual && mutationAt(node.operands[1]) ? valueTested(id) : print(node.operands[0]);
-  if (node.op == Op::Assign) {
+  if (writtenOp(node) == Op::Assign) {
     ExprId value = written(node.operands[0]);
     if (at(value).isCompound)
       return print(value);
   }
   if (node.isCompound)
-    return compound(id, node.op);
+    return compound(id, writtenOp(node));
   if (style == TextStyle::SpelledOut)
     return plain(id);
-  std::vector<Splice> operands = changedOperands(id);
+  std::vector<Splice> operands = changedOperands(id, node.source);
   if (operands.empty())
     return copied(id);
   Text result = rebuild(id, std::move(operands), AnyLevel);
@@ -427,7 +452,7 @@ MutationPrinter::Text MutationPrinter::mutated(const Mutation &mutation) const {
   const Expr &site = at(mutation.site);
   switch (mutation.kind) {
   case Mutation::Kind::Operator: {
-    Op op = at(mutation.replacement).op;
+    Op op = writtenOp(at(mutation.replacement));
     return site.isCompound ? compound(mutation.site, op) : withOperator(mutation.site, infoOf(op).text, op, false);
   }
   case Mutation::Kind::Constant:
@@ -506,7 +531,7 @@ MutationPrinter::Text MutationPrinter::name(const Mutation &mutation) const {
   if (to->op != Op::Call && site.op != Op::Element)
     return {name, PrimaryLevel};
   // With the same arguments, or index.
-  std::vector<Splice> splices = changedOperands(mutation.site);
+  std::vector<Splice> splices = changedOperands(mutation.site, site.source);
   splices.push_back({placeIn(site.mark, site.source), name});
   return rebuild(mutation.site, std::move(splices), PrimaryLevel);
 }

@@ -25,6 +25,8 @@ public:
   };
   /// For an expression that is part of no other.
   Splice splice(ExprId root) const { return hole(root, {}, 0); }
+  /// For TextStyle::WhereTyped.
+  Splice whereTyped(const Mutation &mutation) const;
   bool isChanged(ExprId id) const;
 
   /// `text` with these parts exchanged; what lies in another one goes with it.
@@ -55,7 +57,7 @@ private:
   Text number(ExprId id, const Number &value) const;
   Text plain(ExprId id) const;
   Text copied(ExprId id) const;
-  std::vector<Splice> changedOperands(ExprId id) const;
+  std::vector<Splice> changedOperands(ExprId id, const SourceSpan &container) const;
   unsigned leastLevel(ExprId id, size_t operand) const;
   unsigned levelOf(ExprId id, llvm::StringRef text) const;
 

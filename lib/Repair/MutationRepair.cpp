@@ -21,6 +21,37 @@ static std::vector<size_t> countsOf(const MutantFormula &formula) {
   return counts;
 }
 
+/// The plain check: without names for mutants, equal computations are one term, and constants fold.
+static SmtAnswer canBreak(const Program &program, const MutantRules &rules, uint64_t effort, const Budget &budget) {
+  TermContext terms;
+  UnwindOptions unwinding = rules.unwinding();
+  UnwoundFormula formula(program, terms, unwinding, budget);
+  if (formula.limit() != Budget::Limit::None)
+    return SmtAnswer::Unknown;
+  Term violation = rules.violation(terms, formula);
+  if (violation == terms.boolean(false))
+    return SmtAnswer::Unsatisfiable;
+  SmtContext smt(terms);
+  SmtSolver solver(smt, effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  for (Term assumption : formula.assumptions())
+    solver.add(assumption);
+  solver.add(violation);
+  return solver.check(budget);
+}
+
+static MutantRules rulesOf(const Program &program, const MutationRepairOptions &options, const Budget &budget) {
+  Program lenient = withoutAssertions(program);
+  MutantRules rules{{options.bound}, /*mustEnd=*/true};
+  // The slip may be that a loop has one round too few.
+  rules.run.rounds = constantRounds(lenient, std::max(options.bound, 2U) - 1, budget);
+  for (auto &[loop, rounds] : rules.run.rounds)
+    ++rounds;
+  rules.mustEnd = canBreak(lenient, rules, DefaultSmtEffort, budget) == SmtAnswer::Unsatisfiable;
+  rules.run.checkBounds = options.checkBounds;
+  rules.run.checkUndefined = options.checkUndefined;
+  return rules;
+}
+
 namespace {
 
 class Search {
@@ -29,7 +60,7 @@ public:
          MutantFormula &formula, MutationRepairResult &repairs)
       : program(sequential), options(repairOptions), budget(runBudget), mutants(formula), result(repairs),
         validator(formula, repairOptions, repairs.statistics, runBudget), enumerator(countsOf(formula)),
-        behavior(sequential, {repairOptions.bound, repairOptions.checkBounds}), interpreter(sequential) {}
+        behavior(sequential, formula.rules.run), interpreter(sequential) {}
 
   void run(const std::function<void(const ProgramRepair &)> &onRepair);
 
@@ -39,7 +70,11 @@ private:
   bool isEnough() const { return options.maxRepairs && result.repairs.size() >= options.maxRepairs; }
   /// False if the search cannot go on.
   bool examine(ArrayRef<Choice> choices);
-  void addRepair(ArrayRef<Choice> choices);
+  ProgramRepair candidateOf(ArrayRef<Choice> choices) const;
+  uint64_t usualEffort() const { return options.effort ? options.effort : DefaultSmtEffort; }
+  bool settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort);
+  void settlePostponed();
+  void addRepair(ArrayRef<Choice> choices, ProgramRepair repair);
   void refute(ArrayRef<Choice> choices);
   void block(ArrayRef<Choice> choices, ArrayRef<size_t> samples);
   Patch patchOf(ArrayRef<Choice> choices) const;
@@ -56,6 +91,7 @@ private:
   Interpreter interpreter;
   Budget::Clock::time_point start = Budget::Clock::now();
   const std::function<void(const ProgramRepair &)> *report = nullptr;
+  std::vector<std::pair<std::vector<Choice>, ProgramRepair>> postponed;
   bool isExhausted = false;
 
   double seconds() const { return std::chrono::duration<double>(Budget::Clock::now() - start).count(); }
@@ -127,18 +163,50 @@ bool Search::isConfirmed(ArrayRef<Choice> choices, size_t sample) {
     constants.push_back(Number(static_cast<int64_t>(bits)));
   InputValues inputs = validator.inputsOf(choices, sample);
   Substitution substitution = substitutionOf(result.mutations, patchOf(choices));
-  return interpreter.run(inputs, {options.bound, options.checkBounds}, substitution, constants).isError();
+  Outcome outcome = interpreter.run(inputs, mutants.rules.run, substitution, constants);
+  if (substitution.empty())
+    result.failure = outcome;
+  return mutants.rules.isBrokenBy(outcome);
 }
 
-void Search::addRepair(ArrayRef<Choice> choices) {
+/// The candidate that was validated last, with its constants.
+ProgramRepair Search::candidateOf(ArrayRef<Choice> choices) const {
   ProgramRepair repair;
   repair.patch = patchOf(choices);
   for (uint64_t bits : validator.constants())
     repair.constants.push_back(Number(static_cast<int64_t>(bits)));
   for (size_t mutation : repair.patch)
-    if (uint32_t number = result.mutations[mutation].unknown; number != None && !program.isMath)
-      repair.constants[number] = Number(Program::normalize(program.expr(result.mutations[mutation].site).type,
-                                                           static_cast<int64_t>(validator.constants()[number])));
+    if (uint32_t number = result.mutations[mutation].unknown; number != None) {
+      repair.constants.resize(std::max<size_t>(repair.constants.size(), number + 1));
+      if (Number &value = repair.constants[number]; !program.isMath)
+        value = Program::normalize(program.expr(result.mutations[mutation].site).type, static_cast<int64_t>(value));
+    }
+  return repair;
+}
+
+/// Decides a candidate by a formula of its own. False if it stays undecided.
+bool Search::settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort) {
+  Program changed = program;
+  for (auto [site, replacement] : substitutionOf(result.mutations, candidate.patch))
+    if (Expr &node = changed.exprs[site] = program.expr(replacement); node.op == Op::Unknown) {
+      node.op = Op::Constant;
+      node.constant = static_cast<int64_t>(candidate.constants[static_cast<size_t>(node.constant)]);
+    }
+  SmtAnswer answer = canBreak(changed, mutants.rules, effort, budget);
+  if (answer == SmtAnswer::Unsatisfiable)
+    addRepair(choices, candidate);
+  return answer == SmtAnswer::Unsatisfiable || (answer == SmtAnswer::Satisfiable && candidate.constants.empty());
+}
+
+/// What is hard has waited for the other candidates of its size.
+void Search::settlePostponed() {
+  constexpr uint64_t Patience = 10;
+  for (const auto &[choices, candidate] : std::exchange(postponed, {}))
+    if (!isEnough() && budget.exceeded() == Budget::Limit::None && settle(choices, candidate, Patience * usualEffort()))
+      --result.statistics.undecided;
+}
+
+void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
   repair.runs = behavior.size();
   std::optional<size_t> same = behavior.sameRuns(substitutionOf(result.mutations, repair.patch), repair.constants);
   enumerator.blockSupersets(choices);
@@ -147,6 +215,11 @@ void Search::addRepair(ArrayRef<Choice> choices) {
     return;
   }
   repair.sameRuns = *same;
+  repair.mayBeCut = result.hasCuts && !mutants.rules.mustEnd;
+  if (repair.mayBeCut && !behavior.holdsBeyondBound(substitutionOf(result.mutations, repair.patch), repair.constants)) {
+    ++result.statistics.artefacts;
+    return;
+  }
   if (options.write) {
     std::optional<WrittenRepair> written = options.write(result.mutations, repair);
     if (!written) {
@@ -166,7 +239,7 @@ bool Search::examine(ArrayRef<Choice> choices) {
   size_t samples = validator.sampleCount();
   switch (validator.validate(choices)) {
   case MutantValidator::Answer::Repair:
-    addRepair(choices);
+    addRepair(choices, candidateOf(choices));
     return true;
   case MutantValidator::Answer::Refuted:
     if (validator.areAlone() && validator.sampleCount() > samples && !isConfirmed(choices, samples)) {
@@ -177,8 +250,11 @@ bool Search::examine(ArrayRef<Choice> choices) {
     refute(choices);
     return true;
   case MutantValidator::Answer::Unknown:
+    if (ProgramRepair candidate = candidateOf(choices); !settle(choices, candidate, usualEffort())) {
+      ++result.statistics.undecided;
+      postponed.emplace_back(choices, std::move(candidate));
+    }
     result.limit = budget.exceeded();
-    ++result.statistics.undecided;
     enumerator.block(choices);
     return result.limit == Budget::Limit::None;
   }
@@ -212,7 +288,11 @@ bool Search::runSize(size_t size) {
 void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
   report = &onRepair;
   std::vector<Choice> original(mutants.units.size(), 0);
-  switch (validator.validate(original)) {
+  MutantValidator::Answer answer = validator.validate(original);
+  if (answer == MutantValidator::Answer::Unknown &&
+      canBreak(program, mutants.rules, usualEffort(), budget) == SmtAnswer::Unsatisfiable)
+    answer = MutantValidator::Answer::Repair;
+  switch (answer) {
   case MutantValidator::Answer::Repair:
     result.verdict = Verdict::Correct;
     result.isComplete = true;
@@ -227,13 +307,14 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
     refute(original);
     break;
   }
-  for (size_t size = 1; !isExhausted && (options.maxSize == 0 || size <= options.maxSize); ++size) {
+  for (size_t size = 1; !isExhausted && !isEnough() && (options.maxSize == 0 || size <= options.maxSize); ++size) {
     if (!runSize(size))
       break;
+    settlePostponed();
     result.finishedSize = size;
   }
   bool isDecided = result.statistics.undecided == 0 && result.statistics.unwritten == 0;
-  result.isComplete = isExhausted && isDecided;
+  result.isComplete = isExhausted && isDecided && result.statistics.artefacts == 0;
   bool isFinished = isExhausted || result.finishedSize == options.maxSize;
   if (!result.repairs.empty())
     result.verdict = Verdict::Repaired;
@@ -259,13 +340,14 @@ static EditKind editKindOf(Mutation::Kind kind) {
   }
 }
 
-MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
-                                      const std::function<void(const ProgramRepair &)> &onRepair) {
+static MutationRepairResult searchRepairs(Program &program, const MutationRepairOptions &options, const Budget &budget,
+                                          const std::function<void(const ProgramRepair &)> &onRepair) {
   Budget::Clock::time_point start = Budget::Clock::now();
   MutationRepairResult result;
   result.mutations = collectMutations(program, options.mutations);
   TermContext terms;
-  MutantFormula mutants(program, terms, result.mutations, options.bound, options.checkBounds, budget);
+  MutantRules rules = rulesOf(program, options, budget);
+  MutantFormula mutants(program, terms, result.mutations, rules, budget);
   result.statistics.units = mutants.units.size();
   result.statistics.mutations = result.mutations.size();
   result.statistics.definitions = mutants.formula.definitions().size();
@@ -282,6 +364,18 @@ MutationRepairResult repairByMutation(Program &program, const MutationRepairOpti
   };
   llvm::stable_sort(result.repairs, [&](const ProgramRepair &a, const ProgramRepair &b) { return rank(a) < rank(b); });
   result.statistics.seconds = std::chrono::duration<double>(Budget::Clock::now() - start).count();
+  return result;
+}
+
+MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
+                                      const std::function<void(const ProgramRepair &)> &onRepair) {
+  ReferenceFunctions references = findReferences(program, options.mutations);
+  MutationRepairOptions sparing = options;
+  append_range(sparing.mutations.fixedFunctions, references.names);
+  MutationRepairResult result = searchRepairs(program, sparing, budget, onRepair);
+  if (result.verdict == MutationRepairResult::Verdict::None && references.isGuess && !references.names.empty())
+    return searchRepairs(program, options, budget, onRepair);
+  result.references = std::move(references.names);
   return result;
 }
 

@@ -18,9 +18,14 @@ std::vector<std::string> applyRepair(const Program &program, ArrayRef<Mutation> 
                                      ArrayRef<SourceFile> files, TextStyle style) {
   MutationPrinter printer(program, mutations, repair, style);
   std::vector<MutationPrinter::Splice> splices;
-  for (const Stmt &statement : program.stmts)
-    if (statement.expr != None && printer.isChanged(statement.expr))
-      splices.push_back(printer.splice(statement.expr));
+  if (style == TextStyle::WhereTyped) {
+    for (size_t mutation : repair.patch)
+      splices.push_back(printer.whereTyped(mutations[mutation]));
+  } else {
+    for (const Stmt &statement : program.stmts)
+      if (statement.expr != None && printer.isChanged(statement.expr))
+        splices.push_back(printer.splice(statement.expr));
+  }
   std::vector<std::string> result;
   for (const SourceFile &file : files) {
     std::vector<MutationPrinter::Splice> here;

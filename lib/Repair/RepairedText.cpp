@@ -153,8 +153,7 @@ bool Comparison::isSameVariable(VarId a, VarId b) {
   bool isSamePlace = left.function == None ? right.function == None
                                            : right.function != None && isSameFunction(left.function, right.function);
   return isSameName && isSamePlace && left.type == right.type && left.length == right.length &&
-         left.isArray == right.isArray && left.isArrayParameter == right.isArrayParameter &&
-         left.initial == right.initial;
+         left.isArray == right.isArray && left.isAggregate == right.isAggregate && left.initial == right.initial;
 }
 
 bool Comparison::isSame(ExprId a, ExprId b, bool isUsed) {
@@ -166,16 +165,13 @@ bool Comparison::isSame(ExprId a, ExprId b, bool isUsed) {
   if (leftValue || rightValue)
     return leftValue == rightValue;
   bool isNew = false;
-  if (left.op != right.op || x.operands.size() != y.operands.size() || x.arrays.size() != y.arrays.size() ||
-      (isUsed && x.isPostfix != y.isPostfix) || !isSameVariable(x.variable, y.variable) ||
-      (x.op == Op::Call && !isSameFunction(x.callee, y.callee)) ||
+  if (left.op != right.op || x.operands.size() != y.operands.size() ||
+      (x.op >= Op::Offset && x.constant != y.constant) || (isUsed && x.isPostfix != y.isPostfix) ||
+      !isSameVariable(x.variable, y.variable) || (x.op == Op::Call && !isSameFunction(x.callee, y.callee)) ||
       (x.op == Op::Input && !pair(inputs, x.input, y.input, isNew)))
     return false;
   if (left.op >= Op::Less && left.op <= Op::NotEqual)
     return isSameOperand(x.operands[0], y.operands[0]) && isSameOperand(x.operands[1], y.operands[1]);
-  for (auto [array, other] : zip(x.arrays, y.arrays))
-    if (!isSameVariable(array, other))
-      return false;
   for (size_t i = 0; i < x.operands.size(); ++i)
     if (!isSame(x.operands[i], y.operands[i], isUsed || x.op != Op::Comma))
       return false;
@@ -218,25 +214,51 @@ bool isRepaired(const Program &program, ArrayRef<Mutation> mutations, const Prog
   return Comparison(program, mutations, repair, read).run();
 }
 
+std::vector<SourceFile> sourceFilesOf(const CFrontend &frontend) {
+  std::vector<SourceFile> files;
+  for (const ast::CFile &file : frontend.files()) {
+    const MemoryBuffer *buffer = frontend.sourceManager().getMemoryBuffer(file.bufferId);
+    files.push_back({buffer->getBufferIdentifier().str(), buffer->getBuffer()});
+  }
+  for (const auto &[path, text] : frontend.headers())
+    files.push_back({path, text, /*isHeader=*/true});
+  return files;
+}
+
+std::unique_ptr<CFrontend> readProgram(ArrayRef<SourceFile> files, ArrayRef<std::string> texts,
+                                       const ReadingOptions &options, bool isMath) {
+  auto frontend = std::make_unique<CFrontend>(options.macros, options.folders);
+  for (auto [file, text] : zip(files, texts))
+    if (file.isHeader)
+      frontend->provideHeader(text, file.name);
+  for (auto [file, text] : zip(files, texts))
+    if (!file.isHeader && !frontend->parseText(text, file.name))
+      return nullptr;
+  return frontend->analyze(isMath) ? std::move(frontend) : nullptr;
+}
+
 /// The verdict on what was read; nullopt if it is not the repair.
 static std::optional<CheckResult> readAgain(const Program &program, ArrayRef<Mutation> mutations,
                                             const ProgramRepair &repair, ArrayRef<SourceFile> files,
                                             ArrayRef<std::string> texts, const ReadingOptions &options,
                                             const Budget &budget) {
-  CFrontend frontend(options.macros);
-  for (auto [file, text] : zip(files, texts))
-    if (!frontend.parseText(text, file.name))
-      return std::nullopt;
-  const Program *read = frontend.analyze(program.isMath);
-  if (!read || !isRepaired(program, mutations, repair, *read))
+  std::unique_ptr<CFrontend> read = readProgram(files, texts, options, program.isMath);
+  if (!read || !isRepaired(program, mutations, repair, read->program()))
     return std::nullopt;
-  return checkBounded(*read, frontend.sourceManager(), {options.bound, options.checkBounds}, budget);
+  return checkBounded(read->program(), read->sourceManager(),
+                      {options.bound, options.checkBounds, false, options.checkUndefined}, budget);
 }
 
 std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutation> mutations,
                                          const ProgramRepair &repair, ArrayRef<SourceFile> files,
                                          const ReadingOptions &options, const Budget &budget) {
-  for (TextStyle style : {TextStyle::AsWritten, TextStyle::Expanded, TextStyle::SpelledOut}) {
+  bool hasArguments = any_of(repair.patch, [&](size_t mutation) {
+    const SourceSpan &source = program.expr(mutations[mutation].site).source;
+    return source.isInMacro() && textOf(source.range).ends_with(')');
+  });
+  for (TextStyle style : {TextStyle::WhereTyped, TextStyle::AsWritten, TextStyle::Expanded, TextStyle::SpelledOut}) {
+    if (style == TextStyle::WhereTyped && !hasArguments)
+      continue;
     WrittenRepair result{applyRepair(program, mutations, repair, files, style), ""};
     std::optional<CheckResult> again = readAgain(program, mutations, repair, files, result.texts, options, budget);
     if (!again)
@@ -247,6 +269,8 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
     StringRef loops = StringRef(again->reason).split("; ").second;
     if (size_t end = loops.find(" can go on"); end != StringRef::npos)
       result.cut = (loops.take_front(end) + " can go on").str();
+    else if (again->verdict == Verdict::Unknown && repair.mayBeCut)
+      result.cut = "it is not known whether a loop can go on";
     return result;
   }
   return std::nullopt;

@@ -61,6 +61,10 @@ bool Program::isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc
   auto isIn = [](llvm::SMRange file, llvm::SMLoc where) {
     return file.Start.getPointer() <= where.getPointer() && where.getPointer() <= file.End.getPointer();
   };
+  // What a header declares counts as known everywhere.
+  for (llvm::SMRange declared : declarations)
+    if (llvm::none_of(files, [&](llvm::SMRange file) { return isIn(file, declared.Start); }))
+      return true;
   return llvm::any_of(files, [&](llvm::SMRange file) {
     return isIn(file, place) && llvm::any_of(declarations, [&](llvm::SMRange declared) {
              return isIn(file, declared.Start) && declared.Start.getPointer() < place.getPointer();

@@ -4,6 +4,7 @@
 #include "Runs.h"
 
 #include "tenon/Emit/MutationReport.h"
+#include "tenon/Repair/RepairedText.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -17,12 +18,9 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
                  const Budget &budget) {
   const SourceMgr &sources = frontend.sourceManager();
   std::vector<unsigned> buffers;
-  std::vector<seq::SourceFile> texts;
-  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    if (const MemoryBuffer *buffer = sources.getMemoryBuffer(id); is_contained(files, buffer->getBufferIdentifier())) {
-      buffers.push_back(id);
-      texts.push_back({buffer->getBufferIdentifier().str(), buffer->getBuffer()});
-    }
+  std::vector<seq::SourceFile> texts = seq::sourceFilesOf(frontend);
+  for (const seq::SourceFile &file : texts)
+    buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
   std::string name = join(files, " ");
   CheckResult result = checkBounded(frontend.program(), sources, options.check, budget);
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");

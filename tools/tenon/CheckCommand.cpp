@@ -75,12 +75,13 @@ static bool isC(StringRef file) {
 
 static bool checkProgram(Session &session, ArrayRef<std::string> files, FileReport &report) {
   report.file = join(files, " ");
-  CFrontend frontend(session.options().definitions);
+  CFrontend frontend(session.options().definitions, session.options().headerFolders);
   const seq::Program *program = session.load(frontend, files);
   if (!program)
     return false;
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "", "bounded");
-  seq::BoundedOptions options{session.options().unwind, session.options().checkBounds, session.options().certify};
+  seq::BoundedOptions options{session.options().unwind, session.options().checkBounds, session.options().certify,
+                              session.options().checkUndefined};
   report.results.push_back(checkBounded(*program, frontend.sourceManager(), options, session.budget()));
   return true;
 }

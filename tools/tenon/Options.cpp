@@ -149,8 +149,23 @@ ChoiceOption<Integers> integers("int", cl::desc("C programs: what integers are")
                                 cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> checkBounds("check-bounds", cl::desc("C programs: an access outside an array is an error"),
                           cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+enum class UndefinedBehavior { Error, Ignore };
+ChoiceOption<UndefinedBehavior> undefinedBehavior(
+    "undefined", cl::desc("C programs: what undefined behavior is"), cl::init(UndefinedBehavior::Error),
+    cl::values(clEnumValN(UndefinedBehavior::Error, "error", "an error, like an assertion that fails"),
+               clEnumValN(UndefinedBehavior::Ignore, "ignore", "no error: numbers wrap around, x / 0 is 0")),
+    cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C programs: a folder with headers"),
+                                    cl::value_desc("FOLDER"), cl::sub(checkCommand), cl::sub(repairCommand),
+                                    cl::sub(viewCommand), cl::cat(category));
+cl::opt<std::string> testFolder("tests", cl::desc("C programs: inputs and their expected outputs say what is right"),
+                                cl::value_desc("FOLDER"), cl::sub(repairCommand), cl::cat(category));
+cl::list<std::string> freeFunctions("mutate", cl::desc("C programs: functions that only look like the reference"),
+                                    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand),
+                                    cl::cat(category));
 
-cl::opt<unsigned> level("level", cl::desc("Mutation: which mutations there are; docs/mutation-repair.md (2)"),
+cl::opt<unsigned> level("level",
+                        cl::desc("Mutation: which mutations there are; docs/mutation-repair.md (2; --tests: 3)"),
                         cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> firstRepair("first", cl::desc("Mutation: end with the first repair"), cl::sub(repairCommand),
                           cl::cat(category));
@@ -479,7 +494,8 @@ static void noteRepairOptions(Options &options) {
   auto count = [](const auto &option) { return std::pair(StringRef(option.ArgStr), option.getNumOccurrences()); };
   options.forMutations = given({count(level), count(firstRepair), count(allRepairs), count(maxSize),
                                 count(explainRefutations), count(fixedFunctions)});
-  options.forPrograms = given({count(unwind), count(integers), count(checkBounds)});
+  options.forPrograms = given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior),
+                               count(headerFolders), count(testFolder), count(freeFunctions)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
                                  count(emitAssumption), count(allowTrivial)});
   options.hasPlace = place.getNumOccurrences();
@@ -523,6 +539,11 @@ static void readCheckOptions(Options &options) {
   options.unwind = unwind;
   options.isMath = integers == Integers::Math;
   options.checkBounds = checkBounds;
+  options.checkUndefined = undefinedBehavior == UndefinedBehavior::Error;
+  options.headerFolders = headerFolders;
+  options.freeFunctions = freeFunctions;
+  if (testFolder.getNumOccurrences())
+    options.tests = testFolder;
 }
 
 static void readProofOptions(Options &options) {
@@ -547,7 +568,7 @@ static void readProofOptions(Options &options) {
 }
 
 static void readRepairOptions(Options &options) {
-  options.level = level;
+  options.level = testFolder.getNumOccurrences() && !level.getNumOccurrences() ? 3U : level;
   options.first = firstRepair;
   options.maxSize = allRepairs ? 0 : maxSize;
   if (options.command == Command::View && !maxSize.getNumOccurrences())

@@ -49,7 +49,9 @@ struct Options {
 
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
   bool isMath = false; ///< C: integers are mathematical.
-  bool checkBounds = false;
+  bool checkBounds = false, checkUndefined = true;
+  std::vector<std::string> headerFolders, freeFunctions;
+  std::optional<std::string> tests; ///< The folder.
 
   unsigned level = 2; ///< Repair: which mutations there are.
   bool first = false, explain = false, localization = true, replay = true;

@@ -18,6 +18,8 @@ seq::MutationRepairOptions mutationOptions(const Options &options) {
   result.mutations.fixedFunctions = options.fixedFunctions;
   result.bound = options.unwind;
   result.checkBounds = options.checkBounds;
+  result.checkUndefined = options.checkUndefined;
+  result.mutations.freeFunctions = options.freeFunctions;
   result.maxSize = options.maxSize;
   result.maxRepairs = options.first ? 1 : options.alternatives.value_or(0);
   result.localization = options.localization;
@@ -72,6 +74,10 @@ static Error writeFirstAsSource(const Options &options, ArrayRef<MutationReport>
   for (const MutationReport &report : reports)
     if (!report.repairs.empty())
       texts.push_back(report.repairs.front().source);
+  if (const MutationReport &first = reports.front();
+      first.files.size() > 1 && !texts.empty() &&
+      first.repairs.front().diff != unifiedDiff(first.files.front().text, texts.front(), first.files.front().name))
+    return problem("--emit-source: the repair changes a header; --diff has the changes of several files");
   if (!all_equal(texts))
     return problem("--emit-source: the goals have different repairs; --component, --system and --property choose one");
   if (!texts.empty())
@@ -92,33 +98,30 @@ ExitCode writeMutations(const Session &session, ArrayRef<MutationReport> reports
 }
 
 /// A name that no function has is a slip: then everything would be mutated.
-static Error checkNames(const seq::Program &program, ArrayRef<std::string> functions) {
+static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<std::string> functions) {
   for (const std::string &name : functions)
     if (!program.findFunction(name))
       return createStringError(std::make_error_code(std::errc::invalid_argument),
-                               "--no-mutate: there is no function '" + name + "'");
+                               option + ": there is no function '" + name + "'");
   return Error::success();
 }
 
 ExitCode runRepairProgram(Session &session) {
   const Options &options = session.options();
-  CFrontend frontend(options.definitions);
+  seq::ReadingOptions reading{options.definitions, options.unwind, options.checkBounds, options.checkUndefined,
+                              options.headerFolders};
+  CFrontend frontend(reading.macros, reading.folders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
   seq::Program &program = frontend.program();
-  if (Error unknown = checkNames(program, options.fixedFunctions))
+  if (Error unknown = checkNames(program, "--mutate", options.freeFunctions))
     return session.fail(std::move(unknown));
-  std::vector<seq::SourceFile> files;
-  const SourceMgr &sources = frontend.sourceManager();
-  for (unsigned i = 1; i <= sources.getNumBuffers(); ++i) {
-    const MemoryBuffer *buffer = sources.getMemoryBuffer(i);
-    if (is_contained(options.arguments, buffer->getBufferIdentifier()))
-      files.push_back({buffer->getBufferIdentifier().str(), buffer->getBuffer()});
-  }
+  if (Error unknown = checkNames(program, "--no-mutate", options.fixedFunctions))
+    return session.fail(std::move(unknown));
+  std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
   seq::MutationRepairOptions search = mutationOptions(options);
   search.write = [&](ArrayRef<seq::Mutation> mutations, const seq::ProgramRepair &repair) {
-    return seq::writeRepair(program, mutations, repair, files,
-                            {options.definitions, options.unwind, options.checkBounds}, session.budget());
+    return seq::writeRepair(program, mutations, repair, files, reading, session.budget());
   };
   session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "mutation");
   seq::MutationRepairResult result = seq::repairByMutation(program, search, session.budget());

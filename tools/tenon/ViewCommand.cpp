@@ -51,10 +51,11 @@ static ModelPageOptions optionsOf(const Session &session) {
 
 static ExitCode viewProgram(const Session &session) {
   const Options &options = session.options();
-  CFrontend frontend(options.definitions);
+  CFrontend frontend(options.definitions, options.headerFolders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
-  ProgramPageOptions page{{options.unwind, options.checkBounds, false}, mutationOptions(options)};
+  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined},
+                          mutationOptions(options)};
   return write(session, programPage(frontend, options.arguments, page, session.budget()));
 }
 

@@ -27,6 +27,8 @@ struct MutationReport {
   std::vector<seq::SourceFile> files;
   Verdict verdict = Verdict::Unknown; ///< Holds: as it is, or with the repairs.
   std::string summary;                ///< It follows the number of repairs, if there are any.
+  std::vector<std::string> notes;     ///< They stand in front of the repairs.
+  std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
   size_t finishedSize = 0;
   seq::MutationStatistics statistics;

@@ -30,9 +30,17 @@
 namespace tenon::seq {
 
 struct MutationOptions {
-  unsigned level = 1;                      ///< 1, 2 or 3
-  std::vector<std::string> fixedFunctions; ///< Whose units stay as they are.
+  unsigned level = 1;                          ///< 1, 2 or 3
+  std::vector<std::string> fixedFunctions;     ///< Whose units stay as they are.
+  std::vector<std::string> freeFunctions = {}; ///< They are never taken for references.
 };
+
+/// Functions that say what is right, and those that only they call.
+struct ReferenceFunctions {
+  std::vector<std::string> names;
+  bool isGuess = false; ///< It is not their names that tell, but that only assertions call them.
+};
+ReferenceFunctions findReferences(const Program &program, const MutationOptions &options);
 
 struct Mutation {
   enum class Kind : uint8_t {

@@ -15,7 +15,8 @@
 // this counterexample; and every counterexample so far is run against a candidate before Z3 sees it. Both keep all
 // minimal repairs.
 //
-// A repair is correct up to the bound: each loop is entered at most so many times.
+// A repair is correct up to the bound: each loop is entered at most so many times. If no execution of the program
+// reaches the bound, none of a repair may.
 //
 //===----------------------------------------------------------------------===//
 
@@ -49,12 +50,14 @@ struct ProgramRepair {
   /// assigned and returned.
   size_t sameRuns = 0, runs = 0;
   WrittenRepair written = {}; ///< If `write` gave it.
+  bool mayBeCut = false;      ///< The search has not shown that its executions end within the bound.
 };
 
 struct MutationRepairOptions {
   MutationOptions mutations;
   unsigned bound = 5;
   bool checkBounds = false;
+  bool checkUndefined = false;
   size_t maxSize = 2;       ///< Largest patch; 0: no limit.
   size_t maxRepairs = 0;    ///< The search ends after so many; 0: all.
   bool localization = true; ///< false: only the refuted candidate itself is blocked.
@@ -81,6 +84,7 @@ struct MutationStatistics {
   size_t constantCalls = 0; ///< Of Z3, for constants.
   size_t undecided = 0;     ///< Candidates about which Z3 does not know.
   size_t unwritten = 0;     ///< Repairs that cannot be written.
+  size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
   double secondsToFirst = 0, seconds = 0;
 };
 
@@ -101,7 +105,9 @@ struct MutationRepairResult {
   bool isComplete = false; ///< There are no minimal repairs of any other size.
   bool hasCuts = false;    ///< Some executions may go on after the bound.
   Budget::Limit limit = Budget::Limit::None;
-  InputValues counterexample; ///< Of the program as it is.
+  InputValues counterexample;          ///< Of the program as it is.
+  Outcome failure;                     ///< Of that run.
+  std::vector<std::string> references; ///< Functions that were left alone although they are not among the fixed ones.
   MutationStatistics statistics;
 
   explicit operator bool() const { return verdict == Verdict::Repaired; }

@@ -14,11 +14,13 @@ namespace tenon::seq {
 struct SourceFile {
   std::string name;
   llvm::StringRef text;
+  bool isHeader = false;
 };
 
 /// How an edit is written. A text may be read as something else where it is put in: the name of a macro has another
 /// meaning there, or a macro is half of an expression. The later styles depend less on what stands around.
 enum class TextStyle : uint8_t {
+  WhereTyped, ///< In the argument or the definition of a macro with parameters.
   AsWritten,  ///< As the program has it elsewhere, by names of macros.
   Expanded,   ///< What is added, without macros.
   SpelledOut, ///< All of the expression that changes, without macros.

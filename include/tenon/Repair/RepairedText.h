@@ -9,6 +9,7 @@
 #define TENON_REPAIR_REPAIREDTEXT_H
 
 #include "tenon/Repair/MutationText.h"
+#include "tenon/Sema/CFrontend.h"
 #include "tenon/Support/Budget.h"
 
 #include <map>
@@ -24,7 +25,16 @@ struct ReadingOptions {
   std::map<std::string, std::string> macros; ///< Given from outside, as for the original.
   unsigned bound = 5;                        ///< Of the check.
   bool checkBounds = false;
+  bool checkUndefined = false;
+  std::vector<std::string> folders = {}; ///< Of headers.
 };
+
+/// The files that were parsed, then their headers.
+std::vector<SourceFile> sourceFilesOf(const CFrontend &frontend);
+
+/// Reads and analyzes the files with other texts; null if there is an error.
+std::unique_ptr<CFrontend> readProgram(llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> texts,
+                                       const ReadingOptions &options, bool isMath);
 
 /// The files with the repair, which read as such and pass the bounded check, in the first style for which that is so;
 /// nullopt if there is none: the repair cannot be written at this place. A check that comes to no end within the budget
