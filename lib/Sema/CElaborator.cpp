@@ -311,8 +311,6 @@ void CElaborator::defineFunction(uint32_t number) {
 
 void CElaborator::declareAll(const ast::CFile &source) {
   statics.emplace_back();
-  for (llvm::StringRef name : source.refused)
-    statics.back()[name] = Symbol();
   for (const ast::CExternal &item : source.items) {
     declareConstants(item.constants);
     if (item.record)
