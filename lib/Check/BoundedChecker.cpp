@@ -7,6 +7,7 @@
 #include "tenon/Logic/Smt.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -39,7 +40,9 @@ public:
         if (!isUsed(name))
           continue;
         std::string text = input.name;
-        if (input.array != None)
+        if (input.array != None && program.variables[input.array].isAggregate)
+          text = program.cellName(program.variables[input.array], static_cast<int64_t>(i));
+        else if (input.array != None)
           text += "[" + std::to_string(i) + "]";
         if (repeated > 1)
           text += "#" + std::to_string(repeated);
@@ -72,7 +75,10 @@ public:
     result.kind = CheckKind::Safety;
     result.method = "bounded";
     result.system = program.functions[program.entry].name;
-    decide();
+    // Most errors are within the bound, and are found sooner there.
+    decide(/*followsConstants=*/false);
+    if (isCut && !runsWithoutInputs())
+      decide(/*followsConstants=*/true);
     result.seconds = watch.seconds();
     return result;
   }
@@ -83,11 +89,41 @@ private:
     result.reason = reason.str();
   }
 
-  void decide() {
+  RunOptions unbounded() const {
+    RunOptions running{NoBound, options.checkBounds};
+    running.checkUndefined = options.checkUndefined;
+    return running;
+  }
+
+  /// A program that takes no input has one execution, which decides if it ends soon enough.
+  bool runsWithoutInputs() {
+    struct Watcher : RunObserver {
+      bool hasTaken = false;
+      void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
+    } watcher;
+    Outcome outcome = Interpreter(program).run({}, unbounded(), Substitution(), {}, &watcher);
+    if (watcher.hasTaken || (!outcome.isError() && outcome.kind != Outcome::Kind::Finished))
+      return false;
+    if (outcome.isError())
+      replay({}, {});
+    else
+      proven();
+    return true;
+  }
+
+  void decide(bool followsConstants) {
     UnwindOptions unwinding;
     unwinding.bound = options.bound;
     unwinding.checkBounds = options.checkBounds;
+    unwinding.checkUndefined = options.checkUndefined;
+    unwinding.followsConstants = followsConstants;
     UnwoundFormula formula(program, terms, unwinding, budget);
+    if (followsConstants && (formula.rounds().empty() || formula.limit() != Budget::Limit::None))
+      return;
+    // The names of the two formulas are the same, so what is assumed of them must not stay.
+    if (followsConstants)
+      solver.pop();
+    solver.push();
     if (formula.limit() == Budget::Limit::States)
       return unknown("the program is too large when it is unwound " + Twine(options.bound) +
                      " times; a smaller --unwind is needed");
@@ -128,15 +164,16 @@ private:
 
   /// Whether an execution is cut off.
   void holds(const UnwoundFormula &formula) {
-    std::string loops;
+    std::vector<std::string> loops, recursions, others;
     for (const Cut &cut : formula.cuts()) {
-      std::string place = placeOf(sources, program.stmts[cut.loop].range);
-      if (place.empty() || StringRef(loops).contains(place))
+      std::string place = placeOf(sources, cut.range);
+      auto &places = cut.loop == None ? recursions : program.stmts[cut.loop].kind == StmtKind::Loop ? loops : others;
+      if (is_contained(places, place))
         continue;
       switch (check(cut.condition)) {
       case SmtAnswer::Satisfiable:
         solver.pop();
-        loops += (loops.empty() ? "" : ", ") + place;
+        places.push_back(place);
         break;
       case SmtAnswer::Unknown:
         return unknown(whyUnknown());
@@ -144,19 +181,26 @@ private:
         break;
       }
     }
-    if (loops.empty()) {
-      result.verdict = Verdict::Holds;
-      result.reason = formula.violations().empty() && !hasClaims() ? "there is nothing to check: no assertion" : "";
-      return;
-    }
-    bool isOne = !StringRef(loops).contains(", ");
-    unknown("no violation where loops are entered at most " + Twine(options.bound) +
-            (options.bound == 1 ? " time" : " times") + "; the " + (isOne ? "loop at " : "loops at ") + loops +
+    isCut = !loops.empty() || !recursions.empty();
+    if (!others.empty())
+      return unknown("the call at " + others.front() + " can have arguments that are outside the subset of C");
+    if (!isCut)
+      return proven();
+    std::string what = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");
+    if (!recursions.empty())
+      what += (loops.empty() ? "recursion at " : " and the recursion at ") + join(recursions, ", ");
+    unknown("no violation where loops " + Twine(recursions.empty() ? "" : "and recursions ") + "are entered at most " +
+            Twine(options.bound) + (options.bound == 1 ? " time" : " times") + "; the " + what +
             " can go on: --unwind raises the bound");
   }
 
-  bool hasClaims() const {
-    return options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
+  void proven() {
+    result.verdict = Verdict::Holds;
+    bool hasClaims =
+        options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
+    result.reason = hasClaims                ? ""
+                    : options.checkUndefined ? "no undefined behavior; there is no assertion"
+                                             : "there is nothing to check: no assertion";
   }
 
   void violated(const UnwoundFormula &formula, Term goal) {
@@ -170,11 +214,13 @@ private:
     if (solver.check(budget) != SmtAnswer::Satisfiable)
       return unknown(whyUnknown());
     InputValues values = inputsOf(program, formula, solver);
-    std::vector<Valuation> listed = names.list(formula, solver, values);
+    replay(values, names.list(formula, solver, values));
+  }
+
+  void replay(const InputValues &values, std::vector<Valuation> listed) {
     Outcome outcome;
-    RunOptions runOptions{options.bound, options.checkBounds};
     result.counterexample =
-        describeRun(program, sources, values, runOptions, Substitution(), std::move(listed), outcome);
+        describeRun(program, sources, values, unbounded(), Substitution(), std::move(listed), outcome);
     if (!outcome.isError()) {
       result.counterexample.reset();
       return unknown("internal error: the counterexample does not fail when it is replayed");
@@ -182,9 +228,7 @@ private:
     result.verdict = Verdict::Violated;
     if (options.certify)
       result.certified = true;
-    bool isBounds = outcome.kind == Outcome::Kind::OutOfBounds;
-    SMRange where = isBounds ? program.exprs[outcome.expr].source.range : program.stmts[outcome.statement].range;
-    result.reason = (isBounds ? "access outside of the array at " : "assertion fails at ") + placeOf(sources, where);
+    result.reason = describeError(program, sources, outcome);
   }
 
   /// Moves the model to inputs that are near to 0, one after the other as far as that is cheap.
@@ -223,6 +267,7 @@ private:
   SmtContext smt;
   SmtSolver solver;
   CheckResult result;
+  bool isCut = false; ///< Nothing fails within the bound, but some execution goes beyond it.
 };
 
 } // namespace
@@ -232,8 +277,11 @@ InputValues inputsOf(const Program &program, const UnwoundFormula &formula, cons
   for (const InputInstance &instance : formula.inputs()) {
     if (!InputNames::isReached(instance, solver))
       continue;
-    ScalarType type = program.inputs[instance.input].type;
-    for (Term name : instance.names) {
+    const Input &input = program.inputs[instance.input];
+    bool isMixed = input.array != None && program.variables[input.array].isAggregate;
+    for (auto [i, name] : enumerate(instance.names)) {
+      ScalarType type =
+          isMixed ? program.cellType(program.variables[input.array], static_cast<int64_t>(i)) : input.type;
       std::optional<DataValue> value = solver.value(name);
       Number number = value ? value->scalar().numerator : Number(0);
       // Words are without a sign in terms.

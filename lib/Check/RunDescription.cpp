@@ -46,15 +46,24 @@ public:
       : program(sequential), sources(sourceManager) {}
 
   void assigned(ExprId id, VarId variable, uint64_t element, const Number &value) override {
-    if (program.variables[variable].isHidden)
+    const Expr &node = program.exprs[id];
+    if (variable != None && program.variables[variable].isHidden)
       return;
-    record(program.exprs[id].source.range, "", nameOf(variable, element), value);
+    // What the library writes to the program's variables is shown at its call.
+    SMRange range = node.source.range;
+    for (size_t i = calls.size(); variable != None && i-- > 0 && program.functions[functions[i]].isLibrary;)
+      range = program.exprs[calls[i]].source.range;
+    std::string name = variable != None ? program.cellName(program.variables[variable], static_cast<int64_t>(element))
+                                        : StringRef(textOf(range)).split('=').first.trim(" +-").str();
+    record(range, "", node.type.isPointer() ? "" : name, value);
   }
   void passed(ExprId call, VarId variable, const Number &value) override {
-    record(program.exprs[call].source.range, "", program.variables[variable].name, value);
+    if (!program.variables[variable].type.isPointer() && !program.functions[functions.back()].isLibrary)
+      record(program.exprs[call].source.range, "", program.variables[variable].name, value);
   }
   void returned(StmtId id, const Number &value) override {
-    record(program.stmts[id].range, "", functionName() + "()", value);
+    bool isPointer = program.variables[program.stmts[id].variable].type.isPointer();
+    record(program.stmts[id].range, "", isPointer ? "" : functionName() + "()", value);
   }
   void decided(StmtId id, bool isTrue) override {
     const Stmt &statement = program.stmts[id];
@@ -89,14 +98,14 @@ public:
 
   std::vector<Counterexample::Step> steps;
 
-  std::string functionName() const { return functions.empty() ? "" : program.functions[functions.back()].name; }
-
-private:
-  std::string nameOf(VarId variable, uint64_t element) const {
-    const Variable &info = program.variables[variable];
-    return info.isArray ? info.name + "[" + std::to_string(element) + "]" : info.name;
+  std::string functionName() const {
+    for (FunctionId function : reverse(functions))
+      if (!program.functions[function].isLibrary)
+        return program.functions[function].name;
+    return "";
   }
 
+private:
   void record(SMRange range, std::string text, const std::string &name, const Number &value) {
     if (!range.isValid())
       return;
@@ -134,7 +143,7 @@ Counterexample describeRun(const Program &program, const SourceMgr &sources, con
   result.initialValues = std::move(named);
   result.areInputs = true;
   result.trace = std::move(recorder.steps);
-  if (outcome.kind == Outcome::Kind::OutOfBounds) {
+  if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
     Counterexample::Step step;
     outcome.expr = recorder.visible(outcome.expr);
     SMRange range = program.exprs[outcome.expr].source.range;
@@ -143,6 +152,13 @@ Counterexample describeRun(const Program &program, const SourceMgr &sources, con
     result.trace.push_back(step);
   }
   return result;
+}
+
+std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+  if (outcome.kind == Outcome::Kind::AssertionFailed)
+    return "assertion fails at " + placeOf(sources, program.stmts[outcome.statement].range);
+  std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
+  return outcome.what + (place.empty() ? "" : " at " + place) + (outcome.detail.empty() ? "" : ": " + outcome.detail);
 }
 
 } // namespace tenon::seq

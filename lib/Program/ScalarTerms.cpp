@@ -2,7 +2,7 @@
 
 #include "ScalarTerms.h"
 
-#include "Numbers.h"
+#include "SequentialArithmetic.h"
 
 namespace tenon::seq {
 
@@ -170,32 +170,117 @@ Term ScalarTerms::compare(Op op, ScalarType type, Term a, Term b) const {
 }
 
 //===----------------------------------------------------------------------===//
-// Indices
+// Ranges and undefined operations
 //===----------------------------------------------------------------------===//
 
-Term ScalarTerms::isElement(Term index, ScalarType type, uint64_t element) const {
-  // What the type cannot hold is no value of it.
-  if (!isMath && type.width < 64 && element >> (type.width - (type.isSigned ? 1 : 0)))
-    return terms.boolean(false);
-  return terms.equal(index, constant(type, static_cast<int64_t>(element)));
+int64_t ScalarTerms::numberOf(Term constant) {
+  const Integer &number = constant->constant().numerator;
+  if (constant->sort().kind != SortKind::Bits)
+    return MathArithmetic::toIndex({}, number);
+  return Program::normalize({static_cast<uint8_t>(constant->sort().width), true}, WordArithmetic::fromNumber(number));
 }
 
-Term ScalarTerms::isInside(Term index, ScalarType type, uint64_t length) const {
-  if (isMath)
-    return terms.andOf(
-        {terms.lessEqual(terms.integer(0), index), terms.less(index, terms.integer(static_cast<int64_t>(length)))});
-  if (type.width < 64 && length >> (type.width - (type.isSigned ? 1 : 0)))
-    return type.isSigned ? terms.notOf(isNegative(index)) : terms.boolean(true);
-  return terms.less(index, bits(type.width, length)); // Negative ones are large without a sign.
+ScalarTerms::Range ScalarTerms::rangeOf(Term term, unsigned depth) const {
+  constexpr unsigned MostDepth = 500;
+  if (auto known = ranges.find(term); known != ranges.end())
+    return known->second;
+  Range result;
+  if (depth > MostDepth)
+    return result;
+  auto of = [&](unsigned i) { return rangeOf(term->operand(i), depth + 1); };
+  if (isConstant(term)) {
+    result = {numberOf(term), numberOf(term)};
+  } else if (term->op() == TermOp::IfThenElse) {
+    result = {std::min(of(1).least, of(2).least), std::max(of(1).most, of(2).most)};
+  } else if (term->op() == TermOp::Negate) {
+    result = {-of(0).most, -of(0).least};
+  } else if (term->op() == TermOp::Add) {
+    result = {0, 0};
+    for (unsigned i = 0; i < term->operands().size(); ++i)
+      result = {result.least + of(i).least, result.most + of(i).most};
+  } else if (term->op() == TermOp::Multiply && of(0).least >= 0 && of(1).least >= 0) {
+    result = {of(0).least * of(1).least, of(0).most * of(1).most};
+  }
+  return ranges[term] = result.isKnown() ? result : Range();
 }
 
-std::optional<uint64_t> ScalarTerms::constantIndex(Term index, ScalarType, uint64_t length) {
-  if (index->op() != TermOp::Constant)
-    return std::nullopt;
-  const Integer &value = index->constant().numerator;
-  if (value < 0 || value >= Integer(static_cast<int64_t>(length)))
-    return length;
-  return static_cast<uint64_t>(static_cast<int64_t>(value));
+Term ScalarTerms::isBelow(Term value, Term limit) const {
+  if (Range a = rangeOf(value), b = rangeOf(limit); a.isKnown() && b.isKnown()) {
+    if (a.least >= 0 && a.most < b.least)
+      return terms.boolean(true);
+    if (a.most < 0 || a.least >= b.most)
+      return terms.boolean(false);
+  }
+  // Negative words are large without a sign.
+  return isMath ? terms.andOf({terms.lessEqual(terms.integer(0), value), terms.less(value, limit)})
+                : terms.less(value, limit);
+}
+
+Term ScalarTerms::narrowed(Term value, ScalarType type) const {
+  Term low = convert(value, type, ScalarType::integer());
+  if (isMath || type.width <= 32)
+    return low;
+  return terms.ifThenElse(isBelow(value, constant(type, MostCells + 1)), low, constant(ScalarType::integer(), -1));
+}
+
+/// This needs no product of twice the width. Either the leading bits of the factors are too high together, or the
+/// product is at most 2^width in size, and then its sign tells.
+Term ScalarTerms::productOverflows(ScalarType type, Term a, Term b) const {
+  if (isConstant(a))
+    std::swap(a, b);
+  if (int64_t factor = isConstant(b) ? numberOf(b) : 0; factor > 0)
+    return terms.orOf({less(type, a, constant(type, llvm::minIntN(type.width) / factor)),
+                       less(type, constant(type, llvm::maxIntN(type.width) / factor), a)});
+  Term zero = constant(type, 0), product = terms.multiply(a, b);
+  Term hasWrongSign = terms.equal(isNegative(product), terms.equal(isNegative(a), isNegative(b)));
+  std::vector<Term> ways{terms.andOf(
+      {terms.notEqual(a, zero), terms.notEqual(b, zero), terms.orOf({terms.equal(product, zero), hasWrongSign})})};
+  auto reaches = [&](Term factor, unsigned bit) {
+    return terms.lessEqual(bits(type.width, 1ULL << bit),
+                           terms.ifThenElse(isNegative(factor), complement(factor), factor));
+  };
+  for (unsigned i = 1; i + 1 < type.width; ++i)
+    ways.push_back(terms.andOf({reaches(a, i), reaches(b, type.width - 1 - i)}));
+  // The solver need not look into the product of small factors.
+  unsigned half = type.width / 2U - 1;
+  return terms.andOf({terms.orOf({reaches(a, half), reaches(b, half)}), terms.orOf(ways)});
+}
+
+Term ScalarTerms::fault(const Expr &node, Term a, Term b) const {
+  ScalarType type = node.type;
+  bool canOverflow = type.isSigned && !isMath;
+  Term never = terms.boolean(false), zero = constant(type, 0);
+  switch (node.op) {
+  case Op::Divide:
+  case Op::Remainder:
+    return terms.orOf(
+        {terms.equal(b, zero), !canOverflow ? never
+                                            : terms.andOf({terms.equal(a, constant(type, llvm::minIntN(type.width))),
+                                                           terms.equal(b, constant(type, -1))})});
+  case Op::ShiftLeft:
+  case Op::ShiftRight: {
+    Term last = constant(type, shiftedWidth(node) - 1);
+    if (node.op == Op::ShiftRight || !canOverflow)
+      return terms.less(last, b);
+    return terms.orOf(
+        {terms.less(last, b), terms.notEqual(shiftRight({type.width, false}, a, terms.subtract(last, b)), zero)});
+  }
+  case Op::Multiply:
+    return canOverflow ? productOverflows(type, a, b) : never;
+  case Op::Add:
+  case Op::Subtract:
+  case Op::Negate: {
+    auto isSmall = [&](Term term) { return rangeOf(term).least > INT32_MIN / 2 && rangeOf(term).most < INT32_MAX / 2; };
+    if (!canOverflow || (type.width >= 32 && isSmall(a) && isSmall(b)))
+      return never;
+    Term result = node.op == Op::Add ? terms.add(a, b) : terms.subtract(a, b);
+    Term haveOneSign = terms.equal(isNegative(a), isNegative(b));
+    return terms.andOf({node.op == Op::Add ? haveOneSign : terms.notOf(haveOneSign),
+                        terms.notEqual(isNegative(result), isNegative(a))});
+  }
+  default:
+    return never;
+  }
 }
 
 } // namespace tenon::seq

@@ -21,12 +21,22 @@ public:
   Term binary(Op op, ScalarType type, Term a, Term b) const;
   /// Less … NotEqual
   Term compare(Op op, ScalarType type, Term a, Term b) const;
-  /// `index` is the position `element`.
-  Term isElement(Term index, ScalarType type, uint64_t element) const;
-  /// `index` is a position of an array with that many elements.
-  Term isInside(Term index, ScalarType type, uint64_t length) const;
-  /// The position that a constant index is, if it is one of so many; length if it is none.
-  static std::optional<uint64_t> constantIndex(Term index, ScalarType type, uint64_t length);
+  /// When an operator on numbers is undefined. Negate is taken as `0 - b`.
+  Term fault(const Expr &node, Term a, Term b) const;
+  /// `0 <= value < limit`, for a limit that is not negative.
+  Term isBelow(Term value, Term limit) const;
+  /// `value` as an `int` if it is an index or a count that an object can have; otherwise one that none can.
+  Term narrowed(Term value, ScalarType type) const;
+  /// Of a constant; a word has a sign.
+  static int64_t numberOf(Term constant);
+
+  /// What a term of the type `int` can be, as far as its constants tell. It saves the checks on counters and positions.
+  struct Range {
+    int64_t least = INT32_MIN, most = INT32_MAX;
+    bool isKnown() const { return least > INT32_MIN && most < INT32_MAX; }
+    bool meets(Range other) const { return least <= other.most && other.least <= most; }
+  };
+  Range rangeOf(Term term, unsigned depth = 0) const;
   /// What an arbitrary value of the type satisfies.
   Term domain(Term value, ScalarType type) const;
 
@@ -41,6 +51,9 @@ private:
   Term shiftRight(ScalarType type, Term a, Term b) const;
   Term bits(unsigned width, uint64_t value) const;
   Term isNegative(Term value) const;
+  Term productOverflows(ScalarType type, Term a, Term b) const;
+
+  mutable llvm::DenseMap<Term, Range> ranges;
 };
 
 } // namespace tenon::seq

@@ -11,6 +11,21 @@
 
 namespace tenon::seq {
 
+/// The value of a cell all of whose bytes are this one.
+inline int64_t filledWith(ScalarType type, int64_t byte) {
+  return Program::normalize(type, static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U));
+}
+
+/// The type that the cells of a Fill or a Copy must have; none if they are those of structs.
+inline std::optional<ScalarType> scalarPointee(const Program &program, const Expr &node) {
+  const ObjectType &type = program.types[program.innermost(node.type.pointee)];
+  return type.kind == ObjectType::Kind::Scalar ? std::optional(type.scalar) : std::nullopt;
+}
+
+inline unsigned shiftedWidth(const Expr &node) {
+  return node.constant ? static_cast<unsigned>(node.constant) : node.type.width;
+}
+
 /// Machine words: a value is kept as its type holds it, in 64 bits; one of 64 bits without sign as its bits.
 struct WordArithmetic {
   using Value = int64_t;
@@ -30,11 +45,43 @@ struct WordArithmetic {
     llvm::DynamicAPInt number(value);
     return value < 0 && !type.isSigned ? number + tenon::powerOfTwo(64) : number;
   }
-  /// The index of an element of an array with that many, or none.
-  static bool isInside(ScalarType type, Value index, uint64_t length) {
-    return (index >= 0 || !type.isSigned) && static_cast<uint64_t>(index) < length;
+  /// What is too large for 64 bits with a sign becomes the largest that is not.
+  static int64_t toIndex(ScalarType type, Value index) { return index < 0 && !type.isSigned ? INT64_MAX : index; }
+
+  /// What is undefined about an operation, or null. Negate is taken as `0 - b`.
+  static const char *fault(const Expr &node, Value a, Value b) {
+    Value exact = 0;
+    bool overflows = false;
+    switch (node.op) {
+    case Op::Add:
+      overflows = __builtin_add_overflow(a, b, &exact);
+      break;
+    case Op::Negate:
+    case Op::Subtract:
+      overflows = __builtin_sub_overflow(a, b, &exact);
+      break;
+    case Op::Multiply:
+      overflows = __builtin_mul_overflow(a, b, &exact);
+      break;
+    case Op::Divide:
+    case Op::Remainder:
+      if (b == 0)
+        return "division by 0";
+      overflows = b == -1 && __builtin_mul_overflow(a, b, &exact);
+      break;
+    case Op::ShiftLeft:
+    case Op::ShiftRight:
+      if (b < 0 || b >= shiftedWidth(node))
+        return b < 0 ? "shift by a negative count" : "shift by too much";
+      if (node.op == Op::ShiftLeft && node.type.isSigned && a < 0)
+        return "shift of a negative number";
+      overflows = node.op == Op::ShiftLeft && a >> (shiftedWidth(node) - 1 - b) != 0;
+      break;
+    default:
+      break;
+    }
+    return node.type.isSigned && (overflows || exact != normalize(node.type, exact)) ? "signed overflow" : nullptr;
   }
-  static uint64_t toIndex(Value index) { return static_cast<uint64_t>(index); }
 
   static bool less(ScalarType type, Value a, Value b) {
     return type.isSigned ? a < b : static_cast<uint64_t>(a) < static_cast<uint64_t>(b);
@@ -91,10 +138,12 @@ struct MathArithmetic {
   static Value fromConstant(int64_t value) { return Value(value); }
   static Value fromNumber(const Value &value) { return value; }
   static Value toNumber(ScalarType, const Value &value) { return value; }
-  static bool isInside(ScalarType, const Value &index, uint64_t length) {
-    return index >= 0 && index < static_cast<int64_t>(length);
+  static int64_t toIndex(ScalarType, const Value &index) {
+    return index < INT64_MIN || index > INT64_MAX ? INT64_MAX : static_cast<int64_t>(index);
   }
-  static uint64_t toIndex(const Value &index) { return static_cast<uint64_t>(static_cast<int64_t>(index)); }
+  static const char *fault(const Expr &node, const Value &, const Value &b) {
+    return (node.op == Op::Divide || node.op == Op::Remainder) && b == 0 ? "division by 0" : nullptr;
+  }
   static bool less(ScalarType, const Value &a, const Value &b) { return a < b; }
   static Value negate(ScalarType, const Value &a) { return -a; }
   static Value complement(ScalarType, const Value &a) { return -a - 1; }

@@ -1,17 +1,22 @@
 //===- UnwoundFormula.cpp - The formula of a sequential program -----------===//
 
-#include "ScalarTerms.h"
+#include "SequentialArithmetic.h"
+#include "UnwoundMemory.h"
 
 #include "tenon/Program/UnwoundFormula.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 #include <algorithm>
 
 namespace tenon::seq {
 
-/// Walks through the program once, along all paths at the same time. What the variables are is kept by *time*, which
-/// advances with each change, so that an expression can be translated again later, as a mutant.
+static bool isEffect(const Expr &node) {
+  return llvm::is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op);
+}
+
+/// Walks through the program once, along all paths at the same time.
 class UnwoundFormula::Builder {
 public:
   Builder(const Program &program, TermContext &terms, const UnwindOptions &options, const Budget &budget);
@@ -26,7 +31,8 @@ public:
   std::vector<InputInstance> inputs;
   std::vector<Violation> violations;
   std::vector<Cut> cuts;
-  std::vector<Term> assumptions, choices;
+  std::vector<Term> assumptions;
+  LoopRounds rounds;
   Budget::Limit limit = Budget::Limit::None;
 
 private:
@@ -40,6 +46,8 @@ private:
   struct Effect {
     Term result;
     Time end;
+    Term survives = nullptr;  ///< Whether the execution gets behind it, if some end in it.
+    Term isMissing = nullptr; ///< Whether a call gives back no value.
   };
   using Effects = llvm::DenseMap<ExprId, Effect>;
   /// An expression that is evaluated at one place of the unwound program.
@@ -51,48 +59,41 @@ private:
     std::vector<State> breaks, continues;
   };
 
-  // UnwoundStatements.cpp
   void execute(StmtId id);
   void executeIf(const Stmt &statement);
   void executeLoop(StmtId id, const Stmt &statement);
-  bool enterBody(StmtId id, const Stmt &statement, uint64_t entered, State *exit);
+  void declare(const Stmt &statement);
+  void takeString(StmtId id, const Stmt &statement);
+  void cut(StmtId loop, llvm::SMRange range);
+  State leave();
   void takeArbitrary(const Stmt &statement);
   void executeBody(const Function &callee);
   void restore(const State &state);
   void join(std::vector<State> &states, Term reachedBefore, bool isComplete);
-  void set(size_t slot, Term value);
+  void merge(Term condition, const State &state);
+  void setVariable(VarId variable, Term value, bool isSet = true);
   Term fresh(const Sort &sort);
   Term freshInput(ScalarType type);
-  bool isDead() const { return isConstant(now.reached, false); }
+  bool isDead() const { return isConstant(reached, false); }
   static bool isConstant(Term term, bool value) {
     return term->op() == TermOp::Constant && (term->constant().numerator != 0) == value;
   }
   bool outOfBudget();
 
-  // UnwoundExpressions.cpp
   /// The value of a whole expression; what happens in it has happened.
-  Term evaluate(ExprId root);
-  /// Returns the occurrence.
-  uint32_t happen(ExprId root);
+  Term evaluate(ExprId root, bool isUsed = true);
+  Term operandValue(ExprId root, Term guard, bool isUsed = true);
   bool hasEffects(ExprId id);
-  bool findEffects(ExprId id);
-  bool isEffect(const Expr &node) const;
-  bool hasName(ExprId root) const;
+  bool hasConstantConjunct(ExprId id);
+  bool isNamed(ExprId root) const;
   void effects(ExprId id, Term guard, UnitId around);
-  void effectsOfAlternatives(ExprId id, Term &guard);
-  void sharedEffects(ExprId id, ExprId original, Term guard, UnitId around);
-  bool isBelow(ExprId id, ExprId root) const;
   void effectsOfOperands(ExprId id, Term guard);
-  void call(ExprId id, Term guard);
-  void bindArguments(const Expr &node, Time start);
-  void assign(ExprId id, Term guard);
-  void access(ExprId id, Term guard);
-  void checkInside(ExprId id, VarId array, Term index, ScalarType type, Term guard);
-  Term define(ExprId root, Definition::Form form, Term outer, Time start);
-  Term read(VarId array, Term index, ScalarType type, Time time) const;
-  void write(VarId array, Term index, ScalarType type, Term value, Term guard);
-  Term at(size_t slot, Time time) const;
-  VarId arrayOf(VarId variable, Time time) const;
+  Effect call(ExprId id, Term guard);
+  Effect enter(const Expr &node, llvm::ArrayRef<Term> arguments);
+  Term assign(ExprId id, Term guard);
+  Term primitive(ExprId id, Term guard);
+  Term define(ExprId root, Definition::Form form, Term outer, Time start, Term value);
+  void fail(ExprId id, llvm::ArrayRef<Term> conditions);
 
   /// Translates expressions at a time, reading on as their parts happen.
   class Translator;
@@ -101,22 +102,26 @@ private:
   TermContext &terms;
   const UnwindOptions &options;
   const Budget &budget;
-  std::vector<size_t> slotOf; ///< The first of each variable.
-  State now;
-  Time time = 0;
-  std::vector<std::vector<std::pair<Time, Term>>> history;   ///< Of each slot: since when it is what.
-  std::vector<std::vector<std::pair<Time, VarId>>> bindings; ///< Of each array parameter.
+  const bool checksBounds;
+  bool hasFaults; ///< Whether an expression can fail from here on.
+  TimedSlots slots;
+  UnwoundMemory memory;
+  /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
+  std::vector<size_t> slotOf;
+  Term reached = nullptr;
+  std::vector<unsigned> depths;                        ///< How many calls of each function have not returned.
+  llvm::SMRange lastCall;                              ///< The innermost that is not in the library.
+  llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< At the labels of the function at work.
   std::vector<Occurrence> occurrences;
   uint32_t occurrence = 0;
   std::vector<int8_t> effectsKnown; ///< 0: not yet known, 1: none, 2: some.
-  llvm::DenseMap<ExprId, llvm::SmallVector<std::pair<ExprId, Term>, 1>> alternativesOf;
   std::vector<LoopFrame *> loops;
   std::vector<std::vector<State> *> returns;
   uint64_t jumps = 0;  ///< Breaks and continues so far,
-  uint64_t leaves = 0; ///< returns,
+  uint64_t leaves = 0; ///< returns and gotos,
   uint64_t ends = 0;   ///< assumptions and cuts: after these less is reached than before.
   uint64_t steps = 0;
-  uint64_t longestArray = 0;
+  uint64_t longestArray = 0, extraRounds = 0;
   VariableId nextVariable = 0;
   std::vector<Term> unknowns;
 };
@@ -128,26 +133,23 @@ private:
 UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context, const UnwindOptions &unwindOptions,
                                  const Budget &runBudget)
     : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
-      budget(runBudget) {
-  for (const Variable &variable : program.variables) {
-    slotOf.push_back(now.values.size());
-    uint64_t length = variable.isArray ? variable.length : 1;
-    longestArray = std::max(longestArray, length);
-    for (uint64_t i = 0; i < length; ++i)
-      now.values.push_back(scalars.constant(variable.type, i < variable.initial.size() ? variable.initial[i] : 0));
+      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined), hasFaults(checksBounds),
+      memory(program, scalars, slots, [this] { return outOfBudget(); }), reached(terms.boolean(true)),
+      depths(program.functions.size()) {
+  for (VarId id = 0; id < program.variables.size(); ++id) {
+    const Variable &variable = program.variables[id];
+    longestArray = std::max(longestArray, variable.length);
+    slotOf.push_back(slots.add(
+        variable.isObject() ? scalars.constant(ScalarType::wide(), pointerTo(id + 1))
+                            : scalars.constant(variable.type, variable.initial.empty() ? 0 : variable.initial[0])));
+    slots.add(terms.boolean(true));
   }
-  for (Term value : now.values)
-    history.push_back({{0, value}});
-  bindings.resize(program.variables.size());
-  now.reached = terms.boolean(true);
   occurrences.emplace_back(); // Of all expressions without effects.
-  for (auto [site, replacement] : options.alternatives) {
-    choices.push_back(fresh(Sort::boolean()));
-    alternativesOf[site].push_back({replacement, choices.back()});
-  }
 }
 
 void UnwoundFormula::Builder::run() {
+  depths[program.entry] = 1;
+  execute(program.start);
   executeBody(program.functions[program.entry]);
 }
 
@@ -173,7 +175,7 @@ Term UnwoundFormula::Builder::unknown(size_t number, ScalarType type) {
 
 bool UnwoundFormula::Builder::outOfBudget() {
   if (limit == Budget::Limit::None && ++steps % 256 == 0)
-    limit = steps + time > options.maxSteps ? Budget::Limit::States : budget.exceeded();
+    limit = steps + slots.time > options.maxSteps ? Budget::Limit::States : budget.exceeded();
   return limit != Budget::Limit::None;
 }
 
@@ -181,17 +183,36 @@ bool UnwoundFormula::Builder::outOfBudget() {
 // States
 //===----------------------------------------------------------------------===//
 
-void UnwoundFormula::Builder::set(size_t slot, Term value) {
-  if (now.values[slot] == value)
-    return;
-  now.values[slot] = value;
-  history[slot].push_back({++time, value});
+void UnwoundFormula::Builder::setVariable(VarId variable, Term value, bool isSet) {
+  slots.set(slotOf[variable], value);
+  slots.set(slotOf[variable] + 1, terms.boolean(isSet || !options.checkUndefined));
+}
+
+/// The state goes on elsewhere.
+UnwoundFormula::Builder::State UnwoundFormula::Builder::leave() {
+  return {slots.values, std::exchange(reached, terms.boolean(false))};
+}
+
+/// A state knows nothing of objects that are younger than it, and has no pointer to them.
+void UnwoundFormula::Builder::merge(Term condition, const State &state) {
+  for (size_t slot = 0; slot < state.values.size(); ++slot)
+    if (state.values[slot] != slots.values[slot])
+      slots.set(slot, terms.ifThenElse(condition, state.values[slot], slots.values[slot]));
 }
 
 void UnwoundFormula::Builder::restore(const State &state) {
-  for (size_t slot = 0; slot < state.values.size(); ++slot)
-    set(slot, state.values[slot]);
-  now.reached = state.reached;
+  merge(terms.boolean(true), state);
+  reached = state.reached;
+}
+
+void UnwoundFormula::Builder::cut(StmtId loop, llvm::SMRange range) {
+  cuts.push_back({loop, std::exchange(reached, terms.boolean(false)), range.isValid() ? range : lastCall});
+  ++ends;
+}
+
+void UnwoundFormula::Builder::fail(ExprId id, llvm::ArrayRef<Term> conditions) {
+  if (llvm::none_of(conditions, [](Term condition) { return isConstant(condition, false); }))
+    violations.push_back({None, id, terms.andOf(conditions)});
 }
 
 /// Where paths meet. No two of the states are reached by one execution; if `isComplete`, one of them is whenever
@@ -199,20 +220,17 @@ void UnwoundFormula::Builder::restore(const State &state) {
 void UnwoundFormula::Builder::join(std::vector<State> &states, Term reachedBefore, bool isComplete) {
   llvm::erase_if(states, [](const State &state) { return isConstant(state.reached, false); });
   if (states.empty()) {
-    now.reached = terms.boolean(false);
+    reached = terms.boolean(false);
     return;
   }
-  std::vector<Term> reached;
-  reached.reserve(states.size());
-  for (const State &state : states)
-    reached.push_back(state.reached);
-  for (size_t slot = 0; slot < now.values.size(); ++slot) {
-    Term value = states.back().values[slot];
-    for (size_t i = states.size() - 1; i-- > 0;)
-      value = terms.ifThenElse(reached[i], states[i].values[slot], value);
-    set(slot, value);
+  restore(states.back());
+  std::vector<Term> ways;
+  for (const State &state : llvm::reverse(states)) {
+    merge(state.reached, state);
+    ways.push_back(state.reached);
   }
-  now.reached = isComplete ? reachedBefore : terms.orOf(reached);
+  std::reverse(ways.begin(), ways.end());
+  reached = isComplete ? reachedBefore : terms.orOf(ways);
 }
 
 //===----------------------------------------------------------------------===//
@@ -220,52 +238,69 @@ void UnwoundFormula::Builder::join(std::vector<State> &states, Term reachedBefor
 //===----------------------------------------------------------------------===//
 
 void UnwoundFormula::Builder::execute(StmtId id) {
-  if (id == None || isDead() || outOfBudget())
+  if (id == None || (isDead() && !arrivals.contains(id)) || outOfBudget())
     return;
   const Stmt &statement = program.stmts[id];
   switch (statement.kind) {
   case StmtKind::Evaluate:
-    happen(statement.expr);
+    evaluate(statement.expr, false);
     return;
   case StmtKind::If:
     return executeIf(statement);
   case StmtKind::Loop:
     return executeLoop(id, statement);
-  case StmtKind::Block:
+  case StmtKind::Block: {
+    size_t mark = memory.mark();
     for (StmtId item : statement.items)
       execute(item);
+    return memory.release(mark);
+  }
+  case StmtKind::Goto:
+    ++leaves;
+    return arrivals[statement.label].push_back(leave());
+  case StmtKind::Label:
+    arrivals[id].push_back(leave());
+    join(arrivals[id], nullptr, false);
+    arrivals.erase(id);
     return;
+  case StmtKind::Exit:
+    ++ends;
+    reached = terms.boolean(false);
+    return;
+  case StmtKind::Unsupported:
+    return cut(id, {});
+  case StmtKind::Declare:
+    return declare(statement);
   case StmtKind::Break:
   case StmtKind::Continue: {
     LoopFrame &frame = *loops.back();
-    (statement.kind == StmtKind::Break ? frame.breaks : frame.continues).push_back(now);
+    (statement.kind == StmtKind::Break ? frame.breaks : frame.continues).push_back(leave());
     ++jumps;
-    now.reached = terms.boolean(false);
     return;
   }
   case StmtKind::Return:
     if (statement.expr != None)
-      set(slotOf[statement.variable], evaluate(statement.expr));
-    returns.back()->push_back(now);
+      setVariable(statement.variable, evaluate(statement.expr));
+    returns.back()->push_back(leave());
     ++leaves;
-    now.reached = terms.boolean(false);
     return;
   case StmtKind::Assume: {
     Term condition = evaluate(statement.expr);
-    now.reached = terms.andOf({now.reached, condition});
+    reached = terms.andOf({reached, condition});
     ++ends;
     return;
   }
   case StmtKind::Assert: {
     Term condition = evaluate(statement.expr);
-    Term violated = terms.andOf({now.reached, terms.notOf(condition)});
+    Term violated = terms.andOf({reached, terms.notOf(condition)});
     if (!isConstant(violated, false))
       violations.push_back({id, None, violated});
     return;
   }
   case StmtKind::Arbitrary:
-  case StmtKind::ArbitraryString:
     return takeArbitrary(statement);
+  case StmtKind::ArbitraryString:
+    return takeString(id, statement);
   }
 }
 
@@ -276,60 +311,66 @@ void UnwoundFormula::Builder::executeIf(const Stmt &statement) {
   if (isConstant(condition, false))
     return execute(statement.second);
   uint64_t losses = jumps + leaves + ends;
-  State before = now;
-  now.reached = terms.andOf({before.reached, condition});
+  State before = leave();
+  reached = terms.andOf({before.reached, condition});
   execute(statement.first);
-  State then = std::move(now);
-  now = State{then.values, nullptr};
+  State then = leave();
   restore(before);
-  now.reached = terms.andOf({before.reached, terms.notOf(condition)});
+  reached = terms.andOf({before.reached, terms.notOf(condition)});
   execute(statement.second);
   if (isConstant(then.reached, false))
     return;
   if (isDead())
     return restore(then);
   bool isComplete = losses == jumps + leaves + ends;
-  Term isThen = isComplete ? condition : then.reached;
-  for (size_t slot = 0; slot < now.values.size(); ++slot)
-    set(slot, terms.ifThenElse(isThen, then.values[slot], now.values[slot]));
-  now.reached = isComplete ? before.reached : terms.orOf({then.reached, now.reached});
+  merge(isComplete ? condition : then.reached, then);
+  reached = isComplete ? before.reached : terms.orOf({then.reached, reached});
 }
 
-/// Tests the condition; whether anything enters the body. What does not goes to `exit`.
-bool UnwoundFormula::Builder::enterBody(StmtId id, const Stmt &statement, uint64_t entered, State *exit) {
-  if (statement.expr != None && !(statement.isDoWhile && entered == 0)) {
-    Term condition = evaluate(statement.expr);
-    *exit = now;
-    exit->reached = terms.andOf({now.reached, terms.notOf(condition)});
-    now.reached = terms.andOf({now.reached, condition});
-  }
-  if (isDead())
-    return false;
-  if (entered < (statement.isUnbounded ? longestArray + 2 : options.bound))
-    return true;
-  cuts.push_back({id, now.reached});
-  ++ends;
-  now.reached = terms.boolean(false);
-  return false;
+static bool isLiteral(const Program &program, ExprId id) {
+  const Expr &node = program.exprs[id];
+  return node.op == Op::Constant ||
+         (node.op == Op::NotEqual && isLiteral(program, node.operands[0]) && isLiteral(program, node.operands[1]));
 }
 
 void UnwoundFormula::Builder::executeLoop(StmtId id, const Stmt &statement) {
-  Term reachedBefore = now.reached;
-  uint64_t losses = leaves + ends;
+  // Each round that some executions leave makes the condition of the path longer, so there may be fewer of these.
+  constexpr uint64_t MostPartings = 1024, MostExtraRounds = 1 << 16;
+  Term reachedBefore = reached, reachedLast = reached;
+  uint64_t losses = leaves + ends, partings = 0, inputsBefore = inputs.size();
+  uint64_t bound = std::max(options.bound, options.rounds.lookup(id));
+  // The condition of `while (1)` says nothing about the number of rounds.
+  bool isForever = statement.expr == None || isLiteral(program, statement.expr);
   LoopFrame frame;
   std::vector<State> exits;
-  for (uint64_t entered = 0;; ++entered) {
-    State exit;
-    bool goesOn = enterBody(id, statement, entered, &exit);
-    if (exit.reached)
-      exits.push_back(std::move(exit));
-    if (!goesOn || outOfBudget())
+  for (uint64_t entered = 0; !isDead(); ++entered) {
+    bool isTested = statement.expr != None && !(statement.isDoWhile && entered == 0);
+    Term condition = isTested ? evaluate(statement.expr) : terms.boolean(true);
+    if (!isConstant(condition, true)) {
+      exits.push_back({slots.values, terms.andOf({reached, terms.notOf(condition)})});
+      reached = terms.andOf({reached, condition});
+    }
+    if (isDead() || outOfBudget())
       break;
+    partings += std::exchange(reachedLast, reached) != reached ? 1U : 0U;
+    if (entered >= bound && statement.isUnbounded) {
+      if (partings > std::max(bound, std::min(longestArray + 2, MostPartings)) || entered > MostExtraRounds)
+        cut(id, {});
+    } else if (entered >= bound) {
+      bool isCounted = isForever ? partings == 0 && inputs.size() == inputsBefore
+                                 : isConstant(condition, true) || hasConstantConjunct(statement.expr);
+      if (!options.followsConstants || !isCounted)
+        cut(id, statement.range);
+      else if (partings > MostPartings || ++extraRounds > MostExtraRounds)
+        limit = Budget::Limit::States;
+      else
+        rounds[id] = std::max(rounds.lookup(id), static_cast<unsigned>(entered + 1));
+    }
     loops.push_back(&frame);
     execute(statement.first);
     loops.pop_back();
     if (!frame.continues.empty()) {
-      frame.continues.push_back(now);
+      frame.continues.push_back(leave());
       join(frame.continues, nullptr, false);
       frame.continues.clear();
     }
@@ -339,41 +380,77 @@ void UnwoundFormula::Builder::executeLoop(StmtId id, const Stmt &statement) {
   join(exits, reachedBefore, losses == leaves + ends);
 }
 
+void UnwoundFormula::Builder::declare(const Stmt &statement) {
+  const Variable &variable = program.variables[statement.variable];
+  bool isArbitrary = !options.checkUndefined && statement.input != None;
+  if (!variable.isObject()) {
+    setVariable(statement.variable, scalars.constant(variable.type, 0), false);
+  } else {
+    Term count = memory.number(variable.cells());
+    if (statement.expr != None) {
+      count = scalars.narrowed(evaluate(statement.expr), ScalarType::wide());
+      Term isValid = scalars.isBelow(terms.add(count, memory.number(-1)), memory.number(MostCells));
+      fail(statement.expr, {terms.boolean(options.checkUndefined), reached, terms.notOf(isValid)});
+      count = terms.ifThenElse(isValid, count, memory.number(0));
+      longestArray =
+          std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
+    }
+    hasFaults |= statement.expr != None || variable.cells() > MostArbitraryCells;
+    setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary));
+  }
+  if (isArbitrary)
+    takeArbitrary(statement);
+}
+
 void UnwoundFormula::Builder::takeArbitrary(const Stmt &statement) {
   const Variable &variable = program.variables[statement.variable];
-  size_t slot = slotOf[statement.variable];
-  uint64_t length = variable.isArray ? variable.length : 1;
-  bool isString = statement.kind == StmtKind::ArbitraryString;
-  if (isString) {
-    // A parameter stands for an array of the caller.
-    VarId array = arrayOf(statement.variable, time);
-    slot = slotOf[array];
-    length = program.variables[array].length;
+  InputInstance instance{statement.input, {}, reached};
+  for (int64_t i = 0; i < variable.cells(); ++i) {
+    ScalarType type = program.cellType(variable, i);
+    instance.names.push_back(freshInput(type));
+    if (type.isPointer())
+      continue;
+    if (variable.isObject())
+      memory.store({memory.split(slots.values[slotOf[statement.variable]]).object, memory.number(i)}, type,
+                   instance.names.back(), terms.boolean(true));
+    else
+      setVariable(statement.variable, instance.names.back());
   }
-  InputInstance instance{statement.input, {}, now.reached};
-  for (uint64_t i = 0; i < length; ++i) {
-    bool isEnd = isString && i + 1 == length;
-    if (!isEnd)
-      instance.names.push_back(freshInput(variable.type));
-    set(slot + i, isEnd ? scalars.constant(variable.type, 0) : instance.names.back());
+  inputs.push_back(std::move(instance));
+}
+
+void UnwoundFormula::Builder::takeString(StmtId id, const Stmt &statement) {
+  UnwoundMemory::Pointer pointer = memory.split(evaluate(statement.expr));
+  Term room = terms.subtract(memory.extent(pointer, slots.time), pointer.cell);
+  ScalarType type = ScalarType::character();
+  if (!tenon::isConstant(room) || ScalarTerms::numberOf(room) < 1 ||
+      !isConstant(memory.isValid(pointer, type, room, false, slots.time), true))
+    return cut(id, statement.range);
+  InputInstance instance{statement.input, {}, reached};
+  for (int64_t left = ScalarTerms::numberOf(room); left > 0 && !outOfBudget(); --left) {
+    memory.store(pointer, type, left == 1 ? scalars.constant(type, 0) : instance.names.emplace_back(freshInput(type)),
+                 terms.boolean(true));
+    pointer.cell = terms.add(pointer.cell, memory.number(1));
   }
   inputs.push_back(std::move(instance));
 }
 
 /// Of a function whose parameters are set.
 void UnwoundFormula::Builder::executeBody(const Function &callee) {
-  Term reachedBefore = now.reached;
+  Term reachedBefore = reached;
   uint64_t endsBefore = ends;
   std::vector<State> ways;
   std::vector<LoopFrame *> outerLoops;
   outerLoops.swap(loops);
+  auto outerArrivals = std::exchange(arrivals, decltype(arrivals)());
   returns.push_back(&ways);
   execute(callee.body);
   returns.pop_back();
   loops.swap(outerLoops);
+  arrivals.swap(outerArrivals);
   if (ways.empty())
     return;
-  ways.push_back(now);
+  ways.push_back(leave());
   join(ways, reachedBefore, ends == endsBefore);
 }
 
@@ -403,8 +480,8 @@ llvm::ArrayRef<Cut> UnwoundFormula::cuts() const {
 llvm::ArrayRef<Term> UnwoundFormula::assumptions() const {
   return builder->assumptions;
 }
-llvm::ArrayRef<Term> UnwoundFormula::choices() const {
-  return builder->choices;
+const LoopRounds &UnwoundFormula::rounds() const {
+  return builder->rounds;
 }
 Budget::Limit UnwoundFormula::limit() const {
   return builder->limit;
@@ -417,6 +494,15 @@ Term UnwoundFormula::unknown(size_t number, ScalarType type) const {
 }
 Term UnwoundFormula::constant(ScalarType type, int64_t value) const {
   return builder->scalars.constant(type, value);
+}
+
+LoopRounds constantRounds(const Program &program, unsigned bound, const Budget &budget) {
+  TermContext terms;
+  UnwindOptions options;
+  options.bound = bound;
+  options.followsConstants = true;
+  UnwoundFormula formula(program, terms, options, budget);
+  return formula.limit() == Budget::Limit::None ? formula.rounds() : LoopRounds();
 }
 
 //===----------------------------------------------------------------------===//
@@ -433,22 +519,30 @@ Term UnwoundFormula::constant(ScalarType type, int64_t value) const {
 
 class UnwoundFormula::Builder::Translator {
 public:
-  Translator(Builder &owner, const Substitution *substitution, uint32_t occurrence, UnitId own, Time start)
+  Translator(Builder &owner, const Substitution *substitution, uint32_t occurrence, UnitId own, Time start,
+             bool wantsFaults)
       : builder(owner), scalars(owner.scalars), mutants(substitution), happened(owner.occurrences[occurrence]),
-        unit(own), cursor(start) {}
+        unit(own), cursor(start), terms(owner.terms), memory(owner.memory), wantsFaults(wantsFaults) {}
+
+  /// Whether what has been translated is undefined.
+  Term fault() const { return terms.orOf(faults); }
 
   Term definition(ExprId site, Definition::Form form, Term outer) {
     if (form == Definition::Form::Value)
       return value(site, true);
+    if (form == Definition::Form::Fault) {
+      value(site, true);
+      return fault();
+    }
     const Expr &node = operatorOf(site);
     bool isBranch = form == Definition::Form::Branch1 || form == Definition::Form::Branch2;
     bool exists = isBranch ? node.op == Op::Conditional : node.op == Op::And || node.op == Op::Or;
     if (!exists)
-      return builder.terms.boolean(false);
+      return terms.boolean(false);
     Term first = value(node.operands[0], false);
     if (node.op == Op::Or || form == Definition::Form::Branch2)
-      first = builder.terms.notOf(first);
-    return builder.terms.andOf({outer, first});
+      first = terms.notOf(first);
+    return terms.andOf({outer, first});
   }
 
   Term value(ExprId site, bool isRoot) {
@@ -485,11 +579,64 @@ private:
     if (found == effects.end())
       return nullptr;
     cursor = found->second.end;
+    if (found->second.survives)
+      survives = found->second.survives;
+    if (found->second.isMissing)
+      failIf(true, [&] { return found->second.isMissing; });
     return found->second.result;
   }
   Term operand(const Expr &node, unsigned i) { return value(node.operands[i], false); }
   ScalarType typeOf(const Expr &node, unsigned i) const {
     return builder.program.exprs[resolve(node.operands[i])].type;
+  }
+
+  void failIf(bool isChecked, llvm::function_ref<Term()> condition) {
+    if (Term fails = wantsFaults && isChecked ? condition() : nullptr; fails && !isConstant(fails, false))
+      faults.push_back(terms.andOf({survives ? survives : terms.boolean(true), terms.andOf(guards), fails}));
+  }
+  Term guardedOperand(const Expr &node, unsigned i, Term guard) {
+    guards.push_back(guard);
+    Term result = operand(node, i);
+    guards.pop_back();
+    return result;
+  }
+  Term held(VarId variable, size_t part = 0) const { return builder.slots.at(builder.slotOf[variable] + part, cursor); }
+
+  Term load(UnwoundMemory::Pointer pointer, ScalarType type) {
+    UnwoundMemory::Cell cell = memory.read(pointer, type, cursor);
+    failIf(builder.checksBounds,
+           [&] { return terms.notOf(memory.isValid(pointer, type, memory.number(1), false, cursor)); });
+    failIf(true, [&] { return terms.notOf(cell.isSet); });
+    return cell.value;
+  }
+
+  Term offset(const Expr &node, UnwoundMemory::Pointer pointer, Term index) {
+    ScalarType type = typeOf(node, 1);
+    int64_t most = MostCells / std::abs(node.constant), back = type.isSigned || scalars.isMath ? most : 0;
+    Term isNear =
+        scalars.isBelow(terms.add(index, scalars.constant(type, back)), scalars.constant(type, back + most + 1));
+    pointer.cell = terms.add(pointer.cell, terms.multiply(memory.number(node.constant),
+                                                          scalars.convert(index, type, ScalarType::integer())));
+    failIf(builder.checksBounds, [&] {
+      Term isInside = terms.andOf({isNear, memory.isValid(pointer, std::nullopt, memory.number(0), false, cursor)});
+      return terms.andOf({terms.notEqual(index, scalars.constant(type, 0)), terms.notOf(isInside)});
+    });
+    if (!builder.checksBounds)
+      pointer.cell = terms.ifThenElse(isNear, pointer.cell, memory.number(-2 * MostCells));
+    return memory.joined(pointer);
+  }
+
+  Term ofPointers(const Expr &node, Term first, Term second) {
+    UnwoundMemory::Pointer a = memory.split(first), b = memory.split(second);
+    Term isOneObject = scalars.compare(Op::Equal, ScalarType::integer(), a.object, b.object);
+    if (node.op == Op::Equal || node.op == Op::NotEqual)
+      return terms.equal(terms.andOf({isOneObject, terms.equal(a.cell, b.cell)}), terms.boolean(node.op == Op::Equal));
+    failIf(builder.options.checkUndefined, [&] { return terms.notOf(isOneObject); });
+    if (node.op != Op::Distance)
+      return scalars.compare(node.op, ScalarType::integer(), a.cell, b.cell);
+    Term count =
+        scalars.binary(Op::Divide, ScalarType::integer(), terms.subtract(a.cell, b.cell), memory.number(node.constant));
+    return scalars.convert(count, ScalarType::integer(), node.type);
   }
 
   Term plain(const Expr &node) {
@@ -499,15 +646,25 @@ private:
     case Op::Unknown:
       return builder.unknown(static_cast<size_t>(node.constant), node.type);
     case Op::Variable:
-      return builder.at(builder.slotOf[node.variable], cursor);
-    case Op::Element: {
-      Term index = operand(node, 0);
-      return builder.read(node.variable, index, typeOf(node, 0), cursor);
-    }
+      if (builder.program.variables[node.variable].isObject())
+        return load(memory.split(held(node.variable)), node.type);
+      failIf(true, [&] { return terms.notOf(held(node.variable, 1)); });
+      return held(node.variable);
+    case Op::Address:
+      return held(node.variable);
+    case Op::Element:
+      return load({memory.split(held(node.variable)).object, scalars.narrowed(operand(node, 0), typeOf(node, 0))},
+                  node.type);
+    case Op::Load:
+      return load(memory.split(operand(node, 0)), node.type);
     case Op::Not:
-      return builder.terms.notOf(operand(node, 0));
-    case Op::Negate:
-      return scalars.negate(operand(node, 0));
+      return terms.notOf(operand(node, 0));
+    case Op::Negate: {
+      Term inner = operand(node, 0);
+      failIf(builder.options.checkUndefined,
+             [&] { return scalars.fault(node, scalars.constant(node.type, 0), inner); });
+      return scalars.negate(inner);
+    }
     case Op::Complement:
       return scalars.complement(operand(node, 0));
     case Op::Convert:
@@ -515,7 +672,9 @@ private:
     case Op::Call:
     case Op::Assign:
     case Op::Input:
-      // In a mutant that was not announced.
+    case Op::Store:
+    case Op::Primitive:
+      // A mutant with effects of its own needs a formula of its own.
       return scalars.constant(node.type, 0);
     default:
       return ofSeveral(node);
@@ -523,24 +682,38 @@ private:
   }
 
   Term ofSeveral(const Expr &node) {
-    Term first = operand(node, 0), second = operand(node, 1);
+    Term first = operand(node, 0);
+    if (node.op == Op::And)
+      return terms.andOf({first, guardedOperand(node, 1, first)});
+    if (node.op == Op::Or)
+      return terms.orOf({first, guardedOperand(node, 1, terms.notOf(first))});
+    if (node.op == Op::Conditional) {
+      Term then = guardedOperand(node, 1, first);
+      return terms.ifThenElse(first, then, guardedOperand(node, 2, terms.notOf(first)));
+    }
+    Term second = operand(node, 1);
     switch (node.op) {
-    case Op::And:
-      return builder.terms.andOf({first, second});
-    case Op::Or:
-      return builder.terms.orOf({first, second});
     case Op::Comma:
       return second;
-    case Op::Conditional:
-      return builder.terms.ifThenElse(first, second, operand(node, 2));
+    case Op::Offset:
+      return offset(node, memory.split(first), second);
+    case Op::Index:
+      failIf(builder.checksBounds, [&] {
+        return terms.notOf(scalars.isBelow(scalars.narrowed(first, node.type),
+                                           scalars.convert(second, typeOf(node, 1), ScalarType::integer())));
+      });
+      return first;
+    case Op::Distance:
     case Op::Less:
     case Op::LessEqual:
     case Op::Greater:
     case Op::GreaterEqual:
     case Op::Equal:
     case Op::NotEqual:
-      return scalars.compare(node.op, typeOf(node, 0), first, second);
+      return typeOf(node, 0).isPointer() ? ofPointers(node, first, second)
+                                         : scalars.compare(node.op, typeOf(node, 0), first, second);
     default:
+      failIf(builder.options.checkUndefined, [&] { return scalars.fault(node, first, second); });
       return scalars.binary(node.op, node.type, first, second);
     }
   }
@@ -551,156 +724,115 @@ private:
   const Occurrence &happened;
   UnitId unit;
   Time cursor;
+  TermContext &terms;
+  UnwoundMemory &memory;
+  bool wantsFaults;
+  llvm::SmallVector<Term, 4> faults, guards; ///< The guards are those of the operators around the node at work.
+  Term survives = nullptr;
 };
 
 Term UnwoundFormula::Builder::valueOf(const Definition &definition, const Substitution &mutants) {
-  Translator translator(*this, &mutants, definition.occurrence, definition.unit, definition.time);
+  Translator translator(*this, &mutants, definition.occurrence, definition.unit, definition.time,
+                        definition.form == Definition::Form::Fault);
   return translator.definition(definition.root, definition.form, definition.outer);
 }
 
-Term UnwoundFormula::Builder::define(ExprId root, Definition::Form form, Term outer, Time start) {
-  UnitId unit = program.exprs[root].unit;
-  Term value = Translator(*this, nullptr, occurrence, unit, start).definition(root, form, outer);
-  if (!options.isNamed || unit == None || !options.isNamed(unit))
-    return value;
-  if (form == Definition::Form::Value && !hasName(root))
+/// Assignments and inputs have their names from within. In the place of a call a mutant may have a variable.
+bool UnwoundFormula::Builder::isNamed(ExprId root) const {
+  const Expr &node = program.exprs[root];
+  return options.isNamed && node.unit != None && options.isNamed(node.unit) && (node.op == Op::Call || !isEffect(node));
+}
+
+Term UnwoundFormula::Builder::define(ExprId root, Definition::Form form, Term outer, Time start, Term value) {
+  if (!isNamed(root))
     return value;
   Term name = fresh(value->sort());
-  definitions.push_back({name, value, unit, root, form, outer, occurrence, start});
+  definitions.push_back({name, value, program.exprs[root].unit, root, form, outer, occurrence, start});
   return name;
+}
+
+/// As in `i < 8 && !found`.
+bool UnwoundFormula::Builder::hasConstantConjunct(ExprId id) {
+  const Expr &node = program.exprs[id];
+  if (node.op == Op::And)
+    return hasConstantConjunct(node.operands[0]) || hasConstantConjunct(node.operands[1]);
+  return !hasEffects(id) &&
+         isConstant(Translator(*this, nullptr, 0, node.unit, slots.time, false).value(id, true), true);
 }
 
 //===----------------------------------------------------------------------===//
 // What happens in an expression
 //===----------------------------------------------------------------------===//
 
-Term UnwoundFormula::Builder::evaluate(ExprId root) {
-  Time start = time;
-  uint32_t outer = occurrence;
-  occurrence = happen(root);
-  Term value = define(root, Definition::Form::Value, nullptr, start);
-  occurrence = outer;
-  return value;
+Term UnwoundFormula::Builder::evaluate(ExprId root, bool isUsed) {
+  llvm::SaveAndRestore outer(occurrence, hasEffects(root) ? static_cast<uint32_t>(occurrences.size()) : 0U);
+  if (occurrence)
+    occurrences.emplace_back();
+  return operandValue(root, terms.boolean(true), isUsed);
 }
 
-uint32_t UnwoundFormula::Builder::happen(ExprId root) {
-  if (!hasEffects(root))
-    return 0;
-  uint32_t outer = occurrence;
-  occurrence = static_cast<uint32_t>(occurrences.size());
-  occurrences.emplace_back();
-  effects(root, terms.boolean(true), program.exprs[root].unit);
-  return std::exchange(occurrence, outer);
-}
-
-bool UnwoundFormula::Builder::isEffect(const Expr &node) const {
-  return node.op == Op::Call || node.op == Op::Assign || node.op == Op::Input ||
-         (options.checkBounds && node.op == Op::Element);
+/// A part of the expression at work whose value is needed now.
+Term UnwoundFormula::Builder::operandValue(ExprId root, Term guard, bool isUsed) {
+  Time start = slots.time;
+  Term reachedBefore = reached;
+  UnitId unit = program.exprs[root].unit;
+  effects(root, guard, unit);
+  Translator translator(*this, nullptr, occurrence, unit, start, hasFaults);
+  Term value = translator.value(root, true);
+  if (hasFaults)
+    fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
+  return isUsed ? define(root, Definition::Form::Value, nullptr, start, value) : value;
 }
 
 bool UnwoundFormula::Builder::hasEffects(ExprId id) {
   if (effectsKnown.size() < program.exprs.size())
     effectsKnown.resize(program.exprs.size(), 0);
-  if (effectsKnown[id] == 0)
-    effectsKnown[id] = findEffects(id) ? 2 : 1;
-  return effectsKnown[id] == 2;
-}
-
-bool UnwoundFormula::Builder::findEffects(ExprId id) {
   const Expr &node = program.exprs[id];
-  if (isEffect(node))
-    return true;
-  for (ExprId operand : node.operands)
-    if (program.exprs[operand].unit != node.unit || hasEffects(operand))
-      return true;
-  auto found = alternativesOf.find(id);
-  return found != alternativesOf.end() &&
-         llvm::any_of(found->second, [&](const auto &alternative) { return hasEffects(alternative.first); });
-}
-
-/// Results of assignments and inputs have their names from there, unless something else may stand there. In the place
-/// of a call a mutant may have a variable.
-bool UnwoundFormula::Builder::hasName(ExprId root) const {
-  Op op = program.exprs[root].op;
-  return (op != Op::Assign && op != Op::Input) || alternativesOf.count(root);
+  auto hasSome = [&](ExprId operand) { return program.exprs[operand].unit != node.unit || hasEffects(operand); };
+  if (effectsKnown[id] == 0)
+    effectsKnown[id] = isEffect(node) || llvm::any_of(node.operands, hasSome) ? 2 : 1;
+  return effectsKnown[id] == 2;
 }
 
 void UnwoundFormula::Builder::effects(ExprId id, Term guard, UnitId around) {
   const Expr &node = program.exprs[id];
-  bool isUnit = node.unit != around && hasName(id);
-  const Occurrence &known = occurrences[occurrence];
-  if (known.effects.count(id) || known.units.count(id) || (!isUnit && !hasEffects(id)))
+  bool isUnit = node.unit != around;
+  auto table = isUnit ? &Occurrence::units : &Occurrence::effects;
+  if ((occurrences[occurrence].*table).contains(id) || (!isUnit && !hasEffects(id)))
     return;
-  Time start = time;
-  effectsOfAlternatives(id, guard);
-  switch (node.op) {
-  case Op::Call:
-    call(id, guard);
-    break;
-  case Op::Assign:
-    assign(id, guard);
-    break;
-  case Op::Input: {
-    InputInstance instance{node.input, {freshInput(node.type)}, terms.andOf({now.reached, guard})};
-    occurrences[occurrence].effects.insert({id, {instance.names.front(), time}});
-    inputs.push_back(std::move(instance));
-    break;
-  }
-  case Op::Element:
-    if (options.checkBounds)
-      access(id, guard);
-    else
-      effectsOfOperands(id, guard);
-    break;
-  default:
-    effectsOfOperands(id, guard);
-    break;
-  }
+  Term reachedBefore = reached;
+  Effect effect{nullptr, 0};
   if (isUnit) {
-    Term value = define(id, Definition::Form::Value, nullptr, start);
-    occurrences[occurrence].units.insert({id, {value, time}});
+    effect.result = operandValue(id, guard);
+  } else if (node.op == Op::Call) {
+    effect = call(id, guard);
+  } else if (node.op == Op::Assign || node.op == Op::Store) {
+    effect.result = assign(id, guard);
+  } else if (node.op == Op::Primitive) {
+    effect.result = primitive(id, guard);
+  } else if (node.op == Op::Input) {
+    effect.result = freshInput(node.type);
+    inputs.push_back({node.input, {effect.result}, terms.andOf({reached, guard})});
+  } else {
+    return effectsOfOperands(id, guard);
   }
-}
-
-/// What happens only in a replacement happens if that is chosen; what happens only in the original, if none is.
-void UnwoundFormula::Builder::effectsOfAlternatives(ExprId id, Term &guard) {
-  auto found = alternativesOf.find(id);
-  if (found == alternativesOf.end())
-    return;
-  llvm::SmallVector<std::pair<ExprId, Term>, 1> alternatives = found->second;
-  UnitId unit = program.exprs[id].unit;
-  for (auto [replacement, choice] : alternatives)
-    sharedEffects(replacement, id, guard, unit);
-  Term original = guard;
-  for (auto [replacement, choice] : alternatives) {
-    effects(replacement, terms.andOf({guard, choice}), unit);
-    original = terms.andOf({original, terms.notOf(choice)});
-  }
-  guard = original;
-}
-
-void UnwoundFormula::Builder::sharedEffects(ExprId id, ExprId original, Term guard, UnitId around) {
-  if (isBelow(id, original))
-    return effects(id, guard, around);
-  const Expr &node = program.exprs[id];
-  for (ExprId operand : node.operands)
-    sharedEffects(operand, original, guard, node.unit);
-}
-
-bool UnwoundFormula::Builder::isBelow(ExprId id, ExprId root) const {
-  return llvm::any_of(program.exprs[root].operands,
-                      [&](ExprId operand) { return operand == id || isBelow(id, operand); });
+  effect.end = slots.time;
+  effect.survives = reached == reachedBefore ? nullptr : reached;
+  (occurrences[occurrence].*table).insert({id, effect});
 }
 
 void UnwoundFormula::Builder::effectsOfOperands(ExprId id, Term guard) {
   const Expr &node = program.exprs[id];
-  Time start = time;
+  Time start = slots.time;
   using Form = Definition::Form;
   auto operand = [&](unsigned i, std::optional<Form> form) {
     ExprId child = node.operands[i];
     if (program.exprs[child].unit == node.unit && !hasEffects(child))
       return;
-    effects(child, form ? define(id, *form, guard, start) : guard, node.unit);
+    if (!form)
+      return effects(child, guard, node.unit);
+    Term own = Translator(*this, nullptr, occurrence, node.unit, start, false).definition(id, *form, guard);
+    effects(child, define(id, *form, guard, start, own), node.unit);
   };
   switch (node.op) {
   case Op::And:
@@ -724,145 +856,122 @@ void UnwoundFormula::Builder::effectsOfOperands(ExprId id, Term guard) {
 // Calls
 //===----------------------------------------------------------------------===//
 
-void UnwoundFormula::Builder::bindArguments(const Expr &node, Time start) {
+UnwoundFormula::Builder::Effect UnwoundFormula::Builder::enter(const Expr &node, llvm::ArrayRef<Term> arguments) {
   const Function &callee = program.functions[node.callee];
-  llvm::SmallVector<Term, 4> values;
+  llvm::SaveAndRestore outerCall(lastCall, node.source.range.isValid() ? node.source.range : lastCall);
+  llvm::SaveAndRestore depth(depths[node.callee], depths[node.callee] + 1);
+  // Outside of a recursion the locals go back too, so that they cost nothing where paths meet.
+  std::vector<std::pair<size_t, Term>> aside;
+  for (VarId id = 0; id < program.variables.size(); ++id)
+    if (program.variables[id].function == node.callee)
+      for (size_t slot : {slotOf[id], slotOf[id] + 1})
+        aside.emplace_back(slot, slots.values[slot]);
+  for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments))
+    setVariable(parameter, argument);
+  Effect effect{scalars.constant(node.type, 0), 0};
+  if (callee.result)
+    setVariable(callee.resultVariable, scalars.constant(*callee.result, 0), false);
+  executeBody(callee);
+  if (callee.result)
+    effect.result = slots.values[slotOf[callee.resultVariable]];
+  if (callee.result && !node.isDiscarded)
+    effect.isMissing = terms.notOf(slots.values[slotOf[callee.resultVariable] + 1]);
+  for (auto [slot, value] : aside)
+    slots.set(slot, value);
+  return effect;
+}
+
+UnwoundFormula::Builder::Effect UnwoundFormula::Builder::call(ExprId id, Term guard) {
+  // Calls are unwound on the stack of this process.
+  constexpr size_t MostDepth = 1000;
+  const Expr &node = program.exprs[id];
+  llvm::SmallVector<Term, 4> arguments;
   for (ExprId argument : node.operands)
-    values.push_back(Translator(*this, nullptr, occurrence, node.unit, start).value(argument, false));
-  llvm::SmallVector<VarId, 2> arrays;
-  size_t nextArray = 0, nextScalar = 0;
-  for (VarId parameter : callee.parameters)
-    if (program.variables[parameter].isArray)
-      arrays.push_back(arrayOf(node.arrays[nextArray++], time));
-  nextArray = 0;
-  for (VarId parameter : callee.parameters)
-    if (program.variables[parameter].isArray)
-      bindings[parameter].push_back({++time, arrays[nextArray++]});
-    else
-      set(slotOf[parameter], values[nextScalar++]);
-}
-
-void UnwoundFormula::Builder::call(ExprId id, Term guard) {
-  const Expr node = program.exprs[id];
-  Time start = time;
-  effectsOfOperands(id, guard);
-  const Function &callee = program.functions[node.callee];
-  Term reachedBefore = now.reached;
-  Term reached = terms.andOf({now.reached, guard});
-  Term result = nullptr;
-  if (isConstant(reached, false)) {
-    result = callee.result ? scalars.constant(*callee.result, 0) : nullptr;
-  } else {
-    bool isGuarded = !isConstant(guard, true);
-    State before;
-    if (isGuarded)
-      before = now;
-    uint64_t endsBefore = ends;
-    now.reached = reached;
-    bindArguments(node, start);
-    if (callee.resultVariable != None)
-      set(slotOf[callee.resultVariable], scalars.constant(*callee.result, 0));
-    uint32_t mine = occurrence;
-    executeBody(callee);
-    occurrence = mine;
-    if (callee.result)
-      result = now.values[slotOf[callee.resultVariable]];
-    if (isGuarded) {
-      for (size_t slot = 0; slot < now.values.size(); ++slot)
-        set(slot, terms.ifThenElse(guard, now.values[slot], before.values[slot]));
-      now.reached = ends == endsBefore ? reachedBefore
-                                       : terms.orOf({now.reached, terms.andOf({reachedBefore, terms.notOf(guard)})});
-    }
-  }
-  if (result)
-    occurrences[occurrence].effects.insert({id, {result, time}});
+    arguments.push_back(operandValue(argument, guard));
+  Effect effect{scalars.constant(node.type, 0), 0};
+  if (isConstant(terms.andOf({reached, guard}), false))
+    return effect;
+  State before{isConstant(guard, true) ? std::vector<Term>() : slots.values, reached};
+  uint64_t endsBefore = ends;
+  reached = terms.andOf({reached, guard});
+  if (depths[node.callee] > options.bound)
+    cut(None, node.source.range);
+  else if (returns.size() > MostDepth)
+    limit = Budget::Limit::States;
+  else
+    effect = enter(node, arguments);
+  merge(terms.notOf(guard), before);
+  reached =
+      ends == endsBefore ? before.reached : terms.orOf({reached, terms.andOf({before.reached, terms.notOf(guard)})});
+  return effect;
 }
 
 //===----------------------------------------------------------------------===//
-// Assignments and arrays
+// Assignments and memory
 //===----------------------------------------------------------------------===//
 
-void UnwoundFormula::Builder::assign(ExprId id, Term guard) {
-  const Expr node = program.exprs[id];
-  bool isElement = node.operands.size() > 1;
-  Term index = nullptr;
-  ScalarType indexType;
-  Time start = time;
-  if (isElement) {
-    effects(node.operands[1], guard, node.unit);
-    index = define(node.operands[1], Definition::Form::Value, nullptr, start);
-    indexType = program.exprs[node.operands[1]].type;
-    if (options.checkBounds)
-      checkInside(id, node.variable, index, indexType, guard);
-  }
-  start = time;
-  effects(node.operands[0], guard, node.unit);
-  Term value = define(node.operands[0], Definition::Form::Value, nullptr, start);
-  Term result = value;
-  if (node.isPostfix)
-    result = isElement ? read(node.variable, index, indexType, time) : now.values[slotOf[node.variable]];
-  if (isElement) {
-    write(node.variable, index, indexType, value, guard);
-  } else {
+Term UnwoundFormula::Builder::assign(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  Term way = node.operands.size() > 1 ? operandValue(node.operands[1], guard) : nullptr;
+  Term value = operandValue(node.operands[0], guard);
+  if (node.op == Op::Assign && !program.variables[node.variable].isObject()) {
     size_t slot = slotOf[node.variable];
-    set(slot, terms.ifThenElse(guard, value, now.values[slot]));
+    Term before = slots.values[slot];
+    slots.set(slot, terms.ifThenElse(guard, value, before));
+    slots.set(slot + 1, terms.orOf({guard, slots.values[slot + 1]}));
+    return node.isPostfix ? before : value;
   }
-  occurrences[occurrence].effects.insert({id, {result, time}});
+  UnwoundMemory::Pointer pointer = memory.split(node.op == Op::Store ? way : slots.values[slotOf[node.variable]]);
+  if (way && node.op == Op::Assign)
+    pointer.cell = scalars.narrowed(way, program.exprs[node.operands[1]].type);
+  if (checksBounds)
+    fail(id, {reached, guard,
+              terms.notOf(memory.isValid(pointer, node.type, memory.number(1), options.checkUndefined, slots.time))});
+  Term result = node.isPostfix ? memory.read(pointer, node.type, slots.time).value : value;
+  memory.store(pointer, node.type, value, guard);
+  return result;
 }
 
-void UnwoundFormula::Builder::access(ExprId id, Term guard) {
-  const Expr node = program.exprs[id];
-  Time start = time;
-  effects(node.operands[0], guard, node.unit);
-  Term index = define(node.operands[0], Definition::Form::Value, nullptr, start);
-  ScalarType type = program.exprs[node.operands[0]].type;
-  checkInside(id, node.variable, index, type, guard);
-  occurrences[occurrence].effects.insert({id, {read(node.variable, index, type, time), time}});
-}
-
-void UnwoundFormula::Builder::checkInside(ExprId id, VarId array, Term index, ScalarType type, Term guard) {
-  uint64_t length = program.variables[arrayOf(array, time)].length;
-  Term outside = terms.notOf(scalars.isInside(index, type, length));
-  Term condition = terms.andOf({now.reached, guard, outside});
-  if (!isConstant(condition, false))
-    violations.push_back({None, id, condition});
-}
-
-template <typename Entry, typename Time> static const Entry &entryAt(const std::vector<Entry> &entries, Time time) {
-  if (entries.back().first <= time)
-    return entries.back();
-  auto next = llvm::upper_bound(entries, time, [](Time value, const Entry &entry) { return value < entry.first; });
-  return *std::prev(next);
-}
-
-Term UnwoundFormula::Builder::at(size_t slot, Time when) const {
-  return entryAt(history[slot], when).second;
-}
-
-VarId UnwoundFormula::Builder::arrayOf(VarId variable, Time when) const {
-  return program.variables[variable].isArrayParameter ? entryAt(bindings[variable], when).second : variable;
-}
-
-Term UnwoundFormula::Builder::read(VarId variable, Term index, ScalarType type, Time when) const {
-  VarId array = arrayOf(variable, when);
-  const Variable &info = program.variables[array];
-  Term outside = scalars.constant(info.type, 0);
-  if (std::optional<uint64_t> position = ScalarTerms::constantIndex(index, type, info.length))
-    return *position < info.length ? at(slotOf[array] + *position, when) : outside;
-  Term value = outside;
-  for (uint64_t i = info.length; i-- > 0;)
-    value = terms.ifThenElse(scalars.isElement(index, type, i), at(slotOf[array] + i, when), value);
-  return value;
-}
-
-void UnwoundFormula::Builder::write(VarId variable, Term index, ScalarType type, Term value, Term guard) {
-  VarId array = arrayOf(variable, time);
-  uint64_t length = program.variables[array].length;
-  std::optional<uint64_t> position = ScalarTerms::constantIndex(index, type, length);
-  for (uint64_t i = position.value_or(0); i < (position ? std::min(*position + 1, length) : length); ++i) {
-    size_t slot = slotOf[array] + i;
-    Term here = position ? guard : terms.andOf({guard, scalars.isElement(index, type, i)});
-    set(slot, terms.ifThenElse(here, value, now.values[slot]));
+Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  llvm::SmallVector<Term, 3> given;
+  for (ExprId operand : node.operands)
+    given.push_back(operandValue(operand, guard));
+  Term nothing = scalars.constant(node.type, 0);
+  switch (auto which = static_cast<Primitive>(node.constant)) {
+  case Primitive::Allocate: {
+    Term count = scalars.narrowed(given[0], ScalarType::wide());
+    hasFaults = true;
+    longestArray =
+        std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
+    Term pointer = memory.create(None, node.type.pointee, count, false);
+    return terms.ifThenElse(scalars.isBelow(count, memory.number(MostCells + 1)), pointer, nothing);
+  }
+  case Primitive::Free:
+    fail(id, {terms.boolean(options.checkUndefined), reached, guard,
+              terms.notOf(memory.free(memory.split(given[0]), guard))});
+    return nothing;
+  case Primitive::Extent:
+    return scalars.convert(memory.extent(memory.split(given[0]), slots.time), ScalarType::integer(), node.type);
+  case Primitive::Fill:
+  case Primitive::Copy: {
+    UnwoundMemory::Pointer to = memory.split(given[0]), from = which == Primitive::Copy ? memory.split(given[1]) : to;
+    Term count = scalars.narrowed(given[2], ScalarType::wide());
+    std::optional<ScalarType> type = scalarPointee(program, node);
+    Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
+                                memory.isValid(from, type, count, false, slots.time)});
+    if (checksBounds)
+      fail(id, {reached, guard, terms.notOf(isValid)});
+    else
+      guard = terms.andOf({guard, isValid});
+    if (which == Primitive::Copy)
+      memory.copy(to, from, count, guard);
+    else
+      memory.fill(to, given[1], count, guard);
+    return given[0];
+  }
+  default:
+    return nothing;
   }
 }
 

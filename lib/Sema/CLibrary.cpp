@@ -83,7 +83,7 @@ struct T *malloc(size_t n) { return __allocate(n / sizeof(struct T) * __cells())
 struct T *calloc(size_t n, size_t size) {
   if (n > 4294967295 || size > 4294967295) return 0;
   struct T *p = malloc(n * size);
-  return p ? __fill(p, (unsigned char)0, __extent(p)) : p;
+  return p ? __fill(p, 0, __extent(p)) : p;
 }
 struct T *realloc(struct T *old, size_t n) {
   if (old && !n) { __free(old); return 0; }
@@ -92,9 +92,9 @@ struct T *realloc(struct T *old, size_t n) {
   return p;
 }
 void free(struct T *p) { if (p) __free(p); }
-struct T *memset(struct T *p, unsigned char c, size_t n) {
+struct T *memset(struct T *p, int c, size_t n) {
   if (n % sizeof *p) __unsupported();
-  return __fill(p, c, n / sizeof *p * __cells());
+  return __fill(p, (c % 256 + 256) % 256, n / sizeof *p * __cells());
 }
 struct T *memcpy(struct T *to, struct T *from, size_t n) { return memmove(to, from, n); }
 struct T *memmove(struct T *to, struct T *from, size_t n) {

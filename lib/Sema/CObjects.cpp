@@ -588,8 +588,8 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
   if (!isWhole) {
     ScalarType pointer = ScalarType::pointer(all.type);
     steps.push_back(primitive(Primitive::Fill, pointer,
-                              {implicit(address(all, pointer, &nowhere)), number(0, {8, false}, &nowhere, true),
-                               size(all.type, &ObjectType::cells)},
+                              {implicit(address(all, pointer, &nowhere)),
+                               number(0, ScalarType::integer(), &nowhere, true), size(all.type, &ObjectType::cells)},
                               &nowhere));
   }
   for (const InitialPart &one : parts) {

@@ -57,6 +57,7 @@ struct Outcome {
   ExprId expr = None;
   /// What is undefined, as in "division by 0", and with which values, as in "7 / 0".
   std::string what, detail;
+  uint64_t steps = 0;
   bool isUndefined() const { return kind == Kind::OutOfBounds || kind == Kind::Undefined; }
   bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
 };
