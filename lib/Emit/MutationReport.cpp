@@ -123,6 +123,41 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   return report;
 }
 
+MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
+                        ArrayRef<seq::SourceFile> files, const Budget &budget) {
+  MutationReport report;
+  report.files = files;
+  report.system = program.functions[program.entry].name;
+  report.statistics = result.statistics;
+  report.tests = result.tests;
+  report.failingTests = result.failing;
+  for (const seq::TestRepairResult::Repair &repair : result.repairs) {
+    MutationReport::Repair &shown = report.repairs.emplace_back();
+    shown.size = repair.lines.size();
+    shown.sameRuns = shown.runs = result.tests - result.failing;
+    shown.source = repair.texts.front();
+    for (auto [file, text] : zip(files, repair.texts))
+      shown.diff += unifiedDiff(file.text, text, file.name);
+    for (auto [file, line] : repair.lines)
+      addPlace(shown.places, files[file].name, line);
+  }
+  if (result.failing)
+    report.notes.push_back(
+        formatv("the program fails {0} of {1}; {2}", result.failing, count(result.tests, "test"), result.failure));
+  bool isLate = result.limit != Budget::Limit::None;
+  report.isComplete = !result.failing && !isLate;
+  if (report.isComplete || !result.repairs.empty())
+    report.verdict = Verdict::Holds;
+  else if (!isLate && result.failing > result.unfinished)
+    report.verdict = Verdict::Violated;
+  report.summary = report.isComplete ? "the program passes " + count(result.tests, "test") + ": nothing to repair"
+                   : result.repairs.empty() ? "no repair found"
+                                            : "; there may be others";
+  if (isLate)
+    report.summary += "; " + budget.describe(result.limit);
+  return report;
+}
+
 Expected<MutationReport> reportMutations(StringRef text, StringRef file, const RepairQuestion &question,
                                          const RepairSettings &settings, const seq::MutationRepairOptions &options,
                                          const Budget &budget) {
@@ -196,16 +231,21 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
 }
 
 /// `repair 1: 2 changes, 68 of 68 passing runs as before`
-static void writeTitle(size_t number, const MutationReport::Repair &repair, raw_ostream &os) {
-  os << "repair " << number << ": " << count(repair.size, "change") << ", " << repair.sameRuns << " of "
-     << count(repair.runs, "passing run") << " as before" << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
+static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
+  const MutationReport::Repair &repair = report.repairs[number - 1];
+  os << "repair " << number << ": " << count(repair.size, "change") << ", ";
+  if (report.tests)
+    os << "passes all tests\n";
+  else
+    os << repair.sameRuns << " of " << count(repair.runs, "passing run") << " as before"
+       << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
   for (const std::string &cost : repair.costs)
     os << "  but: " << cost << '\n';
 }
 
 static void writeStatistics(const MutationReport &report, raw_ostream &os) {
   const seq::MutationStatistics &statistics = report.statistics;
-  if (report.isComponent()) {
+  if (report.isComponent() || report.tests) {
     os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
                   statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
     return;
@@ -220,7 +260,7 @@ static void writeStatistics(const MutationReport &report, raw_ostream &os) {
 void writeText(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
   writeHeading(report, options.quiet, os);
   for (auto [i, repair] : enumerate(report.repairs)) {
-    writeTitle(i + 1, repair, os);
+    writeTitle(i + 1, report, os);
     os << repair.diff;
   }
   if (!options.quiet || report.repairs.empty())
@@ -233,7 +273,7 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
   const std::vector<MutationReport::Repair> &repairs = report.repairs;
   writeHeading(report, options.quiet, os);
   if (!options.quiet && !repairs.empty())
-    writeTitle(1, repairs.front(), os);
+    writeTitle(1, report, os);
   if (!options.quiet || repairs.empty())
     os << summary(report, /*isFirst=*/true) << '\n';
   if (options.verbose)
@@ -264,6 +304,10 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
   if (report.isVacuous)
     json.attribute("vacuous", true);
   json.attribute("reason", summary(report));
+  if (report.tests) {
+    json.attribute("tests", static_cast<int64_t>(report.tests));
+    json.attribute("failing_tests", static_cast<int64_t>(report.failingTests));
+  }
   if (!report.notes.empty())
     writeStrings(json, "remarks", report.notes);
   if (!report.references.empty())

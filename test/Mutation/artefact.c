@@ -1,9 +1,10 @@
-// A repair that only goes on until the bound says so, and comes after those that do not.
-// RUN: tenon repair %s --no-mutate main --level 1 --max-size 1 | FileCheck %s
-// CHECK: repair 1: 1 change, {{.*}} as before{{$}}
+// With `i--` no assertion is reached any more. That is no repair, also where the program itself passes the bound.
+// RUN: tenon repair %s --no-mutate main --level 1 --max-size 1 -DMOST=3 | FileCheck %s
+// RUN: tenon repair %s --no-mutate main --level 1 --max-size 1 -DMOST=99 | FileCheck --check-prefixes=CHECK,LONG %s
+// LONG: the loop at {{.*}} can go on
 // CHECK: +  for (i = 0; i < n; i++)
-// CHECK: repair 2: 1 change, {{.*}} as before; the loop at {{.*}}artefact.c:11:3 can go on
-// CHECK: +  for (i = 0; i <= n; i--)
+// CHECK: {{^}}1 repair
+// LONG-SAME: 1 candidate would fail or not end beyond the bound
 int nondet_int();
 int count(int n) {
   int i;
@@ -14,6 +15,6 @@ int count(int n) {
 }
 int main() {
   int n = nondet_int();
-  assume(n == 3);
-  assert(count(n) == 3);
+  assume(n >= 0 && n <= MOST);
+  assert(count(n) == n);
 }

@@ -110,6 +110,9 @@ ExitCode runRepairProgram(Session &session) {
   const Options &options = session.options();
   seq::ReadingOptions reading{options.definitions, options.unwind, options.checkBounds, options.checkUndefined,
                               options.headerFolders};
+  // Programs that are written for judges read a file instead of the standard input without it.
+  if (options.tests)
+    reading.macros.try_emplace("ONLINE_JUDGE", "1");
   CFrontend frontend(reading.macros, reading.folders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
@@ -124,6 +127,13 @@ ExitCode runRepairProgram(Session &session) {
     return seq::writeRepair(program, mutations, repair, files, reading, session.budget());
   };
   session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "mutation");
+  if (options.tests) {
+    Expected<std::vector<seq::ProgramTest>> tests = seq::readTests(*options.tests);
+    if (!tests)
+      return session.fail(tests.takeError());
+    seq::TestRepairResult result = seq::repairByTests(frontend, *tests, reading, search, session.budget());
+    return writeMutations(session, reportOf(program, result, files, session.budget()));
+  }
   seq::MutationRepairResult result = seq::repairByMutation(program, search, session.budget());
   MutationReport report = reportOf(program, result, files, search, session.budget());
   return writeMutations(session, report);

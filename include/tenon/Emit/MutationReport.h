@@ -6,6 +6,7 @@
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/MutationText.h"
 #include "tenon/Repair/RepairGoals.h"
+#include "tenon/Repair/TestRepair.h"
 
 namespace tenon {
 
@@ -30,6 +31,7 @@ struct MutationReport {
   std::vector<std::string> notes;     ///< They stand in front of the repairs.
   std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
+  size_t tests = 0, failingTests = 0; ///< Where tests are the specification.
   size_t finishedSize = 0;
   seq::MutationStatistics statistics;
   std::string system;
@@ -43,6 +45,8 @@ struct MutationReport {
 MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
                         llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
                         const Budget &budget);
+MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
+                        llvm::ArrayRef<seq::SourceFile> files, const Budget &budget);
 /// What searchMutations finds in a model. It refers to the text.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
                                                const RepairQuestion &question, const RepairSettings &settings,
