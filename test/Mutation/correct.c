@@ -1,5 +1,5 @@
 // Nothing to repair.
-// RUN: tenon repair %s --level 1 | FileCheck %s
+// RUN: tenon repair %s --undefined=ignore --level 1 | FileCheck %s
 // CHECK: no assertion fails: nothing to repair
 int main() {
   int x = nondet_int();

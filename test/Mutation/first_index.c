@@ -1,5 +1,5 @@
 // A loop that starts at 1.
-// RUN: tenon repair %s --no-mutate main --level 2 --unwind 3 --max-size 1 | FileCheck %s
+// RUN: tenon repair %s --undefined=ignore --no-mutate main --level 2 --unwind 3 --max-size 1 | FileCheck %s
 // CHECK-DAG: -  for (int i = 1; i < 3; i++)
 // CHECK-DAG: +  for (int i = 0; i < 3; i++)
 int count_zeros(int a[]) {

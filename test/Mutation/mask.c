@@ -1,5 +1,5 @@
 // Operators on bits: | for &.
-// RUN: tenon repair %s --no-mutate main --level 1 | FileCheck %s
+// RUN: tenon repair %s --undefined=ignore --no-mutate main --level 1 | FileCheck %s
 // CHECK: +int low_bits(int x) { return x & 15; }
 // CHECK: 1 repair; there are no others of any size
 int low_bits(int x) { return x | 15; }

@@ -1,5 +1,5 @@
 // An array, a loop, and the wrong operator; the bound reaches the array's end.
-// RUN: tenon repair %s --no-mutate main --level 1 --unwind 3 --max-size 1 | FileCheck %s
+// RUN: tenon repair %s --undefined=ignore --no-mutate main --level 1 --unwind 3 --max-size 1 | FileCheck %s
 // CHECK: repair 1: 1 change
 // CHECK: -    s = s - a[i];
 // CHECK-NEXT: +    s = s + a[i];

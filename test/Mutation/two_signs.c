@@ -1,5 +1,5 @@
 // Two faults, each in a line of its own: neither change alone is a repair.
-// RUN: tenon repair %s --no-mutate main --level 1 | FileCheck %s
+// RUN: tenon repair %s --undefined=ignore --no-mutate main --level 1 | FileCheck %s
 // CHECK: repair 1: 2 changes
 // CHECK: -    d = x + y;
 // CHECK-NEXT: +    d = x - y;

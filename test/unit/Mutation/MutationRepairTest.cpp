@@ -227,13 +227,20 @@ private:
 class BruteForce {
 public:
   BruteForce(const Program &sequential, llvm::ArrayRef<Mutation> all, unsigned runBound)
-      : program(sequential), mutations(all), bound(runBound), interpreter(sequential) {}
+      : program(sequential), mutations(all), options{runBound}, interpreter(sequential) {
+    for (auto [loop, rounds] : constantRounds(program, runBound - 1, Budget()))
+      options.rounds[loop] = rounds + 1;
+    for (int x = -1; x < 4; ++x)
+      for (int y = -1; y < 4; ++y)
+        mustEnd &= interpreter.run({{Number(x)}, {Number(y)}}, options).kind != Outcome::Kind::BoundReached;
+  }
 
   bool isCorrect(const Patch &patch, llvm::ArrayRef<Number> constants = {}) {
     Substitution substitution = substitutionOf(mutations, patch);
     for (int x = -1; x < 4; ++x)
       for (int y = -1; y < 4; ++y)
-        if (interpreter.run({{Number(x)}, {Number(y)}}, {bound}, substitution, constants).isError())
+        if (Outcome outcome = interpreter.run({{Number(x)}, {Number(y)}}, options, substitution, constants);
+            outcome.isError() || (mustEnd && outcome.kind == Outcome::Kind::BoundReached))
           return false;
     return true;
   }
@@ -265,7 +272,8 @@ public:
 private:
   const Program &program;
   llvm::ArrayRef<Mutation> mutations;
-  unsigned bound;
+  RunOptions options;
+  bool mustEnd = true;
   Interpreter interpreter;
 };
 
@@ -294,6 +302,10 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
     ASSERT_EQ(result.statistics.undecided, 0U) << "seed " << seed;
     ASSERT_NE(result.verdict, MutationRepairResult::Verdict::Unknown) << "seed " << seed;
     std::set<Patch> expected = BruteForce(program, result.mutations, options.bound).minimalRepairs(options.maxSize);
+    // What is right only up to the bound is counted instead of listed.
+    ASSERT_EQ(std::erase_if(expected, [found = patchesOf(result)](const Patch &patch) { return !found.count(patch); }),
+              result.statistics.artefacts)
+        << "seed " << seed;
     ASSERT_EQ(patchesOf(result), expected) << "seed " << seed;
     repaired += !expected.empty();
     // Without localization there are many more candidates.
@@ -324,7 +336,7 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneAtLevel3) {
     options.bound = 3;
     Program program = fault.program;
     MutationRepairResult result = repairByMutation(program, options, Budget());
-    if (result.verdict == MutationRepairResult::Verdict::Correct)
+    if (result.verdict == MutationRepairResult::Verdict::Correct || result.statistics.artefacts)
       continue;
     ++programs;
     ASSERT_EQ(result.statistics.undecided, 0U) << "seed " << seed;
