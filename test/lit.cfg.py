@@ -47,3 +47,5 @@ if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, 
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))
 if shutil.which("dot"):
     config.available_features.add("graphviz")
+if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
+    config.available_features.add("c-sanitizers")
