@@ -1,7 +1,7 @@
 // Outside of an array there is 0, and nothing is written; --check-bounds reports it.
-// RUN: tenon check %s | FileCheck --check-prefix=HOLDS %s
+// RUN: tenon check %s --undefined=ignore | FileCheck --check-prefix=HOLDS %s
 // HOLDS: main safety holds
-// RUN: %expect_exit 1 tenon check %s --check-bounds | FileCheck %s
+// RUN: %expect_exit 1 tenon check %s --undefined=ignore --check-bounds | FileCheck %s
 // CHECK: main safety violated access outside of the array at bounds.c:[[@LINE+11]]:5
 // CHECK: inputs i = 3
 // CHECK: bounds.c:{{[0-9]+}} a[i] = 7

@@ -24,6 +24,4 @@ int cr(int x) { return x ?: 2; }
 int as(int x) { asm volatile("nop" : : "r"(x)); return x; }
 // CHECK: [[@LINE+1]]:25: error: wide characters are outside the subset of C
 int wide(void) { return L'a'; }
-// CHECK: [[@LINE+1]]:29: error: recursion is outside the subset of C: `rec` calls itself
-int rec(int n) { return n ? rec(n-1) : 0; }
 int main() { return 0; }

@@ -1,7 +1,7 @@
 """Compares `tenon check` with compiled programs, on random programs of the whole subset of C.
 
 A program has two inputs with three values each, and gives a sum of all that it has computed. It runs on each pair under
-Clang's checks of undefined behavior, GCC's address sanitizer and Valgrind. Tenon must prove the sums for the pairs on
+Clang's checks of undefined behavior, the address sanitizer and Valgrind. Tenon must prove the sums for the pairs on
 which nothing fails, and find a violation for one of the others. TENON_RUNS is the number of programs.
 Usage: compare-compiled.py FOLDER [FIRST-SEED]
 """
@@ -50,8 +50,8 @@ int main(void) {
 }
 """
 
-# <E> is an expression, <P> a place, <I> an index, <S> a statement, and @ a new name. Valgrind sees a missing value only
-# in a condition, and a constant operand would let the compilers fold an undefined operation away.
+# <E> is an expression, <P> a place, <I> an index, <S> a statement, <A> one with arithmetic, and @ a new name.
+# A value that may be missing stands in a condition, because Valgrind sees it only there.
 RULES = {
     "I": ["a", "b", "0", "1", "2", "2 - a", "a", "b", "(<P> & 1)", "(a + b) % 3", "(a + b) * 3 / 4"],
     "P": ["x", "y", "u", "l", "c", "x", "y", "v[<I>]", "m[a & 1][<I>]", "*p", "s.key", "q->key", "q->row[<I>]", "h[<I>]",
@@ -74,6 +74,7 @@ RULES = {
           "for (int *@ = v; @ < v + <I>; @++) sum += @ - v + *@;", "memmove(v + 1, v, b * sizeof *v);",
           "memset(m[1], -1, a * sizeof(int));", "qsort(v, 3, sizeof *v, order);", "strcpy(text, names[<I>]);",
           'sum += snprintf(text, 4, "%<F>", a * 9 - b);', 'sum += sscanf(names[<I>], "%d %c", &y, &c);'],
+    "A": ["  sum += <E> <O> <E>;\n", "  <P> <O>= (<P> <O> <K>);\n"],
     "F": ["d", "03d", "-2d|", "x", "+.2d"],
 }
 
@@ -89,7 +90,7 @@ def program(seed):
                 text = text.replace(f"<{part}>", expand(part, depth + 1), 1)
         return text
 
-    return START % seed + "".join(f"  {expand('S', 0)}\n" for _ in range(4)) + END
+    return START % seed + "".join(f"  {expand('S', 0)}\n" for _ in range(3)) + expand("A", 1) + END
 
 
 def sums_of(seeds):
@@ -98,7 +99,7 @@ def sums_of(seeds):
         file.write(COMMON + "".join(map(program, seeds)))
         file.write("unsigned (*all[])(int, int) = {%s};" % ", ".join(f"run{seed}" for seed in seeds) + DRIVER)
     subprocess.run("clang -w -fsanitize=undefined -fsanitize-trap=undefined all.c -o undefined".split(), check=True)
-    # Clang has no library for this sanitizer everywhere, and GCC drops reads whose value it does not need.
+    # Clang is often installed without the library of this sanitizer, and GCC drops needless reads.
     subprocess.run("clang -w -fsanitize=address -c all.c".split(), check=True)
     subprocess.run("gcc -fsanitize=address all.o -o address".split(), check=True)
     sums = [(n, pair) for n in range(len(seeds)) for pair in range(9)]

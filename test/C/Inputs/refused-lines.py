@@ -2,26 +2,24 @@
 import sys
 
 CONSTRUCTS = [
-    "struct s{n} {{ int x; }};",
-    "int f{n}(int x) {{ switch (x) {{ case 1: break; }} return 0; }}",
-    "int f{n}(int x) {{ if (x) goto out; out: return 0; }}",
+    "struct s{n} {{ float x; }};",
+    "int f{n}(int x) {{ switch (x) {{ case 1 ... 3: break; }} return 0; }}",
+    "int f{n}(int x) {{ back: if (x) goto back; return 0; }}",
     "double d{n};",
-    "int *p{n};",
-    "int m{n}[2][2];",
-    "int f{n}(int x) {{ return x ? f{n}(x - 1) : 0; }}",
-    "int f{n}(int x) {{ while (x) printf(\"%d\", x); return 0; }}",
+    "int *p{n} = 4;",
+    "int f{n}(int x) {{ return rand(); }}",
+    "int f{n}(int x) {{ while (x) printf(\"%f\", x); return 0; }}",
     "int f{n}(int x) {{ x = 1.5; return x; }}",
-    "int f{n}(int x) {{ for (;;) {{ free(0); }} }}",
+    "int f{n}(int x) {{ for (;;) {{ malloc(1); }} }}",
     "union u{n} {{ int i; char c; }};",
     "int f{n}(int x, ...) {{ return x; }}",
     "int (*f{n})(int);",
-    "int t{n}[4] = {{ [2] = 5, 1 }};",
-    "int f{n}(a) int a; {{ return (struct s){{ 1 }}.x; }}",
+    "int t{n}[4][2] = {{ [2][0] = 5, 1 }};",
+    "int f{n}(a) int a; {{ return (union s){{ 1 }}.x; }}",
     "int f{n}(int x) {{ return ({{ x; }}); }}",
     "int f{n}(int x) {{ struct {{ unsigned a : 3; }} b; return 0; }}",
-    "int f{n}(int x) {{ return sizeof(struct s{n}); }}",
-    "int f{n}(int x) {{ return *(&x + 1); }}",
-    "#define M{n}(a, b) ((a) + (b))",
+    "int f{n}(int x) {{ return sizeof(union s{n}); }}",
+    "int f{n}(int x) {{ return *(char *)&x; }}",
 ]
 
 lines = [CONSTRUCTS[n % len(CONSTRUCTS)].format(n=n) for n in range(500)]

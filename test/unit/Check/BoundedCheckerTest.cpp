@@ -34,6 +34,7 @@ void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
   ASSERT_TRUE(program) << text;
   BoundedOptions options;
   options.bound = 1 + seed % 4;
+  options.checkUndefined = false;
   Budget budget;
   CheckResult result = checkBounded(*program, frontend.sourceManager(), options, budget);
   Interpreter interpreter(*program);
@@ -49,7 +50,7 @@ void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
     }
     if (result.verdict == Verdict::Holds) {
       ASSERT_FALSE(whole.isError()) << text << "seed " << seed;
-      ASSERT_NE(within.kind, Outcome::Kind::BoundReached) << text << "seed " << seed;
+      ASSERT_NE(whole.kind, Outcome::Kind::StepsExhausted) << text << "seed " << seed;
     }
   }
   verdicts.holds += result.verdict == Verdict::Holds;

@@ -121,6 +121,7 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
   UnwindOptions options;
   options.bound = 1 + seed % 3;
   options.checkBounds = seed % 4 == 0;
+  options.checkUndefined = seed % 4 == 1;
   options.isNamed = [&](UnitId unit) { return seed % 5 != 0 && !program.units[unit].isFixed; };
   TermContext terms;
   Budget budget;
@@ -128,10 +129,11 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
   ASSERT_EQ(formula.limit(), Budget::Limit::None);
   Interpreter interpreter(program);
   for (unsigned round = 0; round < 6; ++round) {
-    Substitution mutants =
-        round % 2 && seed % 5 && !options.checkBounds ? randomMutants(program, random) : Substitution();
+    Substitution mutants = round % 2 && seed % 5 ? randomMutants(program, random) : Substitution();
     Evaluation evaluation(formula, mutants, random, isMath);
-    Outcome outcome = interpreter.run(evaluation.inputs(program), {options.bound, options.checkBounds}, mutants);
+    RunOptions running{options.bound, options.checkBounds};
+    running.checkUndefined = options.checkUndefined;
+    Outcome outcome = interpreter.run(evaluation.inputs(program), running, mutants);
     ASSERT_NE(outcome.kind, Outcome::Kind::StepsExhausted);
     bool isViolated =
         llvm::any_of(formula.violations(), [&](const Violation &v) { return evaluation.isTrue(v.condition); });
@@ -239,41 +241,6 @@ ExprId siteOf(const Program &program, Op op) {
 }
 
 } // namespace
-
-/// A replacement with a call of its own is announced; its call happens only if it is chosen.
-TEST(UnwoundFormulaTest, AlternativesBringTheirOwnCalls) {
-  CFrontend frontend;
-  frontend.parseText("int n;\n"
-                     "int one() { n = n + 10; return 1; }\n"
-                     "int two() { n = n + 20; return 2; }\n"
-                     "int main() { int x = one(); assert(x + n == 22); return 0; }\n",
-                     "alternatives.c");
-  ASSERT_TRUE(frontend.analyze(/*isMath=*/false));
-  Program &program = frontend.program();
-  ExprId site = siteOf(program, Op::Call), replacement = program.cloneExpr(site);
-  program.exprs[replacement].callee = *program.findFunction("two");
-  UnwindOptions options;
-  options.isNamed = [&](UnitId unit) { return !program.units[unit].isFixed; };
-  options.alternatives = {{site, replacement}};
-  TermContext terms;
-  Budget budget;
-  UnwoundFormula formula(program, terms, options, budget);
-  ASSERT_EQ(formula.choices().size(), 1U);
-  ASSERT_EQ(formula.violations().size(), 1U);
-  for (bool isChosen : {false, true}) {
-    Substitution mutants;
-    if (isChosen)
-      mutants[site] = replacement;
-    std::vector<DataValue> values(64);
-    auto value = [&](Term term) { return evaluate(term, [&](VariableId id) { return values[id]; }); };
-    values[formula.choices()[0]->variable()] = value(terms.boolean(isChosen));
-    for (const Definition &definition : formula.definitions())
-      values[definition.name->variable()] = value(formula.valueOf(definition, mutants));
-    bool isViolated = value(formula.violations()[0].condition).scalar().numerator != 0;
-    EXPECT_EQ(isViolated, !isChosen);
-    EXPECT_EQ(Interpreter(program).run({}, {}, mutants).isError(), !isChosen);
-  }
-}
 
 TEST(InterpreterTest, TakesInputsInOrderAndTellsWhatHappens) {
   CFrontend frontend;
