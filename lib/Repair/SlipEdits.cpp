@@ -105,6 +105,7 @@ private:
 
   const MutationOptions &options;
   std::vector<SourceFile> files;
+  Regex identifier{"[A-Za-z_0-9]+"};
   Regex conversion{R"(%[-+ 0-9.*]*(I64|l*|h*)[a-zA-Z])"}, phrase{R"(%[-+ 0-9.*]*(I64|l*|h*)[a-zA-Z]|\\.|[^%\]+)"};
 
   // The first of two passes only collects what edits are made of.
@@ -458,7 +459,9 @@ void SlipEditor::neighbors(const Statement *first, const Statement *second) {
     add(Common, front(b), "else ");
   for (const Statement *body = first; (body = body->second ? body->second : body->first);) {
     StringRef last = text((body->items.empty() ? body : body->items.back())->range);
-    if (body->items.empty())
+    if (body->items.empty() && withBlanks(last) != last)
+      add(Common, {{front(withBlanks(last)), " {"}, {back(b), lineBreak(a) + "}"}});
+    else if (body->items.empty())
       add(Common, {{front(last), "{ "}, {back(b), " }"}});
     else
       add(Occasional, {{back(last), lineBreak(last) + b.str()}, {withBlanks(b), ""}});
@@ -787,6 +790,18 @@ void SlipEditor::condition(const Node *node) {
   for (const std::string &other : newConditions())
     combine(Invented, other);
   SetVector<StringRef> scalars = names(false);
+  // One of several symmetric cases may be missing.
+  if (isComparison(node))
+    for (StringRef a : matches(identifier, place))
+      for (StringRef b : scalars) {
+        std::vector<SourceEdit> exchanged;
+        for (StringRef word : matches(identifier, place))
+          if (word == a || word == b)
+            exchanged.push_back(
+                {static_cast<size_t>(word.data() - place.data()), word.size(), (word == a ? b : a).str()});
+        if (scalars.contains(a) && a != b)
+          combine(Invented, applyEdits(place, exchanged));
+      }
   for (auto [i, a] : enumerate(scalars))
     for (StringRef b : scalars.getArrayRef().take_front(i))
       for (const char *op : {" == ", " != ", " < ", " > ", " <= ", " >= "})

@@ -74,6 +74,7 @@ private:
   static constexpr uint64_t FewSteps = 20'000, MostSteps = 200'000'000, Patience = 50;
   /// So many versions get another edit, and so many repairs are shown unless a number is asked for.
   static constexpr size_t Promising = 6, Shown = 5;
+  static constexpr size_t Compared = 50; ///< Weak tests allow any number of repairs.
 
   bool isLate() { return (result.limit = budget.exceeded()) != Budget::Limit::None; }
   std::unique_ptr<CFrontend> read(const Version &version) const {
@@ -83,7 +84,7 @@ private:
     return {NoBound, reading.checkBounds, steps, reading.checkUndefined, LoopRounds(), input, std::move(output)};
   }
   Trial attempt(Interpreter &interpreter, size_t test, uint64_t steps, RunObserver *observer = nullptr) const;
-  std::optional<std::string> outputOf(Interpreter &interpreter, StringRef input) const;
+  std::optional<std::string> outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const;
   Baseline survey(const Program &program);
   void describe(const Baseline &baseline);
   static Version edited(Version version, const SlipEdit &edit);
@@ -163,13 +164,14 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
   return baseline;
 }
 
-/// Nothing if the run does not end well soon.
-std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, StringRef input) const {
+/// Nothing if the run does not end well within half of the steps, from which it takes its own.
+std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const {
   std::string output;
-  Outcome outcome = interpreter.run({}, runOptions(input, Patience * FewSteps, [&](char c) {
+  Outcome outcome = interpreter.run({}, runOptions(input, steps / 2, [&](char c) {
                                       output += c;
                                       return true;
                                     }));
+  steps -= std::min(steps, outcome.steps);
   return outcome.kind == Outcome::Kind::Finished ? std::optional(output) : std::nullopt;
 }
 
@@ -183,11 +185,14 @@ void TestSearch::describe(const Baseline &baseline) {
   raw_string_ostream os(result.failure);
   os << test.name << ": ";
   Interpreter interpreter(original.program());
+  uint64_t steps = Patience * FewSteps + baseline.steps[baseline.order.front()];
   if (trial.isUnfinished()) {
     os << "the program does not end, or takes too long";
   } else if (trial.outcome.isError() && trial.outcome.kind != Outcome::Kind::WrongOutput) {
     os << describeError(original.program(), original.sourceManager(), trial.outcome);
-  } else if (std::optional<std::string> output = outputOf(interpreter, test.input)) {
+    if (trial.outcome.isUndefined() && !reading.checkBounds)
+      os << " (--undefined=ignore allows it)";
+  } else if (std::optional<std::string> output = outputOf(interpreter, test.input, steps)) {
     constexpr size_t Width = 60;
     auto got = StringRef(*output).split('\n'), wanted = StringRef(test.output).split('\n');
     unsigned line = 1;
@@ -254,8 +259,9 @@ void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline 
   result.statistics.mutations += edits.size();
   // Edits that are much rarer than a known repair would not be among the first.
   auto isOver = [&](unsigned rarity) {
-    return isLate() || (!repairs.empty() && (options.maxRepairs == 1 ||
-                                             (options.maxRepairs <= Shown && rarity > repairs.front().rarity + 2)));
+    return isLate() || repairs.size() >= std::max(Compared, options.maxRepairs) ||
+           (!repairs.empty() &&
+            (options.maxRepairs == 1 || (options.maxRepairs <= Shown && rarity > repairs.front().rarity + 2)));
   };
   std::vector<Version> unfinished;
   for (const SlipEdit &edit : edits) {
@@ -269,9 +275,10 @@ void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline 
       unfinished.push_back(std::move(version));
   }
   // A program that fails early tells nothing of how long the right one takes.
+  bool isUnmeasured = baseline.failing.size() == tests.size();
   for (const Version &version : unfinished)
     if (base.lines.empty() && repairs.empty() && !isLate())
-      examine(version, baseline, Patience);
+      examine(version, baseline, isUnmeasured && version.rarity == SlipEdit::Typical ? Patience * Patience : Patience);
 }
 
 /// Adds the versions that get further than the base, one for each way to behave in the tests.
@@ -288,7 +295,7 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
     record(before, baseline.trials[test]);
   std::set<Conduct> known{before};
   for (const SlipEdit &edit : edits) {
-    if (edit.rarity > SlipEdit::Occasional || isLate())
+    if (isLate())
       break;
     Version version = edited(base, edit);
     std::unique_ptr<CFrontend> frontend = isNew(version, measured) ? read(version) : nullptr;
@@ -346,8 +353,9 @@ void TestSearch::rank() {
   auto outputsOf = [&](const Program &program) {
     Interpreter interpreter(program);
     Outputs outputs;
+    uint64_t steps = MostSteps / Compared;
     for (const std::string &input : inputs)
-      outputs.push_back(isLate() ? std::nullopt : outputOf(interpreter, input));
+      outputs.push_back(isLate() ? std::nullopt : outputOf(interpreter, input, steps));
     return outputs;
   };
   Outputs before = outputsOf(original.program());
@@ -386,9 +394,12 @@ TestRepairResult TestSearch::run() {
       erase_if(edits, [&](const SlipEdit &edit) {
         return size > 1 && (edit.rarity > SlipEdit::Occasional || base.rarity + edit.rarity > SlipEdit::SpecialCase);
       });
-      search(base, edits, baseline);
+      auto likely =
+          ArrayRef(edits).take_while([](const SlipEdit &edit) { return edit.rarity <= SlipEdit::Occasional; });
+      search(base, likely, baseline);
+      search(base, ArrayRef(edits).drop_front(likely.size()), baseline);
       if (repairs.empty() && size != options.maxSize)
-        keepPromising(base, edits, baseline, bases);
+        keepPromising(base, likely, baseline, bases);
     }
   rank();
   result.statistics.seconds = seconds();
