@@ -45,3 +45,5 @@ if shutil.which("chromium") and shutil.which("node"):
 if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, "tools/vscode/node_modules")):
     config.available_features.add("vscode-packages")
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))
+if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
+    config.available_features.add("c-sanitizers")
