@@ -1,4 +1,15 @@
 //===- CircularAssumptions.cpp - Circular rules ---------------------------===//
+//
+// The rule is sound for all alphabets that include the property's: a shortest word of the system that leaves some g_i
+// is in all assumptions without its last letter, so premise i puts it into g_i after all. It is complete because the
+// sides' own languages satisfy their premises.
+//
+// The n-way rule therefore tries these languages first. A word that refutes the last premise is a violation if the
+// sides' runs agree, and otherwise shows which letters to add. The product of the languages doubles with each stage of
+// a pipeline, so a chain is kept in reserve: from the leaves towards the property, each assumption is what a side shows
+// to the later ones while the earlier ones keep to theirs.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/AssumeGuarantee/CircularAssumptions.h"
 

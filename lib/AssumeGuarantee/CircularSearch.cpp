@@ -1,4 +1,13 @@
 //===- CircularSearch.cpp - Assumptions over fixed letters ----------------===//
+//
+// Each counterexample becomes a constraint that all valid assumptions satisfy. Small sizes are tried first, so the
+// first answer is the smallest.
+//
+// Where M_j can do σ but not σa, and P allows σ but not σa, "Automated Circular Assume-Guarantee Reasoning" has +(σa,i)
+// in Algorithm 4, but −(σ,j) ∨ (+(σa,i) ∧ −(σa,j)) in Example 4. Both are valid; the second is used because it says
+// more about g_j.
+//
+//===----------------------------------------------------------------------===//
 
 #include "CircularSearch.h"
 

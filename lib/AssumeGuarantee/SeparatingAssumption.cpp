@@ -1,4 +1,13 @@
 //===- SeparatingAssumption.cpp - The smallest assumption -----------------===//
+//
+// A sample holds words with the letters that must and must not follow them. The solver proposes an automaton of k
+// states that agrees with it, and k grows only if there is none. Searches of both premises add its mistakes to the
+// sample. A clique of words that cannot share a state gets fixed states, which breaks symmetry and bounds k from below.
+//
+// If the property is violated, ever larger automata agree with the sample. So a search for a violation goes a little
+// further before each conjecture.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/AssumeGuarantee/SeparatingAssumption.h"
 

@@ -1,4 +1,13 @@
 //===- SymmetricLearning.cpp - Assumptions of all sides -------------------===//
+//
+// The premises are that A_i || M_i satisfies P for each side, and that no word outside all A_i violates P. The rule is
+// sound for any alphabet that includes P's, because a violating run of the system is outside every A_i. It is complete
+// over all shared actions, because every side can do a violating word that is outside all weakest assumptions.
+//
+// Each side's conjecture is refined until it allows no harmful word. A word that refutes the last premise then refines
+// the sides that it does not harm. If it harms all, it is a violation, or shows which hidden actions must be visible.
+//
+//===----------------------------------------------------------------------===//
 
 #include "SymmetricLearning.h"
 

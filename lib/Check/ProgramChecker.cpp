@@ -1,4 +1,11 @@
 //===- ProgramChecker.cpp - Systems with data -----------------------------===//
+//
+// The engines take turns, so that a slow one does not hold back a quick one. Single states come first where data is
+// finite, and then alternate with building the graph of places and with the search on sets. Intervals join soon after,
+// and hand their facts to the provers, Spacer and induction. A prover only learns that a violation exists. The searches
+// then find the canonical run, so that the output does not depend on which engine was first.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Check/ProgramChecker.h"
 

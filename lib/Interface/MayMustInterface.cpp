@@ -1,4 +1,13 @@
 //===- MayMustInterface.cpp - Learning between may and must ---------------===//
+//
+// A word is illegal if it leads the must system to ERROR, and legal if it cannot lead the may system there. Otherwise
+// the blocks on a may path to ERROR are split by weakest preconditions. A conjecture has to be safe for the may system
+// and permissive for the must system. This ends if the component is finite up to bisimulation.
+//
+// A condition that does not matter can keep must edges from ever being enough. So whenever the predicates have doubled,
+// the checker for data is asked whether all that the may system forbids really comes to ERROR.
+//
+//===----------------------------------------------------------------------===//
 
 #include "AbstractSearch.h"
 #include "LetterAutomata.h"

@@ -1,4 +1,10 @@
 //===- CompositionalReducer.cpp - Groups of components --------------------===//
+//
+// Weak bisimilarity alone would take a part that moves silently for ever for one that has stopped, and so invent
+// deadlocks. With the divergence mark, minimization keeps traces, ERROR, and where a part can rest with which labels
+// refused. Composition and hiding preserve all of these.
+//
+//===----------------------------------------------------------------------===//
 
 #include "CompositionalReducer.h"
 
