@@ -1,4 +1,4 @@
-"""Links of README.md and docs/*.md lead somewhere, files that they name exist, and docs/README.md names every page.
+"""Links of README.md and docs/*.md lead somewhere, files that they name exist, and README.md names every page.
 
 usage: links.py ROOT
 """
@@ -51,14 +51,14 @@ def names(root, page):
 
 
 def index(root):
-    """The index has every page, and the pages in its table of engines answer the four questions."""
-    text = (root / "docs/README.md").read_text()
+    """The index has every page, and the pages in its rows of engines answer the four questions."""
+    text = (root / "README.md").read_text()
     for page in sorted((root / "docs").glob("*.md")):
-        if page.name != "README.md" and f"({page.name}" not in text:
-            yield f"docs/README.md does not name {page.name}"
-    engines = re.search(r"^## Engines\n(.*?)(?=^## |\Z)", text, re.DOTALL | re.MULTILINE)[1]
+        if page.name != "README.md" and f"(docs/{page.name}" not in text:
+            yield f"README.md does not name {page.name}"
+    engines = re.search(r"^\| \*\*Engines\*\*(.*?)(?=^\| \*\*|\Z)", text, re.DOTALL | re.MULTILINE)[1]
     rows = "".join(re.findall(r"^\|.*$", engines, re.MULTILINE))
-    for name in sorted(set(re.findall(r"\(([\w-]+\.md)(?:#[\w-]+)?\)", rows))):
+    for name in sorted(set(re.findall(r"\(docs/([\w-]+\.md)(?:#[\w-]+)?\)", rows))):
         said = (root / "docs" / name).read_text()
         for question in QUESTIONS:
             if not re.search(rf"^\| \*\*{question}\*\* \| .", said, re.MULTILINE):
