@@ -2,8 +2,8 @@
 
 usage: options.py ROOT
 
-Rows of the tables under `## tenon COMMAND` in docs/manual.md are compared with `tenon COMMAND --help`; those under
-`### Options of all commands` count for each. The first column names the option, and may name values.
+The paragraph that begins with `Options:` under `## tenon COMMAND` in docs/manual.md is compared with
+`tenon COMMAND --help`; the one under `### Options of all commands` counts for each. It lists `--name` or `--name=a|b`.
 """
 
 import pathlib
@@ -52,18 +52,11 @@ def sections(text):
     return result
 
 
-def rows_of(text):
-    """Option names of the first columns of tables, and what the rows say of each."""
-    found = {}
-    for line in text.splitlines():
-        if not line.startswith("| `-"):
-            continue
-        cells = re.split(r"(?<!\\)\|", line)[1:-1]
-        for name, rest in re.findall(r"`(--?[A-Za-z][\w-]*)([^`]*)`", cells[0]):
-            said, values = found.setdefault(name, [set(), set()])
-            said.update(re.findall(r"[\w-]+", line))
-            values.update(re.findall(r"[a-z\d][\w-]*", rest.replace("\\|", "|")) if "|" in rest or "=" in rest else [])
-    return found
+def documented_in(text):
+    """The options that a section lists, each with its values."""
+    lists = "".join(part for part in text.split("\n\n") if part.lstrip().startswith("Options:"))
+    options = re.findall(r"`(--?[A-Za-z][\w-]*)(?:=([^`]+))?`", lists)
+    return {name: set(values.split("|")) - {""} for name, values in options}
 
 
 def main():
@@ -74,21 +67,20 @@ def main():
     shown = {title.split()[1] for title in parts if title.startswith("tenon ")}
     problems += [f"the manual has no section '## tenon {name}'" for name in names if name not in shown]
     problems += [f"the manual has a section about 'tenon {name}', which is no command" for name in shown - set(names)]
-    common = rows_of(parts[COMMON])
+    common = documented_in(parts[COMMON])
     for name in [name for name in names if name in shown] + ["tenon-opt"]:
         title = name if name == "tenon-opt" else f"tenon {name}"
-        listed, rows = options_of(help_of(title.split())), rows_of(parts[title])
+        listed, own = options_of(help_of(title.split())), documented_in(parts[title])
         if not listed:
             problems.append(f"'{title} --help' lists no options that could be read")
         for option, values in listed.items():
-            if option not in rows and option not in common:
+            if option not in own and option not in common:
                 problems.append(f"{title}: the manual does not have {option}")
                 continue
-            said, claimed = rows.get(option) or common[option]
+            said = own[option] if option in own else common[option]
             problems += [f"{title}: the manual does not have {option}={value}" for value in sorted(values - said)]
-            if values:
-                problems += [f"{title}: there is no {option}={value}" for value in sorted(claimed - values)]
-        problems += [f"{title}: the program does not have {option}" for option in rows if option not in listed]
+            problems += [f"{title}: there is no {option}={value}" for value in sorted(said - values)]
+        problems += [f"{title}: the program does not have {option}" for option in own if option not in listed]
         if name != "tenon-opt":
             problems += [f"{title}: not all commands have {option}" for option in common if option not in listed]
     for problem in problems:

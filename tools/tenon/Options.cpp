@@ -36,20 +36,20 @@ constexpr double LargestMemory = 1e9;
 /// More threads than this, and than processors, are of no use, and the system may not give them.
 constexpr unsigned MaxJobs = 64;
 
-cl::SubCommand checkCommand("check", "Verdicts for the goals of a file, or for the default checks");
-cl::SubCommand interfaceCommand("interface", "What every environment of a component has to keep to");
-cl::SubCommand verifyCommand("verify", "Whether a system satisfies a safety property, by a method of choice");
-cl::SubCommand repairCommand("repair", "A component or a C program, changed so that it does what it should");
-cl::SubCommand synthesizeCommand("synthesize", "A controller with which a plant reaches its goals, or why none exists");
-cl::SubCommand ltsCommand("lts", "The labelled transition system of a definition, or sizes of all");
-cl::SubCommand compareCommand("compare", "Whether two definitions are equivalent, and what tells them apart");
-cl::SubCommand fmtCommand("fmt", "The standard layout of a source file");
+cl::SubCommand checkCommand("check", "Check the goals of a model, or the assertions of a C program");
+cl::SubCommand interfaceCommand("interface", "Find what a component needs from its environment");
+cl::SubCommand verifyCommand("verify", "Check one property of a system, directly or by assume-guarantee rules");
+cl::SubCommand repairCommand("repair", "Edit a model or a C program until its checks pass");
+cl::SubCommand synthesizeCommand("synthesize", "Build a controller for a plant, or show why none exists");
+cl::SubCommand ltsCommand("lts", "Print the labelled transition system of a definition");
+cl::SubCommand compareCommand("compare", "Check whether two definitions are equivalent, and show a difference");
+cl::SubCommand fmtCommand("fmt", "Format a model in the standard layout");
 cl::SubCommand animateCommand("animate", "Step through a system by hand; commands are read from standard input");
-cl::SubCommand viewCommand("view", "A page for the browser: graphs, verdicts, runs to step through, repairs");
-cl::SubCommand gradeCommand("grade", "Points, groups and hints for the submissions to an exercise");
-cl::SubCommand lspCommand("lsp", "A language server on standard input and output, for editors");
-cl::SubCommand completionCommand("completion", "A script that completes commands and options in a shell");
-cl::SubCommand manCommand("man", "The manual page of a command, or of tenon, for man");
+cl::SubCommand viewCommand("view", "Write a web page with graphs, verdicts, runs and repairs");
+cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
+cl::SubCommand lspCommand("lsp", "Run a language server on standard input and output");
+cl::SubCommand completionCommand("completion", "Print a completion script for bash, zsh or fish");
+cl::SubCommand manCommand("man", "Print the manual page of a command, or of tenon");
 
 cl::OptionCategory category("Options");
 
@@ -86,167 +86,183 @@ ArrayRef<CommandRow> commandTable() {
 cl::list<std::string> arguments(cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                 cl::cat(category));
 enum class OutputFormat { Text, Json, Csv };
-ChoiceOption<OutputFormat> format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
-                                  cl::values(clEnumValN(OutputFormat::Text, "text", "for people"),
-                                             clEnumValN(OutputFormat::Json, "json", "for programs; docs/schema.json"),
-                                             clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only")),
-                                  cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<bool> quiet("quiet", cl::desc("Print only what is not as wanted"), cl::sub(cl::SubCommand::getAll()),
+ChoiceOption<OutputFormat>
+    format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
+           cl::values(clEnumValN(OutputFormat::Text, "text", "for people (default)"),
+                      clEnumValN(OutputFormat::Json, "json", "for programs; see docs/schema.json"),
+                      clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only")),
+           cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<bool> quiet("quiet", cl::desc("Leave out the results that are as expected"), cl::sub(cl::SubCommand::getAll()),
                     cl::cat(category));
-cl::opt<bool> verbose("verbose", cl::desc("Print times and memory too"), cl::sub(cl::SubCommand::getAll()),
-                      cl::cat(category));
+cl::opt<bool> verbose("verbose", cl::desc("Also print times, peak memory, methods and search statistics"),
+                      cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<std::string> output("o", cl::desc("Write the output to a file; '-' is standard output"), cl::value_desc("file"),
                             cl::init("-"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<double> timeout("timeout", cl::desc("End after this many seconds; what is undecided then is unknown"),
+cl::opt<double> timeout("timeout",
+                        cl::desc("Stop after this time (default: no limit; grade: 10 a submission; lsp: 60 a check)"),
                         cl::value_desc("seconds"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<double> maxMemory("max-memory", cl::desc("Use at most this much memory (default: most of the machine's)"),
-                          cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<uint64_t> maxStates("max-states", cl::desc("States of a component with data as a transition system, at most"),
-                            cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
-                            cl::cat(category));
-cl::opt<unsigned> jobs("jobs", cl::desc("Threads; the output does not depend on it"), cl::value_desc("N"), cl::init(1),
-                       cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<double>
+    maxMemory("max-memory",
+              cl::desc("Limit resident memory (default: 85% of RAM; grade: 1 a submission; lsp: 4 a check)"),
+              cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<uint64_t>
+    maxStates("max-states",
+              cl::desc("Limit the states of a component with data (default: 1000000) or a graph in view (100000)"),
+              cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned> jobs("jobs", cl::desc("Run N threads or tasks at a time (default: 1)"), cl::value_desc("N"),
+                       cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
-ChoiceOption<Compatibility> compatibility("compat", cl::desc("Another tool's readings of the language"),
-                                          cl::init(Compatibility::None),
-                                          cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA's; see the manual")),
-                                          cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::list<std::string> definitions("D", cl::Prefix, cl::desc("Set a constant, or the default of a parameter"),
+ChoiceOption<Compatibility>
+    compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
+                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see docs/ltsa-differences.md")),
+                  cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::list<std::string> definitions("D", cl::Prefix,
+                                  cl::desc("Set a constant, the default of all parameters of that name, or a C macro"),
                                   cl::value_desc("NAME=VALUE"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 
 //===----------------------------------------------------------------------===//
 // Options of one command
 //===----------------------------------------------------------------------===//
 
-cl::opt<std::string> systemName("system",
-                                cl::desc("The definition to check, instead of the file's goals; or to compare"),
-                                cl::value_desc("name"), cl::sub(checkCommand), cl::sub(verifyCommand),
-                                cl::sub(repairCommand), cl::sub(viewCommand), cl::sub(compareCommand),
-                                cl::cat(category));
-cl::opt<bool> each("each", cl::desc("Check every definition as a target of its own"), cl::sub(checkCommand),
-                   cl::cat(category));
-cl::opt<bool> certify("certify", cl::desc("Check verdicts again with a plain interpreter"), cl::sub(checkCommand),
-                      cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string>
+    systemName("system", cl::desc("The process or composite to work on; check and view then run the default checks"),
+               cl::value_desc("name"), cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(repairCommand),
+               cl::sub(viewCommand), cl::sub(compareCommand), cl::cat(category));
+cl::opt<bool> each("each", cl::desc("Run the default checks on every definition, instead of the goals"),
+                   cl::sub(checkCommand), cl::cat(category));
+cl::opt<bool> certify("certify",
+                      cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
+                      cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+                      cl::cat(category));
 
 ChoiceOption<SafetyMethod> method(
-    "method", cl::desc("How deadlock and safety are decided"), cl::init(SafetyMethod::Auto),
+    "method", cl::desc("How deadlock, safety and liveness are decided"), cl::init(SafetyMethod::Auto),
     cl::values(clEnumValN(SafetyMethod::Auto, "auto",
-                          "direct up to a million states, then compositional where it helps"),
-               clEnumValN(SafetyMethod::Direct, "direct", "all reachable states; traces are shortest"),
-               clEnumValN(SafetyMethod::Reduced, "reduced", "without interleavings and states that do not matter"),
+                          "try direct, then compositional if the system is large (default)"),
+               clEnumValN(SafetyMethod::Direct, "direct",
+                          "visit all reachable states; traces to a deadlock or ERROR are shortest"),
+               clEnumValN(SafetyMethod::Reduced, "reduced", "skip states by partial-order and symmetry reduction"),
                clEnumValN(SafetyMethod::Compositional, "compositional", "compose and minimize, two parts at a time")),
     cl::sub(checkCommand), cl::cat(category));
 enum class EnginePart { PartialOrder, Symmetry, Compression };
 ChoiceListOption<EnginePart>
-    without("without", cl::desc("Parts of the engine not to use"), cl::CommaSeparated,
+    without("without", cl::desc("Turn off these parts of the search, separated by commas"), cl::CommaSeparated,
             cl::values(clEnumValN(EnginePart::PartialOrder, "por", "partial-order reduction"),
                        clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
-                       clEnumValN(EnginePart::Compression, "compression", "of state vectors")),
+                       clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(checkCommand), cl::cat(category));
 
-cl::opt<unsigned> unwind("unwind", cl::desc("C programs: the body of a loop is entered so often at most (5)"),
+cl::opt<unsigned> unwind("unwind",
+                         cl::desc("C: follow each loop for at most N rounds, and recursion N deep (default: 5)"),
                          cl::value_desc("N"), cl::init(5), cl::sub(checkCommand), cl::sub(repairCommand),
                          cl::sub(viewCommand), cl::cat(category));
 enum class Integers { Words, Math };
-ChoiceOption<Integers> integers("int", cl::desc("C programs: what integers are"), cl::init(Integers::Words),
-                                cl::values(clEnumValN(Integers::Words, "32", "machine words; an int has 32 bits"),
-                                           clEnumValN(Integers::Math, "math", "mathematical: nothing overflows")),
-                                cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<bool> checkBounds("check-bounds", cl::desc("C programs: an access outside an array is an error"),
+ChoiceOption<Integers>
+    integers("int", cl::desc("C: how integers behave"), cl::init(Integers::Words),
+             cl::values(clEnumValN(Integers::Words, "32", "as machine words; an int has 32 bits (default)"),
+                        clEnumValN(Integers::Math, "math", "as in mathematics, without overflow or bit operators")),
+             cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> checkBounds("check-bounds", cl::desc("C: report an access outside an array even with --undefined=ignore"),
                           cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 enum class UndefinedBehavior { Error, Ignore };
 ChoiceOption<UndefinedBehavior> undefinedBehavior(
-    "undefined", cl::desc("C programs: what undefined behavior is"), cl::init(UndefinedBehavior::Error),
-    cl::values(clEnumValN(UndefinedBehavior::Error, "error", "an error, like an assertion that fails"),
-               clEnumValN(UndefinedBehavior::Ignore, "ignore", "no error: numbers wrap around, x / 0 is 0")),
+    "undefined", cl::desc("C: how undefined behavior is treated"), cl::init(UndefinedBehavior::Error),
+    cl::values(clEnumValN(UndefinedBehavior::Error, "error", "report it like a failed assertion (default)"),
+               clEnumValN(UndefinedBehavior::Ignore, "ignore",
+                          "give it a fixed meaning: numbers wrap around, x / 0 is 0")),
     cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C programs: a folder with headers"),
+cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for headers in this folder"),
                                     cl::value_desc("FOLDER"), cl::sub(checkCommand), cl::sub(repairCommand),
                                     cl::sub(viewCommand), cl::cat(category));
-cl::opt<std::string> testFolder("tests", cl::desc("C programs: inputs and their expected outputs say what is right"),
+cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
                                 cl::value_desc("FOLDER"), cl::sub(repairCommand), cl::cat(category));
-cl::list<std::string> freeFunctions("mutate", cl::desc("C programs: functions that only look like the reference"),
-                                    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand),
-                                    cl::cat(category));
+cl::list<std::string>
+    freeFunctions("mutate", cl::desc("C: allow edits in these functions even if they look like a reference solution"),
+                  cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
 
 cl::opt<unsigned> level("level",
-                        cl::desc("Mutation: which mutations there are; docs/mutation-repair.md (2; --tests: 3)"),
+                        cl::desc("Mutation: higher levels try more kinds of edits (default: 2; with --tests: 3)"),
                         cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> firstRepair("first", cl::desc("Mutation: end with the first repair"), cl::sub(repairCommand),
+cl::opt<bool> firstRepair("first", cl::desc("Mutation: stop at the first repair"), cl::sub(repairCommand),
                           cl::cat(category));
-cl::opt<bool> allRepairs("all", cl::desc("Mutation: minimal repairs of any size"), cl::sub(repairCommand),
+cl::opt<bool> allRepairs("all", cl::desc("Mutation: look for minimal repairs of any size"), cl::sub(repairCommand),
                          cl::cat(category));
-cl::opt<unsigned> maxSize("max-size", cl::desc("Mutation: a repair changes so many units at most (2; view: 1)"),
+cl::opt<unsigned> maxSize("max-size", cl::desc("Mutation: change at most N places in one repair (default: 2; view: 1)"),
                           cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand),
                           cl::cat(category));
-cl::list<std::string> fixedFunctions("no-mutate", cl::desc("Mutation: functions that stay as they are"),
+cl::list<std::string> fixedFunctions("no-mutate",
+                                     cl::desc("Mutation: never edit these functions, operations or component bodies"),
                                      cl::value_desc("F,…"), cl::CommaSeparated, cl::sub(repairCommand),
                                      cl::cat(category));
-cl::opt<bool> explainRefutations("explain",
-                                 cl::desc("Mutation: what each refuted candidate must change, one of these places"),
+cl::opt<bool> explainRefutations("explain", cl::desc("Mutation: show where an edit could avoid a counterexample"),
                                  cl::sub(repairCommand), cl::cat(category));
 
-cl::opt<std::string> componentName("component", cl::desc("The component that is asked about"), cl::value_desc("name"),
-                                   cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
-cl::opt<std::string> propertyName("property", cl::desc("What has to hold"), cl::value_desc("name"),
-                                  cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
-                                  cl::cat(category));
-ChoiceOption<InterfaceOptions::Method>
-    interfaceMethod("method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
-                    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct",
-                                          "the weakest assumption, by determinizing the component"),
-                               clEnumValN(InterfaceOptions::Method::Learn, "learn", "by queries and conjectures"),
-                               clEnumValN(InterfaceOptions::Method::MayMust, "maymust",
-                                          "by may and must abstractions, for data of any size")),
-                    cl::sub(interfaceCommand), cl::cat(category));
+cl::opt<std::string> componentName("component", cl::desc("The component to find an interface for, or to repair"),
+                                   cl::value_desc("name"), cl::sub(interfaceCommand), cl::sub(repairCommand),
+                                   cl::cat(category));
+cl::opt<std::string> propertyName("property", cl::desc("The property that must hold; repair also takes deadlockfree"),
+                                  cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand),
+                                  cl::sub(repairCommand), cl::cat(category));
+ChoiceOption<InterfaceOptions::Method> interfaceMethod(
+    "method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
+    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct", "determinize the component (default)"),
+               clEnumValN(InterfaceOptions::Method::Learn, "learn",
+                          "learn it from queries; the result may forbid too much"),
+               clEnumValN(InterfaceOptions::Method::MayMust, "maymust",
+                          "abstract the data by predicates; it may be unbounded")),
+    cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<LearnerKind>
-    learner("learner", cl::desc("The learner of the methods that learn"), cl::init(LearnerKind::ObservationTable),
-            cl::values(clEnumValN(LearnerKind::ObservationTable, "table", "an observation table"),
+    learner("learner", cl::desc("The data structure for learning an assumption or interface"),
+            cl::init(LearnerKind::ObservationTable),
+            cl::values(clEnumValN(LearnerKind::ObservationTable, "table", "an observation table (default)"),
                        clEnumValN(LearnerKind::DiscriminationTree, "tree", "a discrimination tree")),
             cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<PredicateAbstraction::Kind>
-    abstraction("abstraction", cl::desc("How edges of may and must abstractions are decided"),
+    abstraction("abstraction", cl::desc("maymust: how the solver finds the target of an abstract step"),
                 cl::init(PredicateAbstraction::Kind::Boolean),
-                cl::values(clEnumValN(PredicateAbstraction::Kind::Boolean, "boolean", "as a whole"),
-                           clEnumValN(PredicateAbstraction::Kind::Cartesian, "cartesian", "predicate by predicate")),
+                cl::values(clEnumValN(PredicateAbstraction::Kind::Boolean, "boolean",
+                                      "for all predicates together, which is exact (default)"),
+                           clEnumValN(PredicateAbstraction::Kind::Cartesian, "cartesian",
+                                      "for each predicate alone, unless a counterexample needs more")),
                 cl::sub(interfaceCommand), cl::cat(category));
-cl::opt<unsigned> maxPredicates("max-predicates", cl::desc("Give up --method=maymust when there are so many"),
+cl::opt<unsigned> maxPredicates("max-predicates", cl::desc("maymust: give up at this many predicates (default: 200)"),
                                 cl::init(200), cl::value_desc("n"), cl::sub(interfaceCommand), cl::cat(category));
-cl::list<std::string> interfaceAlphabet("alphabet",
-                                        cl::desc("The actions that an environment sees, as prefixes of labels"),
-                                        cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
-cl::opt<std::string> given("given", cl::desc("Check the interface in this file instead (FSP, or .aut)"),
+cl::list<std::string>
+    interfaceAlphabet("alphabet",
+                      cl::desc("The environment sees actions with these prefixes (default: shared actions)"),
+                      cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
+cl::opt<std::string> given("given", cl::desc("Check whether the interface in this file is safe and permissive"),
                            cl::value_desc("file"), cl::sub(interfaceCommand), cl::cat(category));
 
 enum class OnOff { Off, On };
-ChoiceOption<OnOff> alphabetRefinement("alphabet-refinement",
-                                       cl::desc("Assumptions begin with the empty alphabet, which grows as needed"),
-                                       cl::init(OnOff::On),
-                                       cl::values(clEnumValN(OnOff::On, "on", "only the actions that the proof needs"),
-                                                  clEnumValN(OnOff::Off, "off", "all actions between the two sides")),
-                                       cl::sub(verifyCommand), cl::cat(category));
-ChoiceOption<OnOff> localization("localization", cl::desc("Mutation: counterexamples exclude all that fails alike"),
+ChoiceOption<OnOff>
+    alphabetRefinement("alphabet-refinement", cl::desc("asym-learn, symmetric, nway: which actions an assumption uses"),
+                       cl::init(OnOff::On),
+                       cl::values(clEnumValN(OnOff::On, "on", "add actions as the proof needs them (default)"),
+                                  clEnumValN(OnOff::Off, "off", "use all actions between the sides")),
+                       cl::sub(verifyCommand), cl::cat(category));
+ChoiceOption<OnOff> localization("localization", cl::desc("C: which candidates a counterexample rules out"),
                                  cl::init(OnOff::On),
-                                 cl::values(clEnumValN(OnOff::On, "on", "what a violation depends on has to change"),
-                                            clEnumValN(OnOff::Off, "off", "only the candidate itself is excluded")),
+                                 cl::values(clEnumValN(OnOff::On, "on", "all that leave its cause unchanged (default)"),
+                                            clEnumValN(OnOff::Off, "off", "only the one that failed")),
                                  cl::sub(repairCommand), cl::cat(category));
-ChoiceOption<OnOff> replay("replay", cl::desc("Mutation: known counterexamples are run on a candidate first"),
-                           cl::init(OnOff::On),
-                           cl::values(clEnumValN(OnOff::On, "on", "before the solver is asked about it"),
-                                      clEnumValN(OnOff::Off, "off", "the solver is asked about every candidate")),
-                           cl::sub(repairCommand), cl::cat(category));
+ChoiceOption<OnOff>
+    replay("replay", cl::desc("C: how a candidate is tested"), cl::init(OnOff::On),
+           cl::values(clEnumValN(OnOff::On, "on", "run known counterexamples before asking the solver (default)"),
+                      clEnumValN(OnOff::Off, "off", "always ask the solver")),
+           cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<ConstraintReading> constraints(
-    "constraints", cl::desc("Systems with data: when the constraints of a property are taken"),
-    cl::init(ConstraintReading::Urgent),
-    cl::values(clEnumValN(ConstraintReading::Urgent, "urgent", "at once when the property comes to them"),
-               clEnumValN(ConstraintReading::Interleaved, "interleaved", "at any time, between steps of components")),
+    "constraints", cl::desc("With data: when a property evaluates a constraint"), cl::init(ConstraintReading::Urgent),
+    cl::values(clEnumValN(ConstraintReading::Urgent, "urgent", "as soon as it reaches the constraint (default)"),
+               clEnumValN(ConstraintReading::Interleaved, "interleaved",
+                          "at any later time; components may move first")),
     cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(repairCommand), cl::sub(animateCommand),
     cl::sub(viewCommand), cl::cat(category));
-ChoiceOption<OnOff> fair("fair", cl::desc("Temporal formulas are checked with fair choice, or for every infinite run"),
-                         cl::init(OnOff::On),
-                         cl::values(clEnumValN(OnOff::On, "on", "what is always possible again happens at last"),
-                                    clEnumValN(OnOff::Off, "off", "a choice may always be made in the same way")),
-                         cl::sub(checkCommand), cl::sub(gradeCommand), cl::cat(category));
+ChoiceOption<OnOff>
+    fair("fair", cl::desc("Whether temporal formulas assume fair choice"), cl::init(OnOff::On),
+         cl::values(clEnumValN(OnOff::On, "on", "a choice that recurs for ever is made in every way (default)"),
+                    clEnumValN(OnOff::Off, "off", "a formula must hold for every infinite run")),
+         cl::sub(checkCommand), cl::sub(gradeCommand), cl::cat(category));
 
 enum class VerifyMethod {
   Auto,
@@ -262,62 +278,75 @@ enum class VerifyMethod {
 };
 ChoiceOption<VerifyMethod> verifyMethod(
     "method", cl::desc("How the property is decided"), cl::init(VerifyMethod::Auto),
-    cl::values(
-        clEnumValN(VerifyMethod::Auto, "auto", "direct up to a million states, then compositional where it helps"),
-        clEnumValN(VerifyMethod::Direct, "direct", "all reachable states; traces are shortest"),
-        clEnumValN(VerifyMethod::Reduced, "reduced", "without interleavings and states that do not matter"),
-        clEnumValN(VerifyMethod::Compositional, "compositional", "compose and minimize, two parts at a time"),
-        clEnumValN(VerifyMethod::AsymLearn, "asym-learn", "the asymmetric rule, the assumption is learned"),
-        clEnumValN(VerifyMethod::AsymSat, "asym-sat", "the asymmetric rule, the smallest assumption, by SAT"),
-        clEnumValN(VerifyMethod::Symmetric, "symmetric", "the symmetric rule, an assumption for each side is learned"),
-        clEnumValN(VerifyMethod::Circular, "circular", "the circular rule, the smallest two assumptions, by SAT"),
-        clEnumValN(VerifyMethod::NWay, "nway", "the circular rule, an assumption for each component, by SAT"),
-        clEnumValN(VerifyMethod::Simulation, "simulation",
-                   "whether the property simulates the system, a tree automaton is learned")),
+    cl::values(clEnumValN(VerifyMethod::Auto, "auto", "try direct, then rules and compositional too (default)"),
+               clEnumValN(VerifyMethod::Direct, "direct", "visit all reachable states; traces to ERROR are shortest"),
+               clEnumValN(VerifyMethod::Reduced, "reduced", "skip states by partial-order and symmetry reduction"),
+               clEnumValN(VerifyMethod::Compositional, "compositional", "compose and minimize, two parts at a time"),
+               clEnumValN(VerifyMethod::AsymLearn, "asym-learn",
+                          "learn an assumption (default with --assume, --assumption, --emit-assumption)"),
+               clEnumValN(VerifyMethod::AsymSat, "asym-sat", "find the smallest assumption with a SAT solver"),
+               clEnumValN(VerifyMethod::Symmetric, "symmetric", "learn an assumption for each side"),
+               clEnumValN(VerifyMethod::Circular, "circular",
+                          "find the smallest two assumptions that rely on each other"),
+               clEnumValN(VerifyMethod::NWay, "nway", "like circular, for any number of sides; not always smallest"),
+               clEnumValN(VerifyMethod::Simulation, "simulation",
+                          "check that the property, which may be any process, simulates the system")),
     cl::sub(verifyCommand), cl::cat(category));
 ChoiceOption<SatEncoding>
-    encoding("encoding", cl::desc("How circular assumptions are put to the SAT solver"), cl::init(SatEncoding::OneHot),
-             cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "a variable for each word and state"),
+    encoding("encoding", cl::desc("circular, nway: how assumptions are encoded for the SAT solver"),
+             cl::init(SatEncoding::OneHot),
+             cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "a variable for each word and state (default)"),
                         clEnumValN(SatEncoding::Binary, "binary", "state numbers in bits")),
              cl::sub(verifyCommand), cl::cat(category));
-cl::list<std::string> splitNames("split", cl::desc("The division of the system into sides: operands, joined by '+'"),
-                                 cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> assume("assume", cl::desc("The side that the assumption is about (default: the second)"),
+cl::list<std::string>
+    splitNames("split", cl::desc("Divide the system into sides, as in A,B+C (default: operands; nway: components)"),
+               cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
+cl::opt<std::string> assume("assume",
+                            cl::desc("asym-*, simulation: the side that the assumption is about (default: the second)"),
                             cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> assumptionFile("assumption", cl::desc("Check the rule with the assumption in this file"),
+cl::opt<std::string> assumptionFile("assumption",
+                                    cl::desc("asym-*: use the assumption in this file instead of searching for one"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> emitSource("emit-source", cl::desc("Write the repaired source to this file"),
+cl::opt<std::string> emitSource("emit-source",
+                                cl::desc("Write the repaired source to this file, apart from the report or diff"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
-cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions found to this file"),
+cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions of the proof to this file"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
                                     cl::cat(category));
 
 enum class RepairChoice { Exact, Approximate, Aggressive, Restriction, Best, Mutation };
-ChoiceOption<RepairChoice>
-    repairMethod("method", cl::desc("How a component loses traces that no constraint blocks; or mutation"),
-                 cl::init(RepairChoice::Best),
-                 cl::values(clEnumValN(RepairChoice::Exact, "exact", "one trace and no other"),
-                            clEnumValN(RepairChoice::Approximate, "approximate", "all that end with the same step"),
-                            clEnumValN(RepairChoice::Aggressive, "aggressive", "all that end in the same state"),
-                            clEnumValN(RepairChoice::Restriction, "restriction", "FSP: what the text can leave out"),
-                            clEnumValN(RepairChoice::Best, "best", "whichever of these keeps most"),
-                            clEnumValN(RepairChoice::Mutation, "mutation", "other operators, constants, conditions")),
-                 cl::sub(repairCommand), cl::cat(category));
-ChoiceOption<Placement> place("place", cl::desc("Where a constraint goes"), cl::init(Placement::Early),
-                              cl::values(clEnumValN(Placement::Early, "early", "where its variables have their values"),
-                                         clEnumValN(Placement::End, "end", "at the end of the error trace")),
-                              cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> allowTrivial("allow-trivial", cl::desc("Take the best repair even if it costs too much"),
+ChoiceOption<RepairChoice> repairMethod(
+    "method", cl::desc("How repairs are found"), cl::init(RepairChoice::Best),
+    cl::values(clEnumValN(RepairChoice::Exact, "exact", "learn an assumption, and remove each error trace alone"),
+               clEnumValN(RepairChoice::Approximate, "approximate",
+                          "like exact, but remove all traces that end with the same step"),
+               clEnumValN(RepairChoice::Aggressive, "aggressive",
+                          "like exact, but remove all traces that end in the same state"),
+               clEnumValN(RepairChoice::Restriction, "restriction",
+                          "search only edits that take behavior away; for FSP processes"),
+               clEnumValN(RepairChoice::Best, "best",
+                          "search all kinds of edits, and take the best repair (default for models)"),
+               clEnumValN(RepairChoice::Mutation, "mutation",
+                          "list the smallest repairs at one --level (always used for C)")),
+    cl::sub(repairCommand), cl::cat(category));
+ChoiceOption<Placement> place(
+    "place", cl::desc("With data: where the learning methods put a condition that blocks an error trace"),
+    cl::init(Placement::Early),
+    cl::values(clEnumValN(Placement::Early, "early", "as soon as its variables have their values (default)"),
+               clEnumValN(Placement::End, "end", "at the end of the trace; best then learns instead of searching")),
+    cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> allowTrivial("allow-trivial",
+                           cl::desc("If every repair stops an action or breaks another goal, take the best anyway"),
                            cl::sub(repairCommand), cl::cat(category));
-cl::opt<unsigned> alternatives("alternatives", cl::desc("Show up to so many repairs, the best first (1; view: 3)"),
-                               cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand),
-                               cl::cat(category));
-cl::opt<bool> diff("diff",
-                   cl::desc("Print one unified diff: of the repaired source, or of the first repair by mutation"),
+cl::opt<unsigned>
+    alternatives("alternatives",
+                 cl::desc("Show up to N repairs, best first (default: 1; view: 3; mutation: all; --tests: 5)"),
+                 cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch -p0 applies"),
                    cl::sub(repairCommand), cl::cat(category));
 
 ChoiceOption<EmitFormat> emit("emit", cl::desc("The output format"), cl::init(EmitFormat::Fsp),
-                              cl::values(clEnumValN(EmitFormat::Fsp, "fsp", "an FSP process"),
+                              cl::values(clEnumValN(EmitFormat::Fsp, "fsp", "an FSP process (default)"),
                                          clEnumValN(EmitFormat::Aut, "aut", "Aldebaran"),
                                          clEnumValN(EmitFormat::Dot, "dot", "Graphviz"),
                                          clEnumValN(EmitFormat::Hoa, "hoa", "a Hanoi omega-automaton"),
@@ -327,38 +356,43 @@ ChoiceOption<EmitFormat> emit("emit", cl::desc("The output format"), cl::init(Em
                               cl::sub(ltsCommand), cl::cat(category));
 ChoiceOption<LabelStyle>
     labelStyle("labels", cl::desc("How aut, dot and hoa spell labels"), cl::init(LabelStyle::Plain),
-               cl::values(clEnumValN(LabelStyle::Plain, "plain", "as they are: snd.1.true"),
+               cl::values(clEnumValN(LabelStyle::Plain, "plain", "as Tenon does: snd.1.true (default)"),
                           clEnumValN(LabelStyle::Mcrl2, "mcrl2", "as mCRL2 does: snd(1,true)"),
                           clEnumValN(LabelStyle::Cadp, "cadp", "as CADP does: snd !1 !true, and i for tau in aut")),
                cl::sub(ltsCommand), cl::cat(category));
-ChoiceOption<Equivalence>
-    minimize("minimize", cl::desc("Minimize first, by an equivalence"), cl::init(Equivalence::Strong),
-             cl::values(clEnumValN(Equivalence::Strong, "strong", "strong bisimilarity"),
-                        clEnumValN(Equivalence::Weak, "weak", "weak bisimilarity"),
-                        clEnumValN(Equivalence::Branching, "branching", "branching bisimilarity"),
-                        clEnumValN(Equivalence::Trace, "trace", "equality of traces"),
-                        clEnumValN(Equivalence::Simulation, "simulation", "simulation of each other")),
-             cl::sub(ltsCommand), cl::cat(category));
-cl::opt<bool> stats("stats", cl::desc("One row of sizes for every definition"), cl::sub(ltsCommand), cl::cat(category));
+ChoiceOption<Equivalence> minimize("minimize",
+                                   cl::desc("Minimize by this equivalence first (default: do not minimize)"),
+                                   cl::init(Equivalence::Strong),
+                                   cl::values(clEnumValN(Equivalence::Strong, "strong", "strong bisimilarity"),
+                                              clEnumValN(Equivalence::Weak, "weak", "weak bisimilarity"),
+                                              clEnumValN(Equivalence::Branching, "branching", "branching bisimilarity"),
+                                              clEnumValN(Equivalence::Trace, "trace", "equality of traces"),
+                                              clEnumValN(Equivalence::Simulation, "simulation", "mutual simulation")),
+                                   cl::sub(ltsCommand), cl::cat(category));
+cl::opt<bool> stats("stats", cl::desc("Print the size of every definition, or of the named one"), cl::sub(ltsCommand),
+                    cl::cat(category));
 
 enum class Relation { Trace, Strong, Weak, Branching, Simulation, WeakSimulation };
 ChoiceOption<Relation>
-    relation("relation", cl::desc("The equivalence, or simulation"), cl::init(Relation::Trace),
-             cl::values(clEnumValN(Relation::Trace, "trace", "equality of traces"),
+    relation("relation", cl::desc("The relation to check"), cl::init(Relation::Trace),
+             cl::values(clEnumValN(Relation::Trace, "trace", "equality of traces (default)"),
                         clEnumValN(Relation::Strong, "strong", "strong bisimilarity"),
                         clEnumValN(Relation::Weak, "weak", "weak bisimilarity"),
                         clEnumValN(Relation::Branching, "branching", "branching bisimilarity"),
                         clEnumValN(Relation::Simulation, "simulation", "the second simulates the first"),
-                        clEnumValN(Relation::WeakSimulation, "weak-simulation", "it does, but for silent steps")),
+                        clEnumValN(Relation::WeakSimulation, "weak-simulation", "the same, ignoring silent steps")),
              cl::sub(compareCommand), cl::cat(category));
 
-cl::opt<unsigned> hints("hints", cl::desc("What is told: which goals fail; a run; the line; the edit (1)"),
+cl::opt<unsigned> hints("hints",
+                        cl::desc("0 gives verdicts, 1 adds a run (default), 2 the lines to change, 3 the edits"),
                         cl::value_desc("0|1|2|3"), cl::init(1), cl::sub(gradeCommand), cl::cat(category));
-cl::opt<std::string> pages("pages", cl::desc("Write a page for each group into this folder"), cl::value_desc("folder"),
-                           cl::sub(gradeCommand), cl::cat(category));
+cl::opt<std::string> pages("pages",
+                           cl::desc("Write index.html and a page for each group here, replacing earlier pages"),
+                           cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
 
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
-cl::opt<bool> checkFormat("check", cl::desc("Write nothing; exit with 1 if a file is not in the standard layout"),
+cl::opt<bool> checkFormat("check",
+                          cl::desc("Only list the files that need formatting, and exit with 1 if there are any"),
                           cl::sub(fmtCommand), cl::cat(category));
 
 //===----------------------------------------------------------------------===//
@@ -472,7 +506,7 @@ const ProgramEntry &programEntry() {
   static const ProgramEntry program = [] {
     ProgramEntry entry = {"tenon",
                           TENON_VERSION_STRING,
-                          "models of concurrent systems to verdicts",
+                          "check and repair models and C programs",
                           &category,
                           {},
                           "fsp|lts|aut|dot|gv|hoa|agr|c",
@@ -642,7 +676,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
     if (argc > 1 && row.entry.command->getName() == argv[1])
       arguments.setDescription(row.entry.arguments); // For the usage line of its --help.
   cl::SetVersionPrinter(printVersion);
-  if (!cl::ParseCommandLineOptions(argc, argv, "Tenon: models of concurrent systems to verdicts\n", &errs()))
+  if (!cl::ParseCommandLineOptions(argc, argv, "Tenon checks and repairs models and C programs\n", &errs()))
     return std::nullopt;
   Options options;
   readCommonOptions(options);
