@@ -178,7 +178,7 @@ Error Exercise::load(StringRef file, const Budget &budget) {
     if (token.kind == TextToken::Kind::Number)
       numbers.insert(token.text);
   for (const ast::Comment &comment : written->frontend().files().back().comments)
-    if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front("grade:"))
+    if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
       readDirective(words, comment.range);
   const Model &model = written->theModel();
   if (system.empty() && !model.goals.empty())
@@ -249,6 +249,10 @@ Mark Exercise::compare(const Lts &visible) const {
             runs.leftHas ? "the last step should not be possible" : "the last step should be possible"};
   if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0)
     return runToFailure(visible, /*isDeadlock=*/true);
+  // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
+  auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
+  if (Lts own = settled(visible); own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
+    return runToFailure(own, /*isDeadlock=*/true);
   if (isWeak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
     return {.verdict = "violated", .reason = "the runs are right, but a choice is made too early or too late"};
   return {"holds"};

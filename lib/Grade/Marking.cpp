@@ -122,7 +122,7 @@ private:
               none_of(whole.alphabet().labels(),
                       [&](LabelId shown) { return isLabelPrefix(name, model.labels->text(shown)); })) {
             diagnostics().error(placeOfAction(who, own, model),
-                                "'" + name + "' counts in this exercise, and must not be hidden");
+                                "'" + name + "' counts in this exercise, and must not be hidden by `\\` or `@`");
             return;
           }
     }

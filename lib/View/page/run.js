@@ -197,7 +197,7 @@ class ComponentCard {
     this.badge = make("span", { class: "state" });
     // With room for the longest name, the drawing below does not jump from step to step.
     const longest = (this.automaton?.names || []).reduce((most, name) => Math.max(most, name.length), 3);
-    this.badge.style.minWidth = `min(100%, ${"moved to ".length + longest}ch)`;
+    this.badge.style.minWidth = `min(100%, ${"moved to ".length + Math.max(longest, "state 99".length)}ch)`;
     this.parts = make("table", { class: "plain parts", "aria-label": `Parts of ${component.name}` });
     this.table = make("table", { class: "values" });
     this.view = this.automaton ? new GraphView(`Automaton of ${component.name}`) : null;
@@ -224,7 +224,7 @@ class ComponentCard {
       element.classList.toggle("moved", hasMoved);
       element.classList.toggle("failed", name === "ERROR");
     }
-    this.badge.textContent = `${hasMoved ? "moved to" : "in"} ${shorten(this.shownName(name), 30)}`;
+    this.badge.textContent = `${hasMoved ? "moved to" : "in"} ${shorten(this.shownName(name), 30).replace(/^\d+$/, "state $&")}`;
     this.chip.replaceChildren(`${shorten(this.component.name, 40)} in `, make("b", {}, this.shownName(name)));
     const prefix = this.component.name + ".";
     const number = automaton ? automaton.numberOf(name) : null;
