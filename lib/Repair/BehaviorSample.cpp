@@ -98,6 +98,7 @@ Program withoutAssertions(Program program) {
 
 bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Number> constants) {
   constexpr unsigned Tries = 100, Small = 12, Patience = 50;
+  constexpr uint64_t Steps = 10'000;
   if (!ending) {
     ending.emplace();
     Program lenient = withoutAssertions(program);
@@ -108,11 +109,11 @@ bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Numb
       for (std::vector<Number> &values : inputs)
         for (Number &value : values)
           value %= Small;
-      if (original.run(inputs, {NoBound, false, options.maxSteps}).kind == Outcome::Kind::Finished)
+      if (original.run(inputs, {NoBound, false, Steps}).kind == Outcome::Kind::Finished)
         ending->push_back(std::move(inputs));
     }
   }
-  RunOptions unbounded{NoBound, options.checkBounds, options.maxSteps * Patience};
+  RunOptions unbounded{NoBound, options.checkBounds, Steps * Patience};
   return llvm::none_of(*ending, [&](const InputValues &inputs) {
     Outcome outcome = interpreter.run(inputs, unbounded, mutants, constants);
     return outcome.kind == Outcome::Kind::AssertionFailed || outcome.kind == Outcome::Kind::StepsExhausted;

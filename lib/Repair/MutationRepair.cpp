@@ -179,7 +179,8 @@ ProgramRepair Search::candidateOf(ArrayRef<Choice> choices) const {
     if (uint32_t number = result.mutations[mutation].unknown; number != None) {
       repair.constants.resize(std::max<size_t>(repair.constants.size(), number + 1));
       if (Number &value = repair.constants[number]; !program.isMath)
-        value = Program::normalize(program.expr(result.mutations[mutation].site).type, static_cast<int64_t>(value));
+        value =
+            Number(Program::normalize(program.expr(result.mutations[mutation].site).type, static_cast<int64_t>(value)));
     }
   return repair;
 }

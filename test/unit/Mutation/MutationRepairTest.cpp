@@ -3,6 +3,7 @@
 #include "RandomSystems.h"
 #include "SequentialSketch.h"
 
+#include "tenon/Program/UnwoundFormula.h"
 #include "tenon/Repair/MutationRepair.h"
 
 #include "llvm/ADT/STLExtras.h"
