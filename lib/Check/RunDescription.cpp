@@ -79,6 +79,8 @@ public:
     record(range, text, "", Number(0));
   }
   void entered(ExprId call, FunctionId function) override {
+    if (program.functions[function].isLibrary && program.exprs[call].isDiscarded)
+      record(program.exprs[call].source.range, "", "", Number(0));
     functions.push_back(function);
     calls.push_back(call);
   }

@@ -138,7 +138,8 @@ UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context
       depths(program.functions.size()) {
   for (VarId id = 0; id < program.variables.size(); ++id) {
     const Variable &variable = program.variables[id];
-    longestArray = std::max(longestArray, variable.length);
+    if (variable.isAddressed)
+      longestArray = std::max(longestArray, variable.length);
     slotOf.push_back(slots.add(
         variable.isObject() ? scalars.constant(ScalarType::wide(), pointerTo(id + 1))
                             : scalars.constant(variable.type, variable.initial.empty() ? 0 : variable.initial[0])));

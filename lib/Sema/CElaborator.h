@@ -184,6 +184,7 @@ private:
   /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
   std::optional<ExprId> intrinsicCall(const ast::CExpr *expr);
+  ExprId printEither(const ast::CExpr *call);
   bool dropStream(ast::CExpr &call);
   std::string formatText(const ast::CExpr *call, Instance &wanted);
   bool findElement(const ast::CExpr *call, Instance &wanted);

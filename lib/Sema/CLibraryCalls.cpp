@@ -114,6 +114,25 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   return made.text;
 }
 
+/// `printf(c ? "a" : "b", x)` becomes `c ? printf("a", x) : printf("b", x)`.
+ExprId CElaborator::printEither(const ast::CExpr *call) {
+  ast::CExpr choice = *call->operands[0], calls[2] = {*call, *call};
+  std::vector<const ast::CExpr *> arguments[2], parts{choice.operands[0]};
+  for (size_t i = 0; i < 2; ++i) {
+    arguments[i] = call->operands.vec();
+    arguments[i][0] = choice.operands[i + 1];
+    calls[i].operands = arguments[i];
+    parts.push_back(&calls[i]);
+  }
+  choice.operands = parts;
+  llvm::SaveAndRestore outer(discarded);
+  if (discarded.contains(call))
+    discard(&choice);
+  // The arguments are there twice, and a mutation would change only one copy.
+  llvm::SaveAndRestore fixed(inClaim, true);
+  return conditional(&choice);
+}
+
 /// Finds the type that a function for any type works on, and the function that `qsort` compares with.
 bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
@@ -156,6 +175,8 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
       llvm::is_contained({"printf", "fprintf", "sprintf", "snprintf", "scanf", "fscanf", "sscanf"}, expr->name);
   if (!hasFormat && ((!isLibrary && expr->name.starts_with("__")) || libraryText(expr->name).empty()))
     return std::nullopt;
+  if (expr->name == "printf" && expr->operands.size() > 1 && expr->operands[0]->kind == Kind::Conditional)
+    return printEither(expr);
   ast::CExpr call = *expr;
   if (!dropStream(call))
     return None;

@@ -23,6 +23,6 @@ int main(void) {
   fprintf(stderr, "%d", n);
   putchar('>');
   assert(!strcmp(tenon_output(), "st\n>"));
-  printf("%d\n", n);
+  printf(n > 9 ? "%d\n" : " %d\n", n);
   assert(strlen(tenon_output()) <= 7);
 }

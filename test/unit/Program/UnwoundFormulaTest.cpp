@@ -1,6 +1,7 @@
 //===- UnwoundFormulaTest.cpp - The formula agrees with the interpreter ---===//
 
 #include "RandomC.h"
+#include "SequentialSketch.h"
 
 #include "tenon/Program/SequentialInterpreter.h"
 #include "tenon/Program/UnwoundFormula.h"
@@ -169,6 +170,31 @@ TEST(UnwoundFormulaTest, AgreesOnMathematicalIntegers) {
   options.hasBits = false;
   for (uint32_t seed = 0; seed < 150 && !::testing::Test::HasFatalFailure(); ++seed)
     compare(randomC(seed, options), true, seed);
+}
+
+TEST(UnwoundFormulaTest, FindsTheUndefinedOperationsOnAllSmallWords) {
+  for (Op op : {Op::Add, Op::Subtract, Op::Multiply, Op::Divide, Op::Remainder, Op::ShiftLeft, Op::ShiftRight}) {
+    SequentialSketch sketch(/*isMath=*/false, {5, true});
+    VarId x = sketch.variable("x"), y = sketch.variable("y");
+    sketch.body({sketch.arbitrary(x), sketch.arbitrary(y),
+                 sketch.assign(x, sketch.make(op, {sketch.read(x), sketch.read(y)}))});
+    UnwindOptions options;
+    RunOptions running;
+    options.checkUndefined = running.checkUndefined = true;
+    TermContext terms;
+    Budget budget;
+    UnwoundFormula formula(sketch.program, terms, options, budget);
+    ASSERT_EQ(formula.violations().size(), 1U);
+    Interpreter interpreter(sketch.program);
+    for (int64_t pair = 0; pair < 32 * 32; ++pair) {
+      InputValues values{{Number(pair / 32)}, {Number(pair % 32)}};
+      DataValue fails = evaluate(formula.violations()[0].condition, [&](VariableId id) {
+        return DataValue{Sort::bits(5), {Rational(values[id][0])}};
+      });
+      ASSERT_EQ(fails.scalar().numerator != 0, interpreter.run(values, running).isError())
+          << static_cast<int>(op) << " " << pair;
+    }
+  }
 }
 
 /// The example of Frenkel, Grumberg, Rothenberg and Sheinvald, "Automated program repair using formal verification
