@@ -563,7 +563,8 @@ void MutationCollector::swaps(const Site &site) {
   if (!isOrdered || node.isImplicit || node.isCompound || !isPure(site.id))
     return;
   size_t last = node.operands.size() - 1;
-  if (!(at(node.operands[last - 1]).type == at(node.operands[last]).type))
+  if (!(at(node.operands[last - 1]).type == at(node.operands[last]).type) ||
+      keyOf(node.operands[last - 1]) == keyOf(node.operands[last]))
     return;
   Expr swapped = node;
   std::swap(swapped.operands[last - 1], swapped.operands[last]);

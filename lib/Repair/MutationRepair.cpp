@@ -42,10 +42,16 @@ static SmtAnswer canBreak(const Program &program, const MutantRules &rules, uint
 static MutantRules rulesOf(const Program &program, const MutationRepairOptions &options, const Budget &budget) {
   Program lenient = withoutAssertions(program);
   MutantRules rules{{options.bound}, /*mustEnd=*/true};
+  // A formula with all mutants is of no use if constant loops make it longer than this.
+  UnwindOptions following;
+  following.maxSteps = 20'000;
+  following.followsConstants = true;
   // The slip may be that a loop has one round too few.
-  rules.run.rounds = constantRounds(lenient, std::max(options.bound, 2U) - 1, budget);
-  for (auto &[loop, rounds] : rules.run.rounds)
-    ++rounds;
+  following.bound = std::max(options.bound, 2U) - 1;
+  TermContext terms;
+  if (UnwoundFormula formula(lenient, terms, following, budget); formula.limit() == Budget::Limit::None)
+    for (auto [loop, rounds] : formula.rounds())
+      rules.run.rounds[loop] = rounds + 1;
   rules.mustEnd = canBreak(lenient, rules, DefaultSmtEffort, budget) == SmtAnswer::Unsatisfiable;
   rules.run.checkBounds = options.checkBounds;
   rules.run.checkUndefined = options.checkUndefined;

@@ -229,8 +229,15 @@ class BruteForce {
 public:
   BruteForce(const Program &sequential, llvm::ArrayRef<Mutation> all, unsigned runBound)
       : program(sequential), mutations(all), options{runBound}, interpreter(sequential) {
-    for (auto [loop, rounds] : constantRounds(program, runBound - 1, Budget()))
-      options.rounds[loop] = rounds + 1;
+    UnwindOptions following;
+    following.maxSteps = 20'000;
+    following.followsConstants = true;
+    following.bound = runBound - 1;
+    TermContext terms;
+    Budget budget;
+    if (UnwoundFormula formula(program, terms, following, budget); formula.limit() == Budget::Limit::None)
+      for (auto [loop, rounds] : formula.rounds())
+        options.rounds[loop] = rounds + 1;
     for (int x = -1; x < 4; ++x)
       for (int y = -1; y < 4; ++y)
         mustEnd &= interpreter.run({{Number(x)}, {Number(y)}}, options).kind != Outcome::Kind::BoundReached;

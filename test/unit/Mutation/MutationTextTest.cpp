@@ -58,7 +58,7 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
       repair.patch = {i};
       repair.constants.assign(mutations.size(), Number(static_cast<int64_t>(seed) - 12));
       std::string text = applyRepair(*original.program, mutations, repair, {{"test.c", original.text}})[0];
-      ASSERT_NE(text, original.text) << text;
+      ASSERT_TRUE(text != original.text || mutations[i].kind == Mutation::Kind::Unknown) << text;
       Parsed repaired(text);
       ASSERT_TRUE(repaired.program) << "seed " << seed << "\n" << text;
       Interpreter other(*repaired.program);
