@@ -77,7 +77,7 @@ public:
     result.system = program.functions[program.entry].name;
     // Most errors are within the bound, and are found sooner there.
     decide(/*followsConstants=*/false);
-    if (isCut && !runsWithoutInputs())
+    if (isCut && (hasInputs || !runsWithoutInputs()))
       decide(/*followsConstants=*/true);
     result.seconds = watch.seconds();
     return result;
@@ -120,6 +120,7 @@ private:
     UnwoundFormula formula(program, terms, unwinding, budget);
     if (followsConstants && (formula.rounds().empty() || formula.limit() != Budget::Limit::None))
       return;
+    hasInputs = !formula.inputs().empty();
     // The names of the two formulas are the same, so what is assumed of them must not stay.
     if (followsConstants)
       solver.pop();
@@ -267,7 +268,8 @@ private:
   SmtContext smt;
   SmtSolver solver;
   CheckResult result;
-  bool isCut = false; ///< Nothing fails within the bound, but some execution goes beyond it.
+  bool hasInputs = false; ///< Some are taken within the bound.
+  bool isCut = false;     ///< Nothing fails within the bound, but some execution goes beyond it.
 };
 
 } // namespace

@@ -17,6 +17,8 @@ COMMON = r"""
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+// Clang lets ++ and -- reach just behind a row, but not a plain read.
+#define STEP(place, op) (u ^= (place) & 0, (place)op)
 typedef struct node { int key; short row[3]; struct node *next; } node;
 int big[500];
 const char *names[] = {"12 x", "-7", "none"};
@@ -61,7 +63,7 @@ RULES = {
     "O": ["+", "-", "+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>"],
     "C": ["<", "<=", "==", "!=", "&&", "||"],
     "K": ["1", "2", "3", "7", "30", "-1", "2u", "5L", "1073741824", "2147483647"],
-    "S": ["<P> = <E>;", "<P> = <E>;", "<P> <O>= <E>;", "(<P>)++;", "sum += <E>;", "sum ^= (<P>)--;",
+    "S": ["<P> = <E>;", "<P> = <E>;", "<P> <O>= <E>;", "STEP(<P>, ++);", "sum += <E>;", "sum ^= STEP(<P>, --);",
           "if (<E>) { <S> } else { <S> }", "if (a <C> b) { <S> <S> }",
           "for (int @ = 0; @ < b; @++) { if (@ == a) continue; <S> }",
           "for (int @ = 0; @ < 7; @++) { sum += @; if (@ == <E>) break; }",

@@ -43,12 +43,12 @@ void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
   for (unsigned run = 0; run < 60; ++run) {
     InputValues inputs = randomInputs(*program, random);
     Outcome within = interpreter.run(inputs, {options.bound});
-    Outcome whole = interpreter.run(inputs, {1'000'000, false, 200'000});
     isCut |= within.kind == Outcome::Kind::BoundReached;
     if (result.verdict != Verdict::Violated) {
       ASSERT_FALSE(within.isError()) << text << "seed " << seed;
     }
     if (result.verdict == Verdict::Holds) {
+      Outcome whole = interpreter.run(inputs, {1'000'000, false, 200'000});
       ASSERT_FALSE(whole.isError()) << text << "seed " << seed;
       ASSERT_NE(whole.kind, Outcome::Kind::StepsExhausted) << text << "seed " << seed;
     }
