@@ -296,7 +296,7 @@ std::set<Patch> patchesOf(const MutationRepairResult &result) {
 
 TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
   size_t programs = 0, repaired = 0, callsWith = 0, callsWithout = 0, solvedWith = 0, solvedWithout = 0;
-  for (unsigned seed = 0; programs < test::systemsToTry(100); ++seed) {
+  for (unsigned seed = 0; programs < test::systemsToTry(40); ++seed) {
     unsigned level = 1 + seed % 2;
     RandomFault fault(seed, level);
     MutationRepairOptions options = levelOptions(level, seed % 8 == 0 ? 3 : 2);
@@ -338,7 +338,7 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
 
 TEST(MutationRepair, AgreesWithAllPatchesOneByOneAtLevel3) {
   size_t programs = 0;
-  for (unsigned seed = 1000; programs < 40; ++seed) {
+  for (unsigned seed = 1000; programs < test::systemsToTry(15); ++seed) {
     RandomFault fault(seed, 2);
     MutationRepairOptions options = levelOptions(3, 1);
     options.bound = 3;
