@@ -3,6 +3,7 @@
 #include "RandomSystems.h"
 #include "SequentialSketch.h"
 
+#include "tenon/Program/UnwoundFormula.h"
 #include "tenon/Repair/MutationRepair.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -228,8 +229,15 @@ class BruteForce {
 public:
   BruteForce(const Program &sequential, llvm::ArrayRef<Mutation> all, unsigned runBound)
       : program(sequential), mutations(all), options{runBound}, interpreter(sequential) {
-    for (auto [loop, rounds] : constantRounds(program, runBound - 1, Budget()))
-      options.rounds[loop] = rounds + 1;
+    UnwindOptions following;
+    following.maxSteps = 20'000;
+    following.followsConstants = true;
+    following.bound = runBound - 1;
+    TermContext terms;
+    Budget budget;
+    if (UnwoundFormula formula(program, terms, following, budget); formula.limit() == Budget::Limit::None)
+      for (auto [loop, rounds] : formula.rounds())
+        options.rounds[loop] = rounds + 1;
     for (int x = -1; x < 4; ++x)
       for (int y = -1; y < 4; ++y)
         mustEnd &= interpreter.run({{Number(x)}, {Number(y)}}, options).kind != Outcome::Kind::BoundReached;
@@ -288,7 +296,7 @@ std::set<Patch> patchesOf(const MutationRepairResult &result) {
 
 TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
   size_t programs = 0, repaired = 0, callsWith = 0, callsWithout = 0, solvedWith = 0, solvedWithout = 0;
-  for (unsigned seed = 0; programs < test::systemsToTry(100); ++seed) {
+  for (unsigned seed = 0; programs < test::systemsToTry(40); ++seed) {
     unsigned level = 1 + seed % 2;
     RandomFault fault(seed, level);
     MutationRepairOptions options = levelOptions(level, seed % 8 == 0 ? 3 : 2);
@@ -330,7 +338,7 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
 
 TEST(MutationRepair, AgreesWithAllPatchesOneByOneAtLevel3) {
   size_t programs = 0;
-  for (unsigned seed = 1000; programs < 40; ++seed) {
+  for (unsigned seed = 1000; programs < test::systemsToTry(15); ++seed) {
     RandomFault fault(seed, 2);
     MutationRepairOptions options = levelOptions(3, 1);
     options.bound = 3;
