@@ -124,7 +124,7 @@ std::vector<Checker::Target> Checker::targets() const {
   }
   // A controller has a verdict of its own, and a game or a goal is not meant to be free of ERROR.
   for (const CompositeModel &composite : model.composites)
-    if (composite.control != ControlKind::None)
+    if (composite.control != ControlKind::None && any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       used.insert(composite.name.text);
   for (const SpecModel &spec : model.specs)
     for (const Name &name : spec.safety)
@@ -417,10 +417,7 @@ void Checker::checkLiveness(const Target &target, const std::optional<Network> &
   std::vector<const ProgressTest *> tests;
   for (const ProgressTest &test : model.progressTests)
     tests.push_back(&test);
-  bool isUnexplored = network ? known.method != SafetyMethod::Direct && !known.search.deadlock && known.search.error
-                              : model.findSystem(target.name) != nullptr;
-  // It is the purpose of a controller that some actions do not happen.
-  if (!tests.empty() || (!isUnexplored && model.specs.empty())) {
+  if (!tests.empty() || network || !model.findSystem(target.name)) {
     if (network)
       checkProgress(*network, target.name, tests, nullptr, &known);
     else

@@ -49,6 +49,8 @@ static void reportController(const ControlTask &task, Lowering &lowering, uint64
     report.abandoned.push_back(task.problem.liveness[goal].name);
   result.reason = (report.isMostPermissive ? "the most permissive controller has " : "a controller has ") +
                   std::to_string(lts.stateCount()) + (lts.stateCount() == 1 ? " state" : " states");
+  if (!report.isMostPermissive && !task.goal && !task.problem.wantsDirector)
+    result.notes.emplace_back("it forbids more than it has to, because the plant is too large to explore in full");
   if (lts.stateCount() > maxWrittenStates)
     return;
   std::vector<std::string> names;

@@ -86,7 +86,7 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
     allowed.push_back(best->action);
 }
 
-static constexpr StateId MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
+static constexpr StateId MaxReadableStates = 200, MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
 
 namespace {
 /// Two states of a class that treat an action differently, although the plant offers it in both.
@@ -143,9 +143,13 @@ static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, con
   return std::nullopt;
 }
 
+static bool wantsMostPermissive(const ControlProblem &problem) {
+  return problem.liveness.empty() && !problem.buchi && !problem.wantsDirector;
+}
+
 static void setController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
   const Arena &arena = game.arena;
-  bool isPermissive = arena.problem.liveness.empty() && !arena.problem.buchi && !arena.problem.wantsDirector;
+  bool isPermissive = wantsMostPermissive(arena.problem) && arena.unexplored.none();
   std::vector<std::vector<uint32_t>> distances;
   for (size_t goal = 0; goal < game.aims[SolvedGame::Controller].size() && !isPermissive; ++goal)
     distances.push_back(game.distancesTo(goal));
@@ -173,7 +177,7 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
                                    std::move(transitions), std::nullopt, LtsBuilder::Keep::All);
   // Where a run may end, the controller has to show that by having no move.
   std::optional<Lts> small;
-  if (whole.stateCount() > MaxNamedStates && !arena.problem.mayEndMarked)
+  if (whole.stateCount() > MaxReadableStates && !arena.problem.mayEndMarked)
     small = followingFew(whole, arena, situations, budget);
   if (!small && whole.stateCount() > MaxMinimizedStates)
     result.controller = std::exchange(whole, {});
@@ -183,7 +187,7 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
     result.limit = budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
     return;
   }
-  result.isMostPermissive = isPermissive && arena.unexplored.none();
+  result.isMostPermissive = isPermissive;
   result.abandoned.assign(abandoned.begin(), abandoned.end());
   // The minimal one is numbered breadth first, so walking both together meets its states in their order.
   std::vector<StateId> origins{Lts::initial()};
@@ -229,6 +233,14 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   Arena arena(problem, budget);
   Synthesis result;
   std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
+  // An early win forbids all that was not explored, so some seconds are spent on the rest.
+  constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
+  if (game && !game->lost[arena.initial] && wantsMostPermissive(problem) && arena.unexplored.any()) {
+    game.reset();
+    uint64_t affordable = MaxPermissiveTransitions * arena.statistics.states / (arena.statistics.transitions + 1);
+    if (std::optional<SolvedGame> larger = decideGame(arena, affordable, budget, result.limit))
+      game.emplace(std::move(*larger));
+  }
   result.statistics = arena.statistics;
   for (auto [number, goal] : enumerate(problem.liveness))
     if (game && arena.unexplored.none() &&

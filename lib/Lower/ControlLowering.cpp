@@ -193,8 +193,9 @@ bool SpecLowering::run() {
     return false;
   }
   if (hasMarking && hasLiveness && task.composite.isController())
-    diagnostics.warning(task.composite.spec.range, isDirector ? "`monolithicDirector` ignores `liveness`"
-                                                              : "`controller` ignores `marking` beside `liveness`");
+    diagnostics.warning(task.composite.spec.range, isDirector
+                                                       ? "`monolithicDirector` ignores `liveness`"
+                                                       : "`controller` ignores `marking` beside `liveness` or `buchi`");
   if (isDirector || (hasMarking && !hasLiveness && kind != ControlKind::Compatibility))
     problem.marking =
         condition("marking", translate({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));

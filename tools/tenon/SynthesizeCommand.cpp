@@ -59,6 +59,11 @@ ExitCode runSynthesize(Session &session) {
   lowering.warnOfDeferred();
   if (session.printDiagnostics(frontend) || file.results.size() != wanted->size())
     return ExitCode::BadInput;
+  // The file may hold an earlier controller, which a report of failure must not replace.
+  if (!hasSource && !options.json && options.output != "-") {
+    writeText(file, {options.quiet, options.verbose}, session.seconds(), outs());
+    return exitCodeOf(file.results);
+  }
   Error error = writeReport(session, file, hasSource);
   return error ? session.fail(std::move(error)) : exitCodeOf(file.results);
 }

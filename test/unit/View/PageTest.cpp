@@ -4,6 +4,8 @@
 
 #include "../../../lib/View/Automata.h"
 
+#include "tenon/Sema/Frontend.h"
+
 #include "llvm/Support/Base64.h"
 #include "llvm/Support/JSON.h"
 
@@ -72,7 +74,11 @@ TEST(Automata, AreKeptOnceAndWithinTheLimit) {
     builder.add(state, table->intern(label), state);
     return builder.build("P");
   };
-  Automata automata(2);
+  Frontend frontend;
+  Model model(table);
+  Budget budget;
+  Lowering lowering(model, frontend.diagnosticEngine(), budget, {});
+  Automata automata(lowering, 2);
   EXPECT_EQ(automata.add(loop("a")), std::optional<size_t>(0));
   EXPECT_EQ(automata.add(loop("a")), std::optional<size_t>(0));
   EXPECT_EQ(automata.add(loop("b")), std::optional<size_t>(1));
