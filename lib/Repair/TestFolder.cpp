@@ -50,12 +50,22 @@ static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> so
   return pairs;
 }
 
+/// Editors on Windows add a byte order mark and carriage returns, which are no part of a test.
+static std::string plainTestText(StringRef text) {
+  text.consume_front("\xEF\xBB\xBF");
+  SmallVector<StringRef> lines;
+  text.split(lines, "\r\n");
+  return join(lines, "\n");
+}
+
 Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
   std::vector<std::string> names;
   std::error_code error;
   for (sys::fs::recursive_directory_iterator file(folder, error, /*follow_symlinks=*/false), end; !error && file != end;
        file.increment(error))
-    if (sys::fs::is_regular_file(file->path()))
+    if (sys::path::filename(file->path()).starts_with("."))
+      file.no_push();
+    else if (sys::fs::is_regular_file(file->path()))
       names.push_back(StringRef(file->path()).substr(folder.size()).ltrim('/').str());
   if (error)
     return problem("cannot read the folder '" + folder + "': " + error.message());
@@ -68,10 +78,10 @@ Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
          output = MemoryBuffer::getFile(folder + "/" + outputName);
     if (!input || !output)
       return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) + "'");
-    std::string expected;
-    for (StringRef line : split((*output)->getBuffer(), '\n'))
+    std::string written = plainTestText((*output)->getBuffer()), expected;
+    for (StringRef line : split(written, '\n'))
       expected += line.rtrim().str() + '\n';
-    tests.push_back({inputName, (*input)->getBuffer().str(), StringRef(expected).rtrim().str()});
+    tests.push_back({inputName, plainTestText((*input)->getBuffer()), StringRef(expected).rtrim().str()});
   }
   if (tests.empty())
     return problem("there are no tests in '" + folder + "': they are pairs like 1.in and 1.out, or input1 and output1");
