@@ -2,6 +2,7 @@
 
 #include "tenon/Program/SequentialInterpreter.h"
 
+#include "../Sema/CLibraryFaults.h"
 #include "SequentialMemory.h"
 
 #include "llvm/ADT/Twine.h"
@@ -224,6 +225,16 @@ private:
       given[i] = integer(node.operands[i]);
     if (!spend(0))
       return 0;
+    if (node.constant == IsStrictPrimitive)
+      return options.checkUndefined;
+    if (node.constant >= FirstFaultPrimitive) {
+      const LibraryFault &fault = LibraryFaults[node.constant - FirstFaultPrimitive];
+      std::string detail = fault.detail;
+      for (size_t i = 0; i < node.operands.size(); ++i)
+        detail.replace(detail.find('#'), 1, std::to_string(given[i]));
+      undefined(site, fault.what, detail);
+      return 0;
+    }
     switch (static_cast<Primitive>(node.constant)) {
     case Primitive::Allocate:
       return given[0] < 0 || given[0] > MostCells ? 0 : memory.create(None, node.type.pointee, given[0], blank());
@@ -404,6 +415,10 @@ private:
     if (callee.result)
       slots[callee.resultVariable] = {Value(0), false};
     execute(callee.body);
+    // The library has no text to show, so its errors are those of the call.
+    if (isStopped() && callee.isLibrary && outcome.isUndefined() && outcome.expr != None &&
+        !program.exprs[outcome.expr].source.range.isValid())
+      outcome.expr = id;
     Slot result = callee.result ? slots[callee.resultVariable] : Slot();
     if (--depths[node.callee] > 0)
       for (VarId local : llvm::reverse(localsOf[node.callee]))

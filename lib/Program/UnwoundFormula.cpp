@@ -1,5 +1,6 @@
 //===- UnwoundFormula.cpp - The formula of a sequential program -----------===//
 
+#include "../Sema/CLibraryFaults.h"
 #include "SequentialArithmetic.h"
 #include "UnwoundMemory.h"
 
@@ -939,6 +940,10 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
   for (ExprId operand : node.operands)
     given.push_back(operandValue(operand, guard));
   Term nothing = scalars.constant(node.type, 0);
+  if (node.constant == IsStrictPrimitive)
+    return scalars.constant(node.type, options.checkUndefined);
+  if (node.constant >= FirstFaultPrimitive)
+    fail(id, {terms.boolean(options.checkUndefined), reached, guard});
   switch (auto which = static_cast<Primitive>(node.constant)) {
   case Primitive::Allocate: {
     Term count = scalars.narrowed(given[0], ScalarType::wide());

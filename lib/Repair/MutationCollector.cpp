@@ -2,6 +2,8 @@
 
 #include "tenon/Repair/Mutation.h"
 
+#include "../Sema/CLibraryFaults.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
 
@@ -357,7 +359,8 @@ bool MutationCollector::isPureStatement(StmtId id) const {
 
 bool MutationCollector::isPure(ExprId id) const {
   const Expr &node = at(id);
-  if (is_contained({Op::Assign, Op::Input, Op::Store, Op::Primitive}, node.op) ||
+  if (is_contained({Op::Assign, Op::Input, Op::Store}, node.op) ||
+      (node.op == Op::Primitive && node.constant < IsStrictPrimitive) ||
       (node.op == Op::Call && !isPureFunction[node.callee]))
     return false;
   return llvm::all_of(node.operands, [&](ExprId operand) { return isPure(operand); });

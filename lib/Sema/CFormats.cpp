@@ -7,6 +7,10 @@
 
 namespace tenon {
 
+static llvm::StringRef integerWord(unsigned bits) {
+  return bits == 1 ? "_Bool" : bits == 8 ? "char" : bits == 16 ? "short" : bits == 32 ? "int" : "long";
+}
+
 namespace {
 
 /// What stands behind a `%`.
@@ -46,7 +50,7 @@ struct FormatConversion {
   bool is(char wanted) const { return letter == wanted && bits == 32; }
   int base() const { return letter == 'o' ? 8 : llvm::toLower(letter) == 'x' ? 16 : 10; }
   int has(char flag) const { return flags.contains(flag); }
-  llvm::StringRef word() const { return bits == 8 ? "char" : bits == 16 ? "short" : bits == 32 ? "int" : "long"; }
+  llvm::StringRef word() const { return integerWord(bits); }
   std::string type() const { return (isSigned() ? "" : "unsigned ") + word().str(); }
 };
 
@@ -59,7 +63,7 @@ static std::string addParameter(FormatFunction &function, const std::string &typ
   return name;
 }
 
-FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format) {
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -96,6 +100,10 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format) {
     }
   }
   result.text += ") { __count = 0;";
+  // An argument that is too wide only loses its upper half, but that of a narrow one is whatever the register held.
+  for (size_t i = 0; i < std::min(given.size(), result.widths.size()); ++i)
+    if (result.widths[i] == 64 && given[i].bits < 64)
+      result.text += llvm::formatv("__wrong_width({0}, {1}, 64);", i + 1, given[i].bits);
   if (isToString || name == "eprintf") {
     if (!isToString)
       result.text += "if (!__is_used()) {" + reads + "return 0; } char *to = 0; int room = 0;";
@@ -124,11 +132,25 @@ static std::string scanSet(llvm::StringRef &rest) {
   return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
 }
 
-FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format) {
+FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
   FormatFunction result;
   bool isFromString = name == "sscanf";
   result.text = llvm::formatv("int {0}({1}char *format", name, isFromString ? "char *from, " : "");
-  std::string fromText, arbitrary;
+  std::string faults, fromText, arbitrary;
+  // Compilers accept an argument of the wrong type, so the parameter takes that type and the call is undefined.
+  auto addTarget = [&](const std::string &type, unsigned bits) {
+    size_t position = result.widths.size() + 1;
+    FormatArgument argument = position <= given.size() ? given[position - 1] : FormatArgument();
+    if (argument.bits && !argument.isPointer) {
+      std::string nowhere = addParameter(result, "long", bits) + "_null";
+      faults += llvm::formatv("__no_pointer({0}); {1} *{2} = 0;", position, type, nowhere);
+      return nowhere;
+    }
+    if (!argument.bits || !bits || argument.bits == bits)
+      return addParameter(result, type + " *", bits);
+    faults += llvm::formatv("__wrong_width({0}, {1}, {2});", position, argument.bits, bits);
+    return addParameter(result, integerWord(argument.bits).str() + " *", bits);
+  };
   for (llvm::StringRef rest = format.split('\0').first; !rest.empty();) {
     if (rest.front() != '%' || rest.starts_with("%%")) {
       if (llvm::isSpace(rest.front()) || rest.consume_front("%"))
@@ -142,19 +164,23 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format) {
     llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
     std::string store, any;
     if (c.isNumber()) {
-      std::string to = c.has('*') ? "" : addParameter(result, c.type() + " *", c.bits);
+      std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits);
       fromText += llvm::formatv("if (!__get_number({0}, {1})) goto end;", c.letter == 'i' ? 0 : c.base(), most);
-      store = "*" + to + " = __number;";
+      // A signed type has one more negative number than positive ones.
+      store = llvm::formatv("size = __number{1};"
+                            "if (__is_huge || ({2})size != size || ({2})size < 0) __too_large({3});"
+                            "*{0} = __is_minus ? -__number : __number;",
+                            to, c.isSigned() ? " - (__is_minus && __number)" : "", c.type(), c.bits);
       any = llvm::formatv("*{0} = nondet_{1}{2}();", to, c.isSigned() ? "" : "u", c.word());
       if (c.width != "0" && c.letter == 'd')
         any += llvm::formatv("assume(__has_digits(*{0}, {1}));", to, most);
     } else if (c.is('c') && (c.width == "0" || c.width == "1")) {
-      std::string to = c.has('*') ? "" : addParameter(result, "char *", 8);
+      std::string to = c.has('*') ? "" : addTarget("char", 8);
       fromText += "if (!*__in) goto end; __in++;";
       store = "*" + to + " = __in[-1];";
       any = "*" + to + " = nondet_char();";
     } else if (c.is('s') || c.is('[')) {
-      std::string to = c.has('*') ? "0" : addParameter(result, "char *", 0);
+      std::string to = c.has('*') ? "0" : addTarget("char", 0);
       std::string set = c.is('s') ? R"("\t\r  ", 0)" : scanSet(rest);
       fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
                                 1 - c.has('*'), most, set);
@@ -170,7 +196,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format) {
       arbitrary += "if (__is_used() && nondet_bool()) return n;";
     arbitrary += any + "n++;";
   }
-  result.text += ") { int n = 0;";
+  result.text += ") { int n = 0; size_t size;" + faults;
   result.text += isFromString ? "char *outer = __in; __in = from;" : "if (!__has_text()) {" + arbitrary + "return n; }";
   result.text += fromText + "goto done; end: if (!n && !*__in) n = -1; done:";
   result.text += isFromString ? "__in = outer; return n; }" : "return n; }";

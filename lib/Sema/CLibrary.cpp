@@ -7,8 +7,9 @@
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
 //   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text` and `__write` are the seq::Primitives, and
 //     `__exit` and `__unsupported` are statements.
+//   - `__is_strict()` and the names of faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
-// There are no operators on bits, since mathematical integers have none.
+// There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,25 +27,37 @@ namespace tenon {
 static constexpr llvm::StringLiteral CLibrarySource = R"c(
 int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return c; }
 int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return c; }
-int isupper(int c) { return c >= 'A' && c <= 'Z'; }
-int islower(int c) { return c >= 'a' && c <= 'z'; }
-int isalpha(int c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-int isdigit(int c) { return c >= '0' && c <= '9'; }
-int isalnum(int c) { return isalpha(c) || isdigit(c); }
-int isxdigit(int c) { return __digit(c) < 16; }
-int isspace(int c) { return c == ' ' || (c >= 9 && c <= 13); }
-int isblank(int c) { return c == ' ' || c == 9; }
-int isprint(int c) { return c >= ' ' && c < 127; }
-int ispunct(int c) { return c > ' ' && c < 127 && !isalnum(c); }
+int __class(int c, int bit, int is) {
+  if (!__is_strict()) return is;
+  if (c < -128 || c > 255) __no_character(c);
+  return is ? bit : 0;
+}
+int isupper(int c) { return __class(c, 256, c >= 'A' && c <= 'Z'); }
+int islower(int c) { return __class(c, 512, c >= 'a' && c <= 'z'); }
+int isalpha(int c) { return __class(c, 1024, (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')); }
+int isdigit(int c) { return __class(c, 2048, c >= '0' && c <= '9'); }
+int isalnum(int c) { return __class(c, 8, __digit(c) < 36); }
+int isxdigit(int c) { return __class(c, 4096, __digit(c) < 16); }
+int isspace(int c) { return __class(c, 8192, c == ' ' || (c >= 9 && c <= 13)); }
+int isblank(int c) { return __class(c, 1, c == ' ' || c == 9); }
+int isprint(int c) { return __class(c, 16384, c >= ' ' && c < 127); }
+int ispunct(int c) { return __class(c, 4, c > ' ' && c < 127 && __digit(c) >= 36); }
 int abs(int x) { if (x < 0) return -x; return x; }
 long labs(long x) { if (x < 0) return -x; return x; }
 long llabs(long x) { return labs(x); }
 void exit(int status) { __exit(); }
 void abort(void) { assume(0); }
+int __unknown_command(char *command) { return 127 * 256; }
 
 size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
 size_t strnlen(char *s, size_t most) { int n = 0; while (n != most && s[n]) n++; return n; }
-char *strcpy(char *to, char *from) { int i = 0; while ((to[i] = from[i])) i++; return to; }
+void __keep_apart(long gap, int n) { if (__is_strict() && labs(gap) < 2147483647 && labs(gap) < n) __overlap(); }
+char *strcpy(char *to, char *from) {
+  int i = 0;
+  while ((to[i] = from[i])) i++;
+  __keep_apart(__address(to) - __address(from), i + 1);
+  return to;
+}
 char *strncpy(char *to, char *from, size_t n) {
   size_t length = strnlen(from, n);
   memcpy(to, from, length);
@@ -57,16 +70,22 @@ char *strncat(char *to, char *from, size_t n) {
   memcpy(to + strlen(to), from, n)[n] = 0;
   return to;
 }
+int __order(int a, int b) { if (__is_strict()) return a - b; return a < b ? -1 : 1; }
+int __sign(int n) { return (n > 0) - (n < 0); }
+int __literal_strcmp(char *a, char *b) { return __sign(strcmp(a, b)); }
+int __literal_strncmp(char *a, char *b, size_t n) { return __sign(strncmp(a, b, n)); }
+int __literal_memcmp(char *a, char *b, size_t n) { return __sign(memcmp(a, b, n)); }
 int strcmp(char *a, char *b) { return strncmp(a, b, -1); }
 int strncmp(unsigned char *a, unsigned char *b, size_t n) {
   for (int i = 0; i != n; i++) {
-    if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1;
+    if (a[i] != b[i]) return __order(a[i], b[i]);
     if (!a[i] || !b[i]) break;
   }
   return 0;
 }
 int memcmp(unsigned char *a, unsigned char *b, size_t n) {
-  for (int i = 0; i != n; i++) if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1;
+  unsigned char *endOfA = a + n, *endOfB = b + n; /* Both must be long enough, wherever they differ. */
+  for (int i = 0; i != n; i++) if (a[i] != b[i]) return __order(a[i], b[i]);
   return 0;
 }
 char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s; }
@@ -75,7 +94,14 @@ char *strstr(char *s, char *part) { for (int n = strlen(part); strncmp(s, part, 
 size_t strspn(char *s, char *set) { int n = 0; while (s[n] && strchr(set, s[n])) n++; return n; }
 size_t strcspn(char *s, char *set) { int n = 0; while (s[n] && !strchr(set, s[n])) n++; return n; }
 char *strdup(char *s) { return strcpy(malloc(strlen(s) + 1), s); }
-int atoi(char *s) { return atol(s); }
+char *strtok(char *s, char *set) {
+  if (!s) s = __token;
+  s += strspn(s, set);
+  __token = s + strcspn(s, set);
+  if (*__token) *__token++ = 0;
+  return *s ? s : 0;
+}
+int atoi(char *s) { int n = 0; sscanf(s, "%d", &n); return n; }
 long atol(char *s) { long n = 0; sscanf(s, "%ld", &n); return n; }
 long atoll(char *s) { return atol(s); }
 
@@ -96,7 +122,11 @@ struct T *memset(struct T *p, int c, size_t n) {
   if (n % sizeof *p) __unsupported();
   return __fill(p, (c % 256 + 256) % 256, n / sizeof *p * __cells());
 }
-struct T *memcpy(struct T *to, struct T *from, size_t n) { return memmove(to, from, n); }
+struct T *memcpy(struct T *to, struct T *from, size_t n) {
+  memmove(to, from, n);
+  __keep_apart(__address(to) - __address(from), n / sizeof *to * __cells());
+  return to;
+}
 struct T *memmove(struct T *to, struct T *from, size_t n) {
   if (n % sizeof *to) __unsupported();
   return __copy(to, from, n / sizeof *to * __cells());
@@ -161,18 +191,22 @@ int getchar(void) {
 }
 int getc(void) { return getchar(); }
 int fgetc(void) { return getchar(); }
-void __skip(void) { while (isspace(*__in)) __in++; }
-int __digit(int c) { return c >= '0' && c <= '9' ? c - '0' : isalpha(c) ? tolower(c) - 'a' + 10 : 99; }
+void __skip(void) { while (*__in == ' ' || (*__in <= 13 && *__in >= 9)) __in++; }
+int __digit(int c) {
+  return c <= '9' ? (c >= '0' ? c - '0' : 99) : c >= 'a' && c <= 'z' ? c - 87 : c >= 'A' && c <= 'Z' ? c - 55 : 99;
+}
 int __has_digits(long n, int most) { for (int i = 0; i < most && i < 20; i++) if (i || n > 0) n /= 10; return !n; }
 int __get_number(int base, int most) {
   __skip();
-  int isMinus = *__in == '-', found = 0, digit;
-  if (isMinus || *__in == '+') __in++, most--;
+  int found = 0, digit;
+  __is_huge = 0;
+  if ((__is_minus = *__in == '-') || *__in == '+') __in++, most--;
   if (base % 16 == 0 && most > 1 && *__in == '0' && tolower(__in[1]) == 'x') __in += 2, most -= 2, base = 16, found = 1;
   if (!base) base = *__in == '0' ? 8 : 10;
-  for (__number = 0; *__in && most-- > 0 && (digit = __digit(*__in)) < base; __in++, found = 1)
+  for (__number = 0; *__in && most-- > 0 && (digit = __digit(*__in)) < base; __in++) {
+    if (++found > 16 && (__number * base + digit) / base != __number) __is_huge = 1;
     __number = __number * base + digit;
-  if (isMinus) __number = -__number;
+  }
   return found;
 }
 int __is_among(unsigned char c, unsigned char *ranges) {
@@ -201,7 +235,8 @@ char *fgets(char *to, int n) { to = __any_line(to, n - 1, '\n'); assume(to || __
 )c";
 
 llvm::StringRef libraryVariables() {
-  return "char *__in, *__to, __output[65536]; int __ended, __count, __length; long __room = -1; size_t __number;";
+  return "char *__in, *__to, *__token, __output[65536]; int __ended, __count, __length, __is_minus, __is_huge;"
+         "long __room = -1; size_t __number;";
 }
 
 std::string libraryText(llvm::StringRef name) {
@@ -238,7 +273,7 @@ llvm::StringRef refusedLibrary(llvm::StringRef name) {
   return llvm::StringSwitch<llvm::StringRef>(name)
       .Cases("fopen", "freopen", "fclose", "fread", "fwrite", "feof", "perror", "setbuf", "setvbuf", "files are")
       .Cases("sqrt", "pow", "floor", "ceil", "fabs", "round", "log", "log2", "log10", "floating point numbers are")
-      .Cases("bsearch", "strtok", "strtol", "strtoul", "strtoll", "memchr", "ungetc", "getline", "this function is")
+      .Cases("bsearch", "strtol", "strtoul", "strtoll", "memchr", "ungetc", "getline", "this function is")
       .Cases("rand", "srand", "time", "clock", "system", "getenv", "the surroundings of a program are")
       .Cases("setjmp", "longjmp", "signal", "raise", "jumps out of a function are")
       .Default("");

@@ -22,9 +22,14 @@ struct FormatFunction {
   std::vector<unsigned> widths; ///< The bits of each argument behind the format; 0 for a string.
   std::string refused;          ///< A conversion that the library does not have.
 };
+/// What a call has behind its format: a number of so many bits, or a pointer to one. Anything else has 0 bits.
+struct FormatArgument {
+  unsigned bits = 0;
+  bool isPointer = false;
+};
 /// `eprintf` is `fprintf` to the standard error, which nobody sees.
-FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format);
-FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format);
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
+FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
 /// Why a function cannot be used: `files are`; empty if it is unknown.
 llvm::StringRef refusedLibrary(llvm::StringRef name);

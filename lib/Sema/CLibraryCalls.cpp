@@ -2,6 +2,7 @@
 
 #include "CElaborator.h"
 #include "CLibrary.h"
+#include "CLibraryFaults.h"
 
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -35,6 +36,8 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
     return size(instance.element, &ObjectType::cells);
   if (expr->name == "__is_used" || expr->name == "__is_seen")
     return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
+  if (expr->name == "__address")
+    return convert(value(expr->operands[0]), ScalarType::wide());
   using Meaning = std::pair<Primitive, ScalarType>;
   ScalarType pointer = ScalarType::pointer(instance.element);
   auto meaning = llvm::StringSwitch<std::optional<Meaning>>(expr->name)
@@ -45,7 +48,11 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
                      .Case("__copy", Meaning(Primitive::Copy, pointer))
                      .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
                      .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
+                     .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
                      .Default(std::nullopt);
+  for (auto [i, fault] : llvm::enumerate(LibraryFaults))
+    if (expr->name == fault.name)
+      meaning = Meaning(static_cast<Primitive>(FirstFaultPrimitive + i), ScalarType::integer());
   if (!meaning)
     return std::nullopt;
   llvm::SmallVector<ExprId, 3> operands;
@@ -86,7 +93,18 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   const ast::CExpr *format = call->operands[position];
   llvm::ArrayRef<const ast::CExpr *> arguments = call->operands.drop_front(position + 1);
   bool isScan = call->name.ends_with("scanf");
-  FormatFunction made = isScan ? scanFunction(call->name, format->text) : printFunction(call->name, format->text);
+  std::vector<FormatArgument> given;
+  for (const ast::CExpr *argument : arguments) {
+    TypeId type = typeOf(argument);
+    if (type == None)
+      return "";
+    bool isPointer = valueType(type).isPointer();
+    if (isPointer)
+      type = program.innermost(valueType(type).pointee);
+    bool isNumber = is(type, ObjectType::Kind::Scalar) && !valueType(type).isPointer();
+    given.push_back({isNumber ? valueType(type).width : 0U, isPointer});
+  }
+  FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
   if (!made.refused.empty()) {
     error(format, "the conversion `" + made.refused + "` is outside the subset of C");
     return "";
@@ -96,19 +114,18 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
                       llvm::Twine(arguments.size()));
     return "";
   }
-  for (auto [argument, width] : llvm::zip(arguments, made.widths)) {
+  for (auto [argument, has, width] : llvm::zip(arguments, given, made.widths)) {
+    if (isScan && !has.isPointer)
+      diagnostics.warning(argument->source.range, "`" + call->name + "` needs a pointer; is a `&` missing?");
+    else if (width && has.bits && has.isPointer == isScan &&
+             (isScan ? has.bits != width : (has.bits == 64) != (width == 64)))
+      diagnostics.warning(argument->source.range, "the format is for a number of " + llvm::Twine(width) +
+                                                      " bits, not of " + llvm::Twine(has.bits));
     if (width && isScan) {
       const ast::CExpr *named = argument;
       while (named->name.empty() && !named->operands.empty())
         named = named->operands[0];
       wanted.targets.push_back(named->name.str());
-    } else if (width) {
-      TypeId type = typeOf(argument);
-      if (type == None)
-        return "";
-      if ((valueType(type).width == 64) != (width == 64))
-        diagnostics.warning(argument->source.range, "the format is not for `" + spell(type) +
-                                                        "`; the value is converted to " + llvm::Twine(width) + " bits");
     }
   }
   return made.text;
@@ -171,6 +188,15 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
 std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
   if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
     return made;
+  llvm::ArrayRef<const ast::CExpr *> given = expr->operands;
+  auto isLiteral = [&](size_t i) { return i < given.size() && given[i]->kind == Kind::String; };
+  // Programs for Windows end with this, and Linux has no such command.
+  if (expr->name == "system" && isLiteral(0) && given[0]->text.equals_insensitive("pause"))
+    return functionCall(expr, callableOfLibrary(libraryText("__unknown_command"), {}));
+  // Compilers compare two literals by themselves, with other results than the library.
+  if (isLiteral(0) && isLiteral(1))
+    if (std::string text = libraryText("__literal_" + expr->name.str()); !text.empty())
+      return functionCall(expr, callableOfLibrary(text, {}));
   bool hasFormat =
       llvm::is_contained({"printf", "fprintf", "sprintf", "snprintf", "scanf", "fscanf", "sscanf"}, expr->name);
   if (!hasFormat && ((!isLibrary && expr->name.starts_with("__")) || libraryText(expr->name).empty()))

@@ -60,7 +60,11 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
   auto align = [&](int64_t step) { type.bytes = (type.bytes + step - 1) / step * step; };
   for (const ast::CDeclarator &item : record->members) {
     TypeId member = resolve(item.type);
-    if (!hasSize(member, item.name.source.range)) {
+    bool isFlexible = is(member, TypeKind::Array) && !item.type.size;
+    if (isFlexible)
+      diagnostics.error(item.name.source.range, "flexible array members are outside the subset of C")
+          .note("give the array a length, or make it a pointer");
+    if (isFlexible || !hasSize(member, item.name.source.range)) {
       structs[record] = None;
       return;
     }
