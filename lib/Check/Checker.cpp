@@ -417,7 +417,8 @@ void Checker::checkLiveness(const Target &target, const std::optional<Network> &
   std::vector<const ProgressTest *> tests;
   for (const ProgressTest &test : model.progressTests)
     tests.push_back(&test);
-  if (!tests.empty() || network || !model.findSystem(target.name)) {
+  // It is the purpose of a controller that some actions do not happen.
+  if (!tests.empty() || ((network || !model.findSystem(target.name)) && model.specs.empty())) {
     if (network)
       checkProgress(*network, target.name, tests, nullptr, &known);
     else

@@ -2,8 +2,8 @@
 
 #include "tenon/Program/SequentialInterpreter.h"
 
-#include "../Sema/CLibraryFaults.h"
 #include "SequentialMemory.h"
+#include "tenon/Sema/CLibraryFaults.h"
 
 #include "llvm/ADT/Twine.h"
 

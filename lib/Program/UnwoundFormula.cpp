@@ -1,8 +1,8 @@
 //===- UnwoundFormula.cpp - The formula of a sequential program -----------===//
 
-#include "../Sema/CLibraryFaults.h"
 #include "SequentialArithmetic.h"
 #include "UnwoundMemory.h"
+#include "tenon/Sema/CLibraryFaults.h"
 
 #include "tenon/Program/UnwoundFormula.h"
 

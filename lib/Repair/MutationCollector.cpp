@@ -2,7 +2,7 @@
 
 #include "tenon/Repair/Mutation.h"
 
-#include "../Sema/CLibraryFaults.h"
+#include "tenon/Sema/CLibraryFaults.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"

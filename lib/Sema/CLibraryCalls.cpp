@@ -2,7 +2,7 @@
 
 #include "CElaborator.h"
 #include "CLibrary.h"
-#include "CLibraryFaults.h"
+#include "tenon/Sema/CLibraryFaults.h"
 
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"

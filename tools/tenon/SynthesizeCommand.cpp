@@ -62,6 +62,7 @@ ExitCode runSynthesize(Session &session) {
   // The file may hold an earlier controller, which a report of failure must not replace.
   if (!hasSource && !options.json && options.output != "-") {
     writeText(file, {options.quiet, options.verbose}, session.seconds(), outs());
+    outs().flush();
     return exitCodeOf(file.results);
   }
   Error error = writeReport(session, file, hasSource);

@@ -1,12 +1,12 @@
-//===- CLibraryFaults.h - Undefined behavior in the library of C ----------===//
+//===- tenon/Sema/CLibraryFaults.h - Undefined behavior in the library ----===//
 //
 // The library finds some undefined behavior by itself. It reports that to the interpreter and the formula by nodes of
 // Op::Primitive whose numbers follow those of seq::Primitive.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_SEMA_CLIBRARYFAULTS_H
-#define TENON_LIB_SEMA_CLIBRARYFAULTS_H
+#ifndef TENON_SEMA_CLIBRARYFAULTS_H
+#define TENON_SEMA_CLIBRARYFAULTS_H
 
 #include "tenon/Sema/SequentialProgram.h"
 
@@ -30,4 +30,4 @@ inline constexpr LibraryFault LibraryFaults[] = {
 
 } // namespace tenon::seq
 
-#endif // TENON_LIB_SEMA_CLIBRARYFAULTS_H
+#endif // TENON_SEMA_CLIBRARYFAULTS_H
