@@ -17,7 +17,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// END becomes an action that stays possible. A component without END is no obstacle to the end of the whole, but for
-/// its silent steps and for being busy if it can be idle (docs/language.md, Compositions).
+/// its silent steps and for being busy if it can be idle (docs/processes.md, Compositions).
 static LtsRef withEndAction(const Lts &lts, LabelId label, bool needsEnd) {
   std::vector<LabelId> labels = lts.alphabet().labels();
   labels.push_back(label);

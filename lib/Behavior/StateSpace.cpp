@@ -141,8 +141,11 @@ public:
       : system(std::move(source)), showsHidden(options.showsHidden) {
     labels = system.labels;
     for (const Rational &number : options.numbers)
-      for (int64_t step : {-1, 0, 1})
+      for (int64_t step : {-1, 0, 1}) {
         samples.emplace(number.numerator / number.denominator + step);
+        // Terms hold `x - 4` as a sum with -4, and its sign changes at 4.
+        samples.emplace(abs(number.numerator) / number.denominator + step);
+      }
     for (bool isAllowed : {false, true})
       for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
         if (!isAllowed && t.action.label != LabelTable::Tau)
