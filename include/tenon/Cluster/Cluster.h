@@ -26,15 +26,15 @@ struct ClusterSearch {
   std::vector<RankShare> shares; ///< By rank.
 };
 
-/// For rank 0: the findings and counts of searchSafety(), from a search by all ranks. A rank takes the space of
-/// searchSafety() without compression for its share of the states, and works with one thread. Each transition sends one
-/// state vector; a trace sends those of the levels before its end once more.
+/// Rank 0 calls this to search with all ranks. The findings and counts are the same as those of searchSafety(). A rank
+/// takes the space of searchSafety() without compression for its share of the states, and works with one thread. Each
+/// transition sends one state vector; a trace sends those of the levels before its end once more.
 ClusterSearch searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options, const Budget &budget);
 
-/// For the other ranks: waits for the next search and takes part in it. False if they were dismissed instead.
+/// The other ranks call this to wait for the next search and take part in it. Returns false if they were dismissed.
 bool serveSearch(Ranks &ranks, const Budget &budget);
 
-/// For rank 0: there will be no more searches.
+/// Rank 0 calls this to tell the others that there will be no more searches.
 void dismissRanks(Ranks &ranks);
 
 } // namespace tenon

@@ -13,7 +13,7 @@ struct ControlTask {
   const CompositeModel &composite;
   const SpecModel &spec;
   ControlProblem problem = {}; ///< Its plant has the name of the instance.
-  /// What is asked of infinite runs, as one formula over the fluents of the problem. Null if nothing is.
+  /// The requirement on infinite runs, as one formula over the fluents of the problem. It is null if there is none.
   TemporalFormulaRef goal = {};
   std::optional<Synthesis> solution = {};
 

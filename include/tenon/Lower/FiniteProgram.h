@@ -21,38 +21,38 @@
 
 namespace tenon {
 
-/// States that a component may have as a transition system.
+/// The default limit on the states of a component that is turned into a transition system.
 constexpr uint64_t DefaultMaxStates = 1'000'000;
 
 /// A variable that has too many values for states to be enumerated, if there is one: `int`, `real`, and (elements of)
 /// ranges and bits with more than 2^16 values.
 const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> variables);
 
-/// The LTS of a program over its own variables, which are finite. Communications have open labels. ERROR is reached as
-/// in ProgramSystem: by ranges that are left and by what is undefined, with the label `ch.undefined` where that is a
-/// value to be written. A variable that is not read before it is written next does not distinguish states; where the
-/// program can start with several valuations, silent steps choose one.
+/// Builds the LTS of a program over its own variables, which are finite. Communications have open labels. ERROR is
+/// reached as in ProgramSystem: when a value leaves its range or is undefined. Writing an undefined value has the label
+/// `ch.undefined`. A variable that is not read before it is written next does not distinguish states; where the program
+/// can start with several valuations, silent steps choose one.
 ///
-/// Time and space O(reachable states × transitions × values of a read). Fails with the budget's sentence; or, with the
-/// code value_too_large, with one that says which data gives more than `maxStates` states, or as many values to a
-/// communication.
+/// Time and space are O(reachable states × transitions × values of a read). It fails with the budget's message if the
+/// budget ends. It fails with the code value_too_large, and names the data responsible, if there are more than
+/// `maxStates` states or values of one communication.
 llvm::Expected<Lts> lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels, const Budget &budget,
                                uint64_t maxStates = DefaultMaxStates);
 
 /// The values of a channel in a network, by the channel's name: labels `ch.v`.
 using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
 
-/// A whole system of finite data as one LTS, its monitor included, constraints and `reject` too: ERROR is reached by
-/// the steps that complete a violation. Labels are `ch.v`; what is hidden is silent. Depths are those of the system,
-/// but for one silent step where the variables can start with several valuations that matter. `values` gets
-/// those that occur.
+/// Builds one LTS for a whole system of finite data, including its monitor with constraints and `reject`. Steps that
+/// complete a violation lead to ERROR. Labels are `ch.v`, and hidden steps are silent. Traces are as long as in the
+/// system, plus one silent step if there are several initial valuations that matter. `values` receives the channel
+/// values that occur.
 llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr);
 
-/// The LTS with an END that nothing leads to, if it has none. That is for a component whose END or idle states cannot
-/// be reached: it is not excused from a deadlock when the others have ended.
+/// Adds an unreachable END to an LTS that has none. This is used for a component that cannot reach its END or idle
+/// states, so that it still counts as deadlocked when the others have ended.
 LtsRef withEnd(LtsRef lts);
 
-/// Whether labels of these say how channels are used.
+/// Whether any component still has open labels such as `ch.v.!1`, which closeChannels() has to pair.
 bool hasOpenChannels(llvm::ArrayRef<Component> components);
 
 /// Gives the components of a complete system labels `ch.v`. Components in different groups stay apart, but for those

@@ -60,39 +60,39 @@ public:
   /// local processes and in the transitions they have.
   LtsRef process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
   LtsRef import(const ImportModel &import);
-  /// lowerComponent(), or nothing after an error.
+  /// Runs lowerComponent() and reports its problem, if any. Returns nullopt after an error.
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
-  /// A component with finite data; others are an error. Labels of channels are open (FiniteProgram.h): lts() and
-  /// network() close them.
+  /// Builds the LTS of a component, and reports an error if its data is not finite. Labels of channels are open
+  /// (FiniteProgram.h): lts() and network() close them.
   LtsRef component(const ComponentModel &component);
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
   LtsRef constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments);
-  /// To be used within others: labels of channels are open.
+  /// Builds the LTS of a composite for use within other composites, so the labels of its channels stay open.
   LtsRef composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
-  /// What a component of a network was composed of, its states numbered alike; null if it was not composed, or if its
-  /// parts tell nothing of its states.
+  /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
+  /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
-  /// Remembers that `lts` was composed of these, if they are some.
+  /// Records for partsOf() that `lts` was composed from `parts`, unless that is null or the model has components.
   void rememberParts(LtsRef lts, std::shared_ptr<const Network> parts);
   std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
-  /// What a composite with a `controllerSpec` asks for (ControlTask.h). It is not solved by this.
+  /// Returns the control problem of a composite with a `controllerSpec` (ControlTask.h), without solving it.
   ControlTask *controlTask(const CompositeModel &composite, llvm::ArrayRef<Value> arguments = {});
-  /// Those that have been asked for, in that order.
+  /// Returns the tasks that have been requested so far, in the order of the requests.
   llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
   /// From now on a controller that does not exist is no error but a limit(), so that what needs it is unknown.
   void tolerateMissingControllers() { toleratesMissing = true; }
-  /// Reports errors that Sema kept back, once; whether there are any.
+  /// Reports errors that Sema has deferred, each only once, and returns whether there are any.
   bool reportDeferred(const std::vector<Diagnostic> &deferred);
-  /// In a model with a spec, reports those that nothing has needed as warnings.
+  /// In a model with a `controllerSpec`, reports the deferred errors of unused definitions as warnings.
   void warnOfDeferred();
   /// The global process that a sequential composition names.
   LtsRef callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
-  /// A definition that watches a system: as lts(), with each label that names a channel replaced by those of its values
-  /// that the system has.
+  /// Lowers a definition that watches a system. The result is that of lts(), with each label that names a channel
+  /// replaced by those of its values that the system has.
   LtsRef property(const DefinitionRef &definition, const Network &network);
   LtsRef property(const DefinitionRef &definition, const Alphabet &occurring);
-  /// The same for a set of labels.
+  /// Replaces each label that names a channel by those of its values that are in `occurring`.
   std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> labels, const Alphabet &occurring) const {
     return tenon::overValues(labels, channelValues, occurring);
   }
@@ -135,14 +135,14 @@ public:
   /// `P` or `P(1,red)`: the name of an instance.
   std::string instanceName(llvm::StringRef name, llvm::ArrayRef<Value> arguments) const;
   std::optional<Hiding> hiding(const HidingPattern &pattern, const Environment &env);
-  /// Warns of labels to be hidden or renamed that `alphabet` does not have, but has in a spelling that is nearly the
-  /// same; where `isAlone`, because no other process is meant by the same words, also of clauses that rename nothing.
-  /// `owner`: whose alphabet it is, may be empty.
+  /// Warns of labels to be hidden or renamed that are not in `alphabet` but closely resemble one that is. With
+  /// `isAlone`, the clauses apply to no other process, so it also warns of those that rename nothing. `owner` names the
+  /// process that has the alphabet, and may be empty.
   void warnOfSlips(const HidingPattern &pattern, const Environment &env, const Alphabet &alphabet,
                    llvm::StringRef owner);
   void warnOfSlips(llvm::ArrayRef<const RelabelPattern *> clauses, Environment &env, const Alphabet &alphabet,
                    llvm::StringRef owner, bool isAlone);
-  /// Whether nothing has been warned of there yet, for warnings that several instances of a definition would repeat.
+  /// Returns true only on the first call for a place, so that instances of one definition do not repeat a warning.
   bool isFirstWarningAt(llvm::SMRange place) { return slipsReported.insert(place.Start.getPointer()).second; }
   /// Turns a failure of an algorithm that ran out of budget into limit(); null for a convenient return.
   std::nullptr_t outOfBudget(llvm::Error error);
@@ -185,7 +185,7 @@ private:
   std::vector<std::shared_ptr<ControlTask>> tasks;
   llvm::StringSet<> tasksInProgress;
   llvm::StringMap<FlatSystem> flatCache;
-  ChannelValues channelValues;                                 ///< Of all networks that were closed.
+  ChannelValues channelValues;                                 ///< The channel values of all networks that were closed.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
 };
 

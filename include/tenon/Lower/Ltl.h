@@ -48,10 +48,10 @@ public:
   /// A fluent of the model as a literal: of a tracked fluent, or a constant where no label ever changes it.
   struct FluentLiteral {
     std::optional<unsigned> tracked; ///< None: constant.
-    bool negated = false;            ///< The fluent is the tracked one's complement; constant: false.
+    bool negated = false; ///< The fluent is the complement of the tracked one or, if it is constant, always false.
   };
   FluentLiteral literalOf(uint32_t fluent) const { return literals.lookup(fluent); }
-  /// The number of fluents to track: those that change, one for those that are equal or complementary.
+  /// Returns the number of fluents to track. Only those that change count, and equal or complementary ones count once.
   unsigned trackedCount() const { return static_cast<unsigned>(tracked.size()); }
   /// A fluent of the model that tracked fluent `i` stands for.
   uint32_t modelFluent(unsigned i) const { return tracked[i]; }

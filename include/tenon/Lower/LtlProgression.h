@@ -32,7 +32,7 @@ public:
   LtlObligation demand(LtlId formula) const;
   /// Fixes the step: its letter and the values of the tracked fluents after it.
   void setStep(Letter letter, const llvm::BitVector &values);
-  /// What a formula demands of the next position. Valid until the next setStep.
+  /// Returns the obligation that a formula leaves for the next position. It is valid until the next setStep().
   const LtlObligation &progress(LtlId formula);
   /// The same for a clause: the product of its members' obligations, without duplicates. Each result has all clauses
   /// that the members' choices give, also those that include another one, unless `minimal`.
@@ -55,8 +55,9 @@ private:
   uint64_t work = 0; ///< Products and formulas so far; the budget is asked now and then.
   Letter letter = OtherLetter;
   llvm::BitVector values;
-  llvm::DenseMap<LtlId, LtlObligation> memo;                          ///< Of this step.
-  llvm::DenseMap<std::pair<Letter, LtlId>, LtlObligation> fluentFree; ///< Of every step with the letter.
+  llvm::DenseMap<LtlId, LtlObligation> memo; ///< Caches results for the current step.
+  /// Caches results that need no fluents, and so hold for every step with the letter.
+  llvm::DenseMap<std::pair<Letter, LtlId>, LtlObligation> fluentFree;
 };
 
 } // namespace tenon

@@ -14,7 +14,8 @@ struct Participant {
     LabelId written = 0; ///< What its definition calls it.
     /// What the system calls it. A hidden one ends in `#` and the number of the composite that hides it.
     LabelId label = 0;
-    /// It has a transition with it, which for a property does not lead to ERROR. Otherwise it blocks or forbids it.
+    /// Whether the participant has a transition with this action; a property's transitions to ERROR do not count. If it
+    /// has none, it blocks or forbids the action.
     bool isDone = false;
     bool isChannel = false;
     /// An offer, of an operation or of `c.clear`, happens only when it is asked for.

@@ -1,8 +1,8 @@
 //===- tenon/Lower/ProgramLowering.h - Model to communicating programs ----===//
 //
-// Components with data, in both forms, to communicating programs (Program/Program.h), and composites of them to systems
-// of programs (Program/ProgramSystem.h); docs/data.md has the decisions. Processes of FSP in a composite become
-// programs without variables.
+// These functions lower components with data, in both forms, to communicating programs (Program/Program.h), and
+// composites of them to systems of programs (Program/ProgramSystem.h); docs/data.md defines their meaning. Processes of
+// FSP in a composite become programs without variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,19 +19,19 @@ namespace tenon {
 struct ProgramOptions {
   bool clean = true;   ///< Leave out what cannot be reached (Program/Clean.h).
   bool isOpen = false; ///< The environment calls the operations that nobody else does, as it does for one component.
-  /// Takes what is wrong with an `atomic` block, which then has no transitions. Lowering::program() reports it.
+  /// Receives the error of an invalid `atomic` block, which then has no transitions. Lowering::program() reports it.
   std::optional<Diagnostic> *problem = nullptr;
 };
 
-/// One component by itself: the ids in its actions are positions in its own `variables`.
+/// Lowers one component by itself. The ids in its actions are positions in its own `variables`.
 Program lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                        const ProgramOptions &options = {});
 
-/// A composite, or a component by itself, with the labels and variables that the system knows them by. Hidden labels
-/// get names that nothing else has, so that they synchronize with nothing outside of what hides them.
+/// Lowers a composite, or a component by itself, with the labels and variables that the system knows them by. Hidden
+/// labels get names that nothing else has, so that they synchronize with nothing outside of what hides them.
 ///
-/// Nothing, after errors in the diagnostics or with limit() of `lowering` set: a part cannot be lowered, or a
-/// process names values of a channel that has too many.
+/// Returns nullopt if a part cannot be lowered, or if a process names values of a channel that has too many. In that
+/// case errors have been reported, or limit() of `lowering` is set.
 std::optional<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering,
                                          const ProgramOptions &options = {});
 
@@ -45,11 +45,11 @@ void followValues(Program &program, const SystemModel &system, const Model &mode
 /// The type of the channel that is declared with this label, as that of a variable without a name; nothing if none is.
 std::optional<ProgramVariable> channelType(const Model &model, LabelId label);
 
-/// Why the system is none of transition systems: a phrase about the first variable that has too many values. Empty if
-/// it is.
+/// Explains why the system cannot be turned into transition systems, in a phrase about the first variable that has too
+/// many values. The result is empty if it can.
 std::string whyInfinite(const SystemModel &system);
-/// Why properties of transition systems would not say the same about the system: whyInfinite(), or a phrase about the
-/// first component with states that do not accept. Empty if they do.
+/// Explains why checking the system as transition systems would not give the same answers. The result is whyInfinite(),
+/// or a phrase about the first component with states that do not accept, or empty if neither applies.
 std::string whyNotExplicit(const SystemModel &system);
 
 /// A process as a program without variables, its states as locations in their order.
@@ -58,9 +58,9 @@ Program programOf(const Lts &lts, const std::string &name);
 /// A property or observer with data, bound to `system`, over the variables of what lowerSystem makes of it.
 Monitor lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered);
 
-/// Makes the property, observer or process of that name watch what lowerSystem has made of `system`. `bound`: what the
-/// name means there, if that is known. False, with errors in the diagnostics or limit() of `lowering` set, if it
-/// cannot.
+/// Makes the property, observer or process of that name watch what lowerSystem has made of `system`. `bound` is the
+/// observer already bound to this system, if the caller has it. Returns false, with errors in the diagnostics or
+/// limit() of `lowering` set, if it cannot.
 bool addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
                 std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
 

@@ -14,11 +14,13 @@
 
 namespace tenon {
 
-/// For each state of a process that `lowering` has made, under any labels: its local process (`INSIDE[2]`), STOP, END,
-/// or its number if it lies within a sequence of actions. Empty for what was composed, minimized or imported.
+/// Names the states of a process that `lowering` has made, even if it was relabelled. A state's name is its local
+/// process (`INSIDE[2]`), STOP, END, or its number if it lies within a sequence of actions. The result is empty for an
+/// LTS that was composed, minimized or imported.
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering);
 
-/// The same for programAt() of a system with data. Empty for a component, whose locations have their names.
+/// Names the locations of programAt() in the same way. The result is empty for a component, whose locations already
+/// have names.
 std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
                                           Lowering &lowering);
 

@@ -1,6 +1,6 @@
 //===- tenon/Lower/SystemParts.h - The leaves of a system, one by one -----===//
 //
-// lowerSystem() in two halves, so that an assumption can take the place of a leaf in between.
+// This header splits lowerSystem() into two halves, so that an assumption can take the place of a leaf in between.
 //
 //===----------------------------------------------------------------------===//
 

@@ -78,7 +78,7 @@ struct SafetySearch {
   };
   std::optional<Finding> error;    ///< The shortest, then least trace into ERROR.
   std::optional<Finding> deadlock; ///< The shortest, then least trace to a deadlock.
-  /// The search covered everything (or whatever it was asked for was found).
+  /// This is None if the search covered every state or found all that it was asked for.
   Budget::Limit limit = Budget::Limit::None;
   SearchStatistics statistics;
 };
@@ -88,12 +88,12 @@ struct SafetyOptions {
   bool wantDeadlock = true;
   /// Stop at the shortest finding; ERROR wins over a deadlock at equal length.
   bool stopAtFirst = false;
-  /// Give up, with Budget::Limit::States, after the first level with more states than this in all; 0: never. Where a
-  /// method stores something else than states of the product, these are counted.
+  /// The search gives up with Budget::Limit::States after the first level at which it has more states than this in
+  /// total. 0 means no limit. A method that stores something other than product states counts what it stores.
   uint64_t maxStates = 0;
   /// Number of threads. The findings and the counts do not depend on it.
   unsigned jobs = 1;
-  /// Without it, state vectors are stored whole.
+  /// Whether state vectors are compressed. Otherwise they are stored whole.
   bool compress = true;
 };
 
@@ -101,15 +101,15 @@ struct SafetyOptions {
 /// Reports the shortest and among these the least trace (in compareLabels order, hidden labels by their names before
 /// hiding). Ends when everything wanted has been found; ERROR is not waited for if no component has a transition to it.
 ///
-/// Counts are those of the completed levels where the search ends with a finding.
+/// If the search ends with a finding, the statistics count only the completed levels.
 ///
-/// Time O(transitions), and once more as much at most for the traces, because no links to parents are kept. Space
-/// about 4 to 7 bytes a state where there are millions; docs/engine.md says where it is more.
+/// The search takes O(transitions) time. It keeps no links to parents, so finding the traces may take as long again.
+/// With millions of states, each takes about 4 to 7 bytes; docs/engine.md says when a state costs more.
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget);
 
-/// The reachable product as an LTS: priority, then hiding applied. All states in which the composition is at its END
-/// (docs/language.md, Compositions) are one. States are numbered breadth first in action order. Fails with the budget's
-/// sentence when it runs out.
+/// Builds the reachable product as an LTS, applying priority and then hiding. All states in which the composition has
+/// ended (docs/processes.md, Idle states) are merged into one END. States are numbered breadth first in action order.
+/// Fails with the budget's message when the budget runs out.
 llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics = nullptr,
                             unsigned jobs = 1);
 

@@ -7,16 +7,16 @@
 
 namespace tenon {
 
-/// A composition with what its states are made of.
+/// A composition that remembers which component states make up each of its states.
 struct ComposedStates {
   Lts lts; ///< What compose() gives.
-  /// For each state, the state of each component: state s has those from s × components on. END states that were
-  /// merged have those of the first.
+  /// The entries for state s, one for each component, begin at index s × components. Where END states were merged, the
+  /// entries are those of the first.
   std::vector<StateId> componentStates;
 };
 
-/// The reachable product, if it has at most so many states; nullopt if it has more, after a visit to not many more.
-/// Fails with the budget's sentence when that runs out.
+/// Builds the reachable product if it has at most `maxStates` states. Otherwise it stops soon after that number and
+/// returns nullopt. Fails with the budget's message when the budget runs out.
 llvm::Expected<std::optional<ComposedStates>> composeUpTo(const Network &network, uint64_t maxStates,
                                                           const Budget &budget);
 

@@ -18,7 +18,7 @@ namespace tenon {
 /// How large the intermediate systems were.
 struct CompositionalStatistics {
   uint64_t steps = 0;              ///< Compositions carried out, those that were tried and not used included.
-  uint64_t largestStates = 0;      ///< Of a composition before it was minimized.
+  uint64_t largestStates = 0;      ///< The most states that a composition had before it was minimized.
   uint64_t largestTransitions = 0; ///< Likewise.
 };
 
@@ -39,15 +39,15 @@ struct CompositionalStatistics {
 llvm::Expected<SafetySearch> searchCompositional(const Network &network, const SafetyOptions &options,
                                                  const Budget &budget, CompositionalStatistics *statistics = nullptr);
 
-/// What can be seen of a network through some of its labels.
+/// The behavior of a network when only some of its labels are visible.
 struct ProjectedNetwork {
   /// One component that is weakly bisimilar to the network with all other labels hidden. It has a silent loop where the
   /// network can move unseen for ever. If it has ERROR, so may the network, and nothing else is kept for certain.
   Network network;
-  /// The run of the whole network that a run of this one stands for: it has the same seen labels, ends if that one
-  /// does, and its cycle begins in a bisimilar state. Nullopt if the budget ends.
+  /// Turns a run of the projection into a run of the whole network. The result has the same visible labels, ends if the
+  /// given run does, and begins its cycle in a bisimilar state. Returns nullopt if the budget ends.
   std::function<std::optional<Lasso>(const Lasso &)> lift;
-  Budget::Limit limit = Budget::Limit::None; ///< If there is one, nothing is known.
+  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, there is no result.
   SearchStatistics statistics;               ///< Sums over all compositions.
 };
 

@@ -27,7 +27,7 @@ Lts pruneSafe(const Lts &lts);
 /// alphabet).
 Lts completedWithSink(const Lts &lts);
 
-/// Deletes the transitions to ERROR: of an error LTS, which is deterministic and complete, the property remains.
+/// Deletes the transitions to ERROR. This turns an error LTS, which is deterministic and complete, into its property.
 Lts withoutError(const Lts &lts);
 
 } // namespace tenon

@@ -25,10 +25,10 @@ namespace tenon {
 /// Marks an idle state: the attribute of a node in Graphviz, and the name of a state in a Hanoi omega-automaton.
 constexpr llvm::StringLiteral IdleStateMark = "tenon_idle";
 
-/// Aldebaran: `des(0,T,S)`, then `(from,label,to)` sorted by (from, label, to). ERROR is -1, silent steps are `tau`.
-/// A label is quoted unless it is made of letters, digits, `_`, `.` and `-` only; `i` is quoted too, so that it is not
-/// read as silent. END, idle marks and the alphabet's other labels have no place in the format. In the style of CADP,
-/// silent steps are `i`, and the label `i` is `_i`.
+/// Writes the Aldebaran format: `des(0,T,S)`, then `(from,label,to)` sorted by (from, label, to). ERROR is -1, silent
+/// steps are `tau`. A label is quoted unless it is made of letters, digits, `_`, `.` and `-` only; `i` is quoted too,
+/// so that it is not read as silent. END, idle marks and the alphabet's other labels have no place in the format. In
+/// the style of CADP, silent steps are `i`, and the label `i` is `_i`.
 void writeAut(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain);
 
 /// How writeFsp() spells a system.
@@ -39,7 +39,7 @@ struct FspOptions {
   /// States are named after the action that leads to them on the least shortest path, `Send`, `Send2`, …, rather than
   /// `Q1`, `Q2`, …; a state other than the first that can do everything for ever is called `Anything`.
   bool readableNames = false;
-  llvm::ArrayRef<std::string> stateNames = {}; ///< With `readableNames`: better ones, where they are not empty.
+  llvm::ArrayRef<std::string> stateNames = {}; ///< With `readableNames`, each nonempty entry replaces a generated name.
 };
 
 /// An FSP process that denotes the LTS up to strong bisimilarity, with its alphabet. Each reachable state becomes a
@@ -54,16 +54,17 @@ llvm::Error writeFsp(const Lts &lts, llvm::StringRef name, llvm::raw_ostream &os
 /// A label as FSP spells it: `a[1].b` for `a.1.b`. Nothing if it cannot: tau, keywords, labels with blanks.
 std::optional<std::string> spellLabel(llvm::StringRef label);
 
-/// Graphviz. One edge for each pair of states, with all its labels; ERROR is a node of its own, END is doubly circled.
-/// Labels without transitions are in the graph's attribute `tenon_labels`, which Graphviz ignores.
+/// Writes a Graphviz graph. It has one edge for each pair of states, with all its labels; ERROR is a node of its own,
+/// END is doubly circled. Labels without transitions are in the graph's attribute `tenon_labels`, which Graphviz
+/// ignores.
 void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain);
 
-/// More labels than this are too many for writeHoa(): it says of each that no other one is taken.
+/// The most labels that writeHoa() accepts. Its output is quadratic, because each label has to exclude all others.
 constexpr unsigned MaxHoaLabels = 2000;
 
-/// A Hanoi omega-automaton that accepts all of its runs. A label is a proposition, of which exactly one is true at each
-/// step; `tau` is the silent one. States named "END" and "ERROR" are what they say. O(transitions + labels^2).
-/// Fails, having written nothing, if there are more than MaxHoaLabels labels.
+/// Writes a Hanoi omega-automaton that accepts all of its runs. A label is a proposition, of which exactly one is true
+/// at each step; `tau` is the silent one. END and ERROR become states with these names. The time is
+/// O(transitions + labels^2). Fails, having written nothing, if there are more than MaxHoaLabels labels.
 llvm::Error writeHoa(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain);
 
 /// The network, not composed, as a Promela model for Spin: one process, a variable for each component, and an option

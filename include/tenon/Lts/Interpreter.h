@@ -1,7 +1,8 @@
 //===- tenon/Lts/Interpreter.h - The rules of composition, plainly --------===//
 //
-// What a network can do, written down as directly as the definitions allow (Compositions in docs/language.md and
-// docs/processes.md). It shares no code with the searches, so that what they find can be checked with it.
+// The interpreter computes the moves of a network as directly as the definitions allow (Compositions in
+// docs/language.md and docs/processes.md). It shares no code with the searches, so that what they find can be checked
+// with it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,8 +33,8 @@ public:
   explicit Interpreter(const Network &network);
 
   Configuration initial() const { return Configuration(network.components.size(), Lts::initial()); }
-  /// Every move, those into ERROR included; priority is respected. None from ERROR. Time: the labels that components
-  /// offer, times those who have them, plus the moves.
+  /// Returns every move that priority allows, including moves into ERROR. ERROR itself has no moves. The time is
+  /// proportional to the offered labels times the components that share them, plus the number of moves.
   std::vector<Move> moves(const Configuration &c) const;
   ReplayOutcome outcome(const Configuration &c) const;
 
@@ -47,8 +48,9 @@ private:
   llvm::DenseMap<LabelId, llvm::SmallVector<std::pair<uint32_t, Action>, 2>> owners;
 };
 
-/// The configurations in which a run's prefix can end and from where its cycle leads back to the same configuration.
-/// Without a cycle, or with one of a single step without movers: those where nothing is possible.
+/// Returns the configurations in which a run's prefix can end and from where its cycle leads back to the same
+/// configuration. If the cycle is empty, or is a single step without movers, it returns those ends of the prefix where
+/// no move is possible.
 std::set<Configuration> loopingConfigurations(const Network &network, const Lasso &run);
 
 } // namespace tenon

@@ -20,8 +20,8 @@
 
 namespace tenon {
 
-/// The label for an action of another tool, which is first made a canonicalName(). What FSP can spell, and an accept
-/// label `@NAME`, is itself. Otherwise:
+/// Returns the label for an action of another tool, after applying canonicalName(). A name that FSP can spell stays as
+/// it is, and so does an accept label `@NAME`. Other names change as follows:
 ///
 /// * arguments become parts: `snd(1,true)` is `snd.1.true`, and so is `snd !1 !true`;
 /// * the actions of a multi-action are joined by `_and`: `a|b(2)` is `a._and.b.2`;
@@ -52,8 +52,8 @@ public:
   ImportedLabels(std::shared_ptr<LabelTable> labels, DiagnosticEngine &diagnostics)
       : table(std::move(labels)), diagnostics(diagnostics) {}
 
-  /// The label of an action, `tau` is silent. Nothing, with the error reported at the range, if another action of the
-  /// file has that label already. A look-up for actions that were seen before.
+  /// Returns the label of an action; `tau` is silent. If another action of the file already has that label, it reports
+  /// an error at `range` and returns nullopt. An action that was seen before costs only a look-up.
   std::optional<LabelId> intern(llvm::StringRef text, llvm::SMRange range);
 
 private:

@@ -39,7 +39,7 @@ public:
 
   /// "; did you mean 'X'?", or nothing.
   std::string suggestion(llvm::StringRef text) const;
-  /// Of labels that match nothing, the one to be named: the first for which there is a suggestion, or the first.
+  /// Chooses which unmatched label a message should name: the first that has a suggestion, or else the first of all.
   std::string mostTelling(llvm::ArrayRef<std::string> texts) const;
 
 private:
@@ -47,8 +47,8 @@ private:
   mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> namesLike;
 };
 
-/// Labels are written for several processes at once, so that not every one that matches nothing is a mistake. These
-/// are: the labels of `written` that match nothing, with what was meant and is not in `written` itself.
+/// A likely typo: a label of `written` that matches nothing, but resembles one that `written` lacks. Matching nothing
+/// is not a mistake in itself, because one list of labels may be written for several processes.
 struct LabelSlip {
   size_t index; ///< In `written`.
   std::string meant;

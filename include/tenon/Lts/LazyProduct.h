@@ -10,7 +10,7 @@ namespace tenon {
 /// The states of a network, numbered from 0 as they are met, for searches that choose their own order.
 class LazyProduct {
 public:
-  /// Both must outlive it.
+  /// The network and the budget must outlive the product.
   LazyProduct(const Network &network, const Budget &budget);
   ~LazyProduct();
 

@@ -40,7 +40,8 @@ public:
 
   /// Illegal if the system can come to ERROR by itself.
   State initial() const { return start; }
-  /// `letter` must be visible. When the budget has ended, what is not known yet is Free; limit() tells.
+  /// Returns the state after `letter`, which must be visible. Once the budget has ended, a step that has not been
+  /// computed yet leads to Free, and limit() reports that.
   State step(State s, Action letter) {
     if (s == Free || s == Illegal)
       return s;
@@ -54,7 +55,7 @@ public:
   }
   bool isLegal(llvm::ArrayRef<Action> word) { return run(word, start) != Illegal; }
 
-  /// Whether subsets with more than one state have occurred, or may occur: false if the system is deterministic.
+  /// Whether the system is deterministic, so that no subset can have more than one state.
   bool isDeterministic() const { return deterministic; }
   /// Number of states made so far; Free is one of them.
   State stateCount() const { return count; }
@@ -68,7 +69,7 @@ private:
   void addSubset();
 
   size_t letterCount;
-  std::vector<uint32_t> positionOf; ///< Of the visible letters, by action of the interface.
+  std::vector<uint32_t> positionOf; ///< Maps each visible action of the interface to its position in a row.
   std::vector<State> rows;          ///< letterCount entries for each state.
   std::unique_ptr<Subsets> subsets;
   const Budget &budget;

@@ -8,9 +8,10 @@
 // with explicit stacks, the numbers of unexplored successors kept on one of them, so that the search expands no state
 // twice. ERROR is not a state: a component that can move to ERROR is not terminal.
 //
-// Time O(transitions), and once more as much at most for traces. Space, beside the table of states, 4 bytes a state and
-// 20 for each state on the path of the search, with 4 for each successor still to be looked at. Several jobs
-// compute the successors ahead of a large search, and keep them while memory allows: 5 bytes a state, 4 a transition.
+// A search takes O(transitions) time, and finding the traces may take as long again. Besides the table of states, it
+// needs 4 bytes a state, 20 for each state on the search path, and 4 for each successor still to be visited. With
+// several jobs, threads compute successors ahead of a large search and keep them while memory allows, at 5 bytes a
+// state and 4 a transition.
 //
 //===----------------------------------------------------------------------===//
 
@@ -43,7 +44,7 @@ struct LivenessOptions {
 /// What has to happen in every terminal set. Labels match exactly, after hiding; the network may lack them.
 struct ProgressRequirement {
   bool conditional = false;
-  std::vector<LabelId> condition; ///< Conditional: only in a set with one of these.
+  std::vector<LabelId> condition; ///< A conditional requirement applies only to sets with one of these labels.
   std::vector<LabelId> labels;    ///< One of them must occur,
   bool every = false;             ///< or all of them.
   bool mayStop = false;           ///< It asks nothing of a state without steps.
@@ -56,13 +57,13 @@ struct TerminalSet {
   std::vector<LabelId> actions; ///< In label order; with LabelTable::Tau first if it has silent steps.
   uint64_t states =
       0; ///< 0: not counted. The run then ends where the violation is certain, and actions may be left out.
-  std::vector<LabelId> missing = {}; ///< If it is not counted: those of the requirement that are known not to occur.
+  std::vector<LabelId> missing = {}; ///< If the set is not counted, these required labels are known not to occur.
 };
 
 struct ProgressSearch {
-  /// What violates one requirement.
+  /// The terminal sets that violate one requirement.
   struct Violations {
-    std::vector<uint32_t> sets; ///< Into `sets`, shortest trace first; at most MaxListed.
+    std::vector<uint32_t> sets; ///< At most MaxListed indices into ProgressSearch::sets, shortest trace first.
     uint64_t count = 0;         ///< How many there are.
   };
   static constexpr size_t MaxListed = 100;
@@ -70,7 +71,7 @@ struct ProgressSearch {
   std::vector<TerminalSet> sets;      ///< Those listed for some requirement, shortest, then least trace first.
   std::vector<Violations> violations; ///< For each requirement.
   bool reachesError = false;
-  Budget::Limit limit = Budget::Limit::None; ///< If there is one, nothing is known.
+  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, there is no result.
   SearchStatistics statistics;
 };
 
@@ -84,11 +85,13 @@ enum class Choice {
 };
 
 struct AcceptanceSearch {
-  /// A shortest, then least prefix to an accepting state of what was found: a terminal set, or for arbitrary choice
-  /// some states of one component. From there a shortest, then least cycle. Other components may have shorter runs. A
-  /// step without movers is one of the observer alone: the system cannot move.
+  /// The accepted run, if there is one. The search finds a terminal set or, under arbitrary choice, part of a strongly
+  /// connected component. The run takes the shortest, then least prefix to an accepting state in it, and then the
+  /// shortest, then least cycle. Other components may have shorter runs. In a step without movers the observer moves
+  /// alone, because the system cannot.
   std::optional<Lasso> found;
-  bool reachesError = false; ///< Of the part explored: all of it where nothing was found.
+  /// Whether an explored state can move to ERROR. If no run was found, the search has explored everything.
+  bool reachesError = false;
   Budget::Limit limit = Budget::Limit::None;
   SearchStatistics statistics;
 };
@@ -99,8 +102,8 @@ struct AcceptanceSearch {
 AcceptanceSearch searchAcceptance(const Network &network, const std::vector<bool> &accepting, Choice choice,
                                   const Budget &budget, const LivenessOptions &options = {});
 
-/// A shortest, then least trace by which the observer moves to ERROR, where the system itself may do so, too: runs end
-/// there. Breadth first; without other threads, and with 8 bytes more a state than searchSafety().
+/// Finds a shortest, then least trace that takes the observer to ERROR. The system may reach ERROR too, which just ends
+/// that run. The search is breadth first, uses one thread, and needs 8 bytes more a state than searchSafety().
 AcceptanceSearch searchObserverError(const Network &network, const Budget &budget);
 
 } // namespace tenon

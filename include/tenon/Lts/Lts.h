@@ -58,7 +58,7 @@ public:
   llvm::ArrayRef<Transition> successors(StateId s) const {
     return llvm::ArrayRef<Transition>(transitions.data() + rowStart[s], transitions.data() + rowStart[s + 1]);
   }
-  /// Those with one action. O(log d).
+  /// Returns the transitions of a state with this action, in O(log d) time for a state with d transitions.
   llvm::ArrayRef<Transition> successors(StateId s, Action action) const;
 
   /// A state without transitions that is neither END nor idle.
@@ -71,7 +71,7 @@ public:
   size_t errorTransitionCount() const;
 
   Lts renamed(std::string name) const;
-  /// The same with exactly the flagged states idle. States beyond the flags are not idle.
+  /// Returns a copy in which exactly the flagged states are idle. States beyond the flags are not idle.
   Lts withIdle(std::vector<bool> flags) const & { return Lts(*this).withIdle(std::move(flags)); }
   Lts withIdle(std::vector<bool> flags) &&;
 
@@ -109,7 +109,7 @@ public:
   void addLabel(LabelId label) { extraLabels.push_back(label); }
   /// `label` may be LabelTable::Tau. Only without a fixed alphabet.
   void add(StateId from, LabelId label, StateId to) { edges.push_back({from, label, to}); }
-  /// Only with a fixed alphabet.
+  /// Adds a transition by its action. The builder must have a fixed alphabet.
   void addAction(StateId from, Action action, StateId to) { edges.push_back({from, action, to}); }
 
   enum class Keep {

@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// A transformation of one LTS with a name, for tenon-opt and for tests. The manual's table of passes is this one.
+/// A transformation of one LTS with a name, for tenon-opt and for tests. `tenon-opt --list-passes` lists them.
 struct Pass {
   llvm::StringRef name;
   llvm::StringRef description; ///< A phrase.

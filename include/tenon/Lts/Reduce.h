@@ -1,8 +1,8 @@
 //===- tenon/Lts/Reduce.h - Searching a reduced product -------------------===//
 //
-// The search for ERROR and deadlock with less than the reachable product: partial-order reduction leaves out
-// interleavings, symmetry reduction leaves out states that differ only in the names of replicated components. What both
-// do, and why nothing is missed, is told in lib/Lts/PartialOrder.h and Symmetry.h.
+// This search finds ERROR and deadlock in a part of the reachable product: partial-order reduction leaves out
+// interleavings, symmetry reduction leaves out states that differ only in the names of replicated components.
+// lib/Lts/PartialOrder.h and Symmetry.h explain how they work and why they miss nothing.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,13 +32,15 @@ struct ReducedSearch : SafetySearch {
 /// if the product has one. Verdicts are those of searchSafety(); traces are deterministic, but not always shortest, and
 /// with `stopAtFirst` the search ends with whatever it finds first. Where no reduction applies, this is searchSafety().
 ///
-/// Partial order: strong stubborn sets (Valmari, "Stubborn sets for reduced state space generation", 1990), for ERROR
-/// with a condition against ignored actions that depends on the two states of a step only. Off where there is priority.
-/// Symmetry: permutations of index values that are proven to be automorphisms; a state is replaced by one of its orbit
-/// (Ip and Dill, "Better verification through symmetry", 1996). Off where none is found. Both are off with an observer.
+/// Partial-order reduction uses strong stubborn sets (Valmari, "Stubborn sets for reduced state space generation",
+/// 1990), for ERROR with a condition against ignored actions that depends on the two states of a step only. It is off
+/// if the network has priority. Symmetry reduction uses permutations of index values that are proven to be
+/// automorphisms; a state is replaced by one of its orbit (Ip and Dill, "Better verification through symmetry", 1996).
+/// It is off if no permutation is found. Both are off with an observer.
 ///
-/// Time per state: partial order, linear in the transitions of the components' states looked at; symmetry, linear in
-/// the components moved. Space: as searchSafety(), and 4 bytes a state for the parents.
+/// For each state, partial-order reduction takes time linear in the component transitions that it examines, and
+/// symmetry reduction in the components that it moves. The search needs the space of searchSafety(), plus 4 bytes a
+/// state for links to parents.
 ReducedSearch searchReduced(const Network &network, const SafetyOptions &options, const Budget &budget,
                             const Reductions &reductions = {});
 

@@ -17,7 +17,7 @@ struct ComparisonResult {
   bool equivalent = true;
   /// Traces: a shortest trace that exactly one side has (labels; visible ones only).
   std::vector<std::string> trace;
-  /// Traces: true if it is the left side that has it; for a formula: which side satisfies it.
+  /// Whether it is the left side that has the trace or satisfies the formula.
   bool leftHas = false;
   /// Traces: the side that has the trace violates (reaches ERROR) with its last action.
   bool endsInError = false;

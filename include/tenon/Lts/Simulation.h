@@ -42,7 +42,7 @@ private:
   /// bits for these alone. Nodes with the same offer are a group.
   struct Candidates {
     uint32_t group;
-    uint32_t offset; ///< Of the group's bits in the row.
+    uint32_t offset; ///< Where the group's bits begin in the row.
   };
   std::vector<uint32_t> nodeOf;                    ///< By state.
   std::vector<uint32_t> groupOf, rankOf;           ///< By node.
@@ -52,11 +52,11 @@ private:
   Partition partition;
 };
 
-/// Computes the preorder; tau is an action like others. First the quotient by strong bisimilarity; then, on its blocks,
-/// refinement of the relation of Henzinger, Henzinger and Kopke ("Computing simulations on finite and infinite graphs",
-/// FOCS 1995) without counters: where a successor no longer simulates, the others of the same action are looked at.
-/// O(b·m·d) time for b blocks and at most d successors of a state and an action, and one bit for each pair of blocks of
-/// which one offers all that the other does. Fails at a limit.
+/// Computes the preorder; tau is an action like others. It first builds the quotient by strong bisimilarity, and then
+/// refines a relation on its blocks, following Henzinger, Henzinger and Kopke ("Computing simulations on finite and
+/// infinite graphs", FOCS 1995) without counters: where a successor no longer simulates, the others of the same action
+/// are looked at. It takes O(b·m·d) time for b blocks and at most d successors of a state and an action, and one bit
+/// for each pair of blocks of which one offers all that the other does. It fails if the budget runs out.
 llvm::Expected<SimulationPreorder> simulationPreorder(const Lts &lts, const Budget &budget);
 
 /// The smallest LTS that simulates the given one and is simulated by it: one state for each class, without transitions
@@ -87,7 +87,7 @@ struct SpelledTree {
 /// What a check for simulation has found.
 struct SimulationSearch {
   bool simulated = true;
-  /// If not: a tree that the left can do and the right cannot, of few steps on each branch.
+  /// If the simulation fails, this is a tree with short branches that the left can do and the right cannot.
   SpelledTree tree;
   Budget::Limit limit = Budget::Limit::None;
   /// States are pairs: a state of the left with one of the right that may have to simulate it.
@@ -99,10 +99,10 @@ struct SimulationSearch {
 /// over all pairs, which recompute their successors, so that nothing is stored for a transition. Where a few sweeps do
 /// not settle it, the moves of the undecided pairs count the answers that they have left.
 ///
-/// O(m) time for m moves of pairs and their answers. 8 bytes a pair for each word of the vector, 5 to 7 for the table,
-/// and 4 for how a pair fails once one does: below 24 where the vector packs into a word, below 64 up to six words. In
-/// the hard cases 12 bytes more for each answer of an undecided pair; if these are not to be had, more sweeps, at worst
-/// as many as there are pairs.
+/// The search takes O(m) time for m moves of pairs and their answers. A pair takes 8 bytes for each word of its vector,
+/// 5 to 7 in the table and, once any pair has failed, 4 to record how it fails. The total is below 24 bytes for one
+/// word and below 64 for up to six. Hard cases take 12 more bytes for each answer of an undecided pair. If that memory
+/// is not available, the search sweeps more often instead, at worst once for each pair.
 SimulationSearch searchSimulation(const Network &left, const Lts &right, const SimulationOptions &options,
                                   const Budget &budget);
 SimulationSearch searchSimulation(const LtsRef &left, const Lts &right, const SimulationOptions &options,

@@ -76,8 +76,8 @@ Lts relabelled(const Lts &lts, const Relabelling &relabelling);
 /// Hidden labels become tau and leave the alphabet.
 Lts hidden(const Lts &lts, const Hiding &hiding);
 
-/// A property: each state gets a transition to ERROR for every label of the alphabet that it lacks; END is dropped.
-/// `lts` must be deterministic and without tau. O(states × alphabet).
+/// Completes a property: each state gets a transition to ERROR for every label of the alphabet that it lacks; END is
+/// dropped. `lts` must be deterministic and without tau. O(states × alphabet).
 Lts completedProperty(const Lts &lts);
 
 /// Determinization as `deterministic` means it: unchanged if already deterministic and without tau; otherwise tau is

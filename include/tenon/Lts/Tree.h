@@ -56,10 +56,10 @@ public:
   const Node &operator[](TreeId tree) const { return nodes[tree]; }
   size_t size() const { return nodes.size(); }
 
-  /// c[a•□] and c[□ + t].
+  /// These build the contexts c[a•□] and c[□ + t], where c is `outer`.
   ContextId underLetter(ContextId outer, TreeLetter letter);
   ContextId besideTree(ContextId outer, TreeId sibling);
-  /// The innermost frame. Not for the hole.
+  /// Returns the innermost frame of a context, which must not be the bare hole.
   const Frame &frame(ContextId context) const { return frames[context]; }
 
   /// Number of letters in the tree, written out; saturates.

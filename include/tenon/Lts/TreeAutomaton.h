@@ -66,9 +66,9 @@ class TreeLanguage {
 public:
   static constexpr TreeLetter Silent = ~TreeLetter(0);
 
-  /// `letterOf` has the letter of each action, tau first; what is Silent, as tau is, is not seen and done at will.
-  /// Letters in `everywhere` can always be done, without a change of state. Moves to ERROR are left out, and END is a
-  /// state like others.
+  /// `letterOf` has the letter of each action, tau first. Actions that map to Silent, as tau does, are invisible and
+  /// may be taken freely. Letters in `everywhere` can always be done, without a change of state. Moves to ERROR are
+  /// left out, and END is a state like others.
   TreeLanguage(const Lts &lts, llvm::ArrayRef<TreeLetter> letterOf, std::vector<TreeLetter> everywhere);
 
   struct Edge {
@@ -91,8 +91,8 @@ private:
   std::vector<TreeLetter> always;
 };
 
-/// The language made deterministic as far as it is asked about: the states are the sets of states that simulate a tree.
-/// `language` must outlive it.
+/// Returns a recognizer that determinizes the language on demand. Its states are the sets of states that simulate a
+/// tree. `language` must outlive it.
 std::unique_ptr<TreeRecognizer> recognizer(const TreeLanguage &language, uint32_t letters, bool complement = false);
 
 /// A smallest tree (in letters) of the language that the recognizer accepts, if there is one. Knuth's generalization of
@@ -101,7 +101,7 @@ std::unique_ptr<TreeRecognizer> recognizer(const TreeLanguage &language, uint32_
 /// limit.
 llvm::Expected<std::optional<TreeId>> smallestTree(const TreeLanguage &language, TreeRecognizer &accepted,
                                                    TreeDag &store, const Budget &budget);
-/// The same of all trees over letters 0, 1, …
+/// Finds a smallest accepted tree among all trees over the letters 0, 1, …
 llvm::Expected<std::optional<TreeId>> smallestTree(TreeRecognizer &accepted, uint32_t letters, TreeDag &store,
                                                    const Budget &budget);
 

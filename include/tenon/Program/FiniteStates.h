@@ -44,15 +44,15 @@ public:
   void initialStates(llvm::function_ref<bool(uint32_t state)> visit);
 
   struct Successor {
-    const ProgramAction &action;      ///< Of the first mover.
-    uint32_t position;                ///< In stepsFrom().
+    const ProgramAction &action;      ///< The action of the first mover.
+    uint32_t position;                ///< The index of the step in stepsFrom().
     llvm::ArrayRef<DataValue> inputs; ///< What the environment sends.
     llvm::ArrayRef<Term> message;     ///< As in SystemStep, for evaluator().
     Delivery delivery;
     uint32_t state;
   };
-  /// Finds the successors of a state, by step and then by input. False if that would take more than `maxSteps`, of
-  /// which it takes off what it has used. `visit` must not ask for successors.
+  /// Finds the successors of a state, by step and then by input. It subtracts the steps that it uses from `maxSteps`,
+  /// and returns false if they run out. `visit` must not ask for successors.
   bool successors(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
 
 private:
@@ -84,7 +84,7 @@ private:
     uint32_t component;
     llvm::BitVector isReady;
   };
-  /// A transition that steps count as those of.
+  /// The transition that a step is attributed to, such as the writer's in a communication (see stepsFrom()).
   struct Leader {
     const ProgramTransition *transition;
     llvm::ArrayRef<Partner> partners;
@@ -118,7 +118,8 @@ private:
   /// The nodes of a tree for each leader. A path lists the partners that are ready, with their locations.
   std::vector<std::optional<std::vector<Move>>> moves;
   llvm::DenseMap<uint64_t, uint32_t> children; ///< By node and number of the location.
-  std::vector<uint32_t> firstLocation;         ///< By component: numbers the locations of all, each ERROR first.
+  /// The locations of all components are numbered in one sequence. This is each component's first number, its ERROR.
+  std::vector<uint32_t> firstLocation;
 
   std::vector<Field> locations, numbers; ///< By component; by position in the row.
   size_t width = 1;                      ///< Words of a state.
@@ -126,7 +127,7 @@ private:
   std::vector<uint64_t> packed;
   std::vector<uint64_t> slots; ///< Open addressing: a hash above the number of a state plus one.
 
-  Place from;                  ///< Of the state that is expanded.
+  Place from;                  ///< The place of the state that is being expanded.
   std::vector<int64_t> before; ///< Its row.
   std::vector<uint64_t> after; ///< The state that is being made.
 };

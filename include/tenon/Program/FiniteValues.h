@@ -39,7 +39,7 @@ struct SmallDomain {
   }
 };
 
-/// Nothing if there are more than 2^16 of them.
+/// Returns the domain of a variable, or nullopt if it has more than 2^16 values.
 std::optional<SmallDomain> smallDomainOf(const ProgramVariable &variable);
 
 /// How many rows of values the environment can send; 2^64 - 1 if there are more, or a number needs more than 32 bits.
@@ -62,10 +62,10 @@ public:
 
   DataValue evaluate(Term term, ValueRow row);
   Rational scalar(Term term, ValueRow row);
-  /// Of a condition; null is true.
+  /// Evaluates a condition on a row. A null condition is true.
   bool holds(Term condition, ValueRow row);
 
-  llvm::ArrayRef<DataValue> inputs; ///< Of the step whose terms are evaluated. They fit into 32 bits.
+  llvm::ArrayRef<DataValue> inputs; ///< The inputs of the step being evaluated. They fit into 32 bits.
 
 private:
   struct Instruction {

@@ -20,7 +20,7 @@ struct LinearForm {
   bool isConstant() const { return parts.empty(); }
 };
 
-/// Of a term of sort Int or Real.
+/// Converts a term of sort Int or Real to a linear form.
 LinearForm linearForm(Term term);
 
 /// `form <= 0`, or `form < 0`, or `form == 0`.
@@ -29,13 +29,13 @@ struct LinearConstraint {
   enum class Kind { AtMost, Below, Zero } kind = Kind::AtMost;
 };
 
-/// What a condition says, if it compares Ints or Reals. Of integers, with integral coefficients without a common
-/// factor, and never `Below`.
+/// Converts a condition that compares Ints or Reals to a linear constraint. For integers, the coefficients are integers
+/// without a common factor, and the relation is never `Below`.
 std::optional<LinearConstraint> linearConstraint(Term condition);
 
-/// The other way.
+/// Converts a linear form back to a term.
 Term termOf(TermContext &terms, const LinearForm &form, const Sort &sort);
-/// With what is subtracted on the other side of the comparison.
+/// Converts a constraint back to a term, moving negative parts to the other side of the comparison.
 Term termOf(TermContext &terms, const LinearConstraint &constraint, const Sort &sort);
 
 Rational operator+(const Rational &a, const Rational &b);

@@ -12,12 +12,12 @@
 
 namespace tenon {
 
-/// `component NAME { … } = …` with the program's locations in their order, in the standard layout. `variables` is the
-/// table that its actions speak of; those whose `component` is `number` are declared. Names that the source cannot have
-/// (`c[1].pw`, `f.x`) are changed so that it can.
+/// Prints `component NAME { … } = …` with the program's locations in their order, in the standard layout. `variables`
+/// is the table that its actions speak of; those whose `component` is `number` are declared. Names that the source
+/// cannot have (`c[1].pw`, `f.x`) are changed so that it can.
 ///
-/// A silent step prints as `[true]`. What the source has no words for is not printed: definedness (it follows from the
-/// expressions), ranges of channels, an ending location that does not accept (it accepts then).
+/// A silent step prints as `[true]`. The output omits what the language cannot express: definedness (it follows from
+/// the expressions), ranges of channels, an ending location that does not accept (it accepts then).
 std::string printProgram(const Program &program, llvm::ArrayRef<ProgramVariable> variables, uint32_t number,
                          const LabelTable &labels);
 

@@ -25,14 +25,14 @@ namespace tenon {
 struct ProgramVariable {
   std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
   Sort sort;
-  std::optional<Rational> low, high;            ///< Of a range, or of the elements of an array of ranges. Both or none.
-  Term initial = nullptr;                       ///< Null: arbitrary within the sort and the range.
-  llvm::SMRange range;                          ///< Its declaration.
-  uint32_t component = 0;                       ///< Within a system: whose it is.
+  std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
+  Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
+  llvm::SMRange range;               ///< Its declaration.
+  uint32_t component = 0;            ///< The index of the component that owns it within a system.
   std::shared_ptr<const NamedType> enumeration; ///< Its values have names.
 };
 
-/// With whom a step is taken. The last three are of one component, unless an event has a label.
+/// The kind of a step. The last three kinds involve only one component, except for an event with a label.
 enum class ActionKind : uint8_t {
   Read,       ///< `ch?x`, or an operation that is called
   Write,      ///< `ch!e`, or a call
@@ -47,20 +47,21 @@ constexpr VariableId FirstInput = VariableId(1) << 29;
 /// A value that a step receives.
 struct StepInput {
   Term name = nullptr;
-  std::optional<Rational> low, high; ///< Of what the environment sends; of the elements, for an array. Both or none.
+  /// These bound the value that the environment sends, or each element of an array. Both are set or neither.
+  std::optional<Rational> low, high;
 
-  /// Keeps to the range of the variable, too, if that has one.
+  /// Narrows the bounds to the range of the variable, if it has one.
   void narrowTo(const ProgramVariable &variable);
   /// The sort and the bounds, as those of a variable without a name.
   ProgramVariable type() const;
-  /// When the environment may send this.
+  /// Returns the condition under which the environment may send `value`.
   Term admits(TermContext &terms, Term value) const;
   friend bool operator==(const StepInput &, const StepInput &) = default;
 };
 
-/// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. What is
-/// assigned on the way is substituted into what follows, so every term is over the variables before the step, and from
-/// the communication on also over the inputs. A condition that is null holds.
+/// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
+/// values are substituted into the later parts of the step, so every term is over the variables before the step, and
+/// from the communication on also over the inputs. A condition that is null holds.
 ///
 /// On either side of the communication, the step goes to ERROR where `defined` does not hold, and otherwise waits where
 /// `guard` does not. It does neither without its partners.
@@ -80,8 +81,8 @@ struct ProgramAction {
     friend bool operator==(const Store &, const Store &) = default;
   };
   std::vector<Store> stores; ///< At most one for each variable. They happen at once.
-  /// It is more than one read, write, assignment, constraint or event of the paper. Then its conditions see to the
-  /// ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
+  /// Whether the action is more than one read, write, assignment, constraint or event of the paper. Then its conditions
+  /// check the ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
   bool isCompound = false;
   bool takesUndefined = true;                 ///< Event: it also goes with a message that cannot be computed.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
@@ -110,7 +111,7 @@ Term withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values);
 bool mentionsInputs(Term term);
 
 using Location = uint32_t;
-/// Where a violation leads: reached by ranges that are left, by `assert`, by local names out of range.
+/// The location of a violation: a value leaves its range, an `assert` fails, or a local name is out of range.
 constexpr Location ErrorLocation = ~Location(0);
 
 struct ProgramTransition {
@@ -118,8 +119,8 @@ struct ProgramTransition {
   ProgramAction action;
   Location to = 0;
   llvm::SMRange range; ///< Where the action is in the source.
-  /// What the source says behind `ch?` and `ch!`, within `[ ]`, or as an assignment, over the component's own names;
-  /// empty: nothing but the terms is known.
+  /// The source text after `ch?` or `ch!`, within `[ ]`, or of an assignment, in the component's own names. It is empty
+  /// if only the terms are known.
   std::string text;
   llvm::StringRef remark = {}; ///< What a trace says beside the step: `lost`.
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
@@ -143,12 +144,13 @@ struct Program {
   std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
   std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
 
-  /// O(log transitions)
+  /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;
 };
 
-/// That a value of the variable's sort (of its elements' sort: with `element`) is within its range. Variables always
-/// are, so that `value` needs no check where it is a variable of the same program with a range inside.
+/// Returns the condition that `value` lies within the variable's range. The value has the variable's sort or, with
+/// `element`, that of its elements. Variables always stay in range, so no check is needed if `value` is a variable of
+/// the same program whose range lies inside this one.
 Term withinRange(TermContext &terms, const ProgramVariable &variable, Term value, bool element = false);
 
 /// Of the values of a variable, the one nearest to zero.
@@ -165,8 +167,8 @@ std::string printValue(const DataValue &value, const NamedType *enumeration);
 std::string describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
                            llvm::function_ref<std::string(VariableId)> nameOf);
 
-/// What watches a system: `property` or `observer`. Its program has no variables of its own; its constraints are
-/// over the variables of the system (their ids), its other transitions are events named like channels or labels.
+/// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over
+/// the variables of the system (their ids), its other transitions are events named like channels or labels.
 struct Monitor {
   Program program;
   bool partial = false; ///< An observer: what it does not list is blocked. Otherwise it goes to ERROR.

@@ -20,7 +20,7 @@ namespace tenon {
 /// How the constraints of a monitor are taken.
 enum class ConstraintReading {
   Urgent,      ///< A monitor that enters a state with constraints takes one at once; its initial state is not urgent.
-  Interleaved, ///< Definition 9 to the letter.
+  Interleaved, ///< Constraints interleave with other steps, exactly as in Definition 9 of the paper above.
 };
 
 /// Programs that run side by side, and what watches them.
@@ -32,7 +32,7 @@ enum class ConstraintReading {
 struct ProgramSystem {
   std::shared_ptr<TermContext> terms;
   std::shared_ptr<LabelTable> labels;
-  std::vector<ProgramVariable> variables; ///< Of all components; actions of the components speak of these ids.
+  std::vector<ProgramVariable> variables; ///< The variables of all components, indexed by the ids in their actions.
   std::vector<Program> components;        ///< Their own `variables` are empty; their names are qualified and distinct.
   std::vector<LabelId> hidden;            ///< Sorted. They do not synchronize with the monitor, and print as tau.
   std::optional<Monitor> monitor;
@@ -42,7 +42,7 @@ struct ProgramSystem {
 /// A place of the whole: one location for each component, then the monitor's.
 using Place = llvm::SmallVector<Location, 4>;
 
-/// How much of a message there is.
+/// Tells whether a message was computed in full, or where that failed.
 enum class Delivery : uint8_t {
   Whole,
   Undefined, ///< The writer or caller fails before it has its values.
@@ -80,9 +80,9 @@ inline const ProgramTransition &transitionAt(const ProgramSystem &system, std::p
   return programAt(system, mover.first).transitions[mover.second];
 }
 
-/// Whether a place where nothing is possible is no deadlock: every component that has an END or idle locations is at
-/// one of these, and the others have no label, and use no channel, that those at their END do not have, and no
-/// operation. O(size of the system).
+/// Whether the system may stop at this place without being deadlocked. Every component that has an END or idle
+/// locations must be at one of them. The other components must have no operations, and only labels and channels that
+/// the components at their END have too. The time is O(size of the system).
 bool hasEnded(const ProgramSystem &system, const Place &place);
 
 /// The steps from a place where no component is in ERROR, in a fixed order: by component, then as written; a

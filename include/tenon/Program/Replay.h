@@ -41,8 +41,8 @@ struct ReplayedStep {
 struct ReplayedRun {
   ConcreteState initial;
   std::vector<ReplayedStep> steps;
-  bool isViolation = false; ///< The state at the end is one.
-  /// Why the run is none, if so: `step 3: the constraint does not hold`. `steps` ends before that step.
+  bool isViolation = false; ///< Whether the last state is a violation.
+  /// If the run is impossible, this says why: `step 3: the constraint does not hold`. `steps` ends before that step.
   std::optional<std::string> problem;
 };
 

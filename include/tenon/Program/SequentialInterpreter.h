@@ -23,8 +23,8 @@ namespace tenon::seq {
 
 using Number = llvm::DynamicAPInt;
 
-/// For each input of the program, in the order in which the execution takes them; what is missing is 0. An arbitrary
-/// array takes one for each element. Values need not be normal for their type.
+/// The values for each input of the program, in the order in which the execution takes them. Missing values are 0. An
+/// arbitrary array takes one for each element. Values need not be normal for their type.
 using InputValues = std::vector<std::vector<Number>>;
 
 constexpr unsigned NoBound = ~0U;
@@ -50,7 +50,7 @@ struct Outcome {
     WrongOutput,
     AssumptionFailed,
     BoundReached,   ///< `statement` is the loop, or else `expr` the recursive call.
-    StepsExhausted, ///< Or the room for calls or objects is.
+    StepsExhausted, ///< The run has used up its steps, or the room for calls or objects.
   };
   Kind kind = Kind::Finished;
   StmtId statement = None;
@@ -62,7 +62,7 @@ struct Outcome {
   bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
 };
 
-/// Told what a run does, in order. Numbers of elements are 0 for scalars; the variable of the heap is None.
+/// Receives the events of a run, in order. Numbers of elements are 0 for scalars; the variable of the heap is None.
 class RunObserver {
 public:
   virtual ~RunObserver() = default;
@@ -76,7 +76,8 @@ public:
   virtual void left(FunctionId) {}
 };
 
-/// Not for several threads at once. The program may grow between runs, but its variables and functions may not.
+/// An interpreter must not be used by several threads at once. The program may grow between runs, but its variables and
+/// functions may not.
 class Interpreter {
 public:
   explicit Interpreter(const Program &program);

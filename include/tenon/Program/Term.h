@@ -186,7 +186,7 @@ std::vector<VariableId> variablesOf(Term term);
 /// The variables themselves, in the order in which they were made.
 std::vector<Term> variableTermsOf(Term term);
 
-/// As source, with the fewest parentheses; reads back as the same term.
+/// Prints a term as source with the fewest parentheses. The text reads back as the same term.
 std::string printTerm(Term term, llvm::function_ref<std::string(VariableId)> nameOf);
 
 /// As source: `7`, `-3`, `0.5`, `1.0/3`, `true`, `{1, 2, 3}`.

@@ -23,16 +23,16 @@ public:
   void push(const SystemStep &step);
   size_t length() const { return required.size() - 1; }
 
-  /// What a variable is after a step, in names.
+  /// Returns the value of a variable after a step, as a term over the formula's names.
   Term valueOf(VariableId variable, size_t step) const;
-  /// What a term over the system's variables is after a step.
+  /// Returns the value that a term over the system's variables has after a step.
   Term at(Term term, size_t step) const;
 
   /// A value that nothing determines: an initial one, or one that the environment sends.
   struct Choice {
     Term name;
-    VariableId variable; ///< Which takes it; of several, the first; FirstInput if none does.
-    size_t step;         ///< In which it is made.
+    VariableId variable; ///< The first variable that takes the value, or FirstInput if none does.
+    size_t step;         ///< The step in which the choice is made.
   };
   /// All choices, in the order in which they are made.
   llvm::ArrayRef<Choice> choices() const { return chosen; }
@@ -40,7 +40,7 @@ public:
   struct Definition {
     Term name;
     Term value;
-    VariableId variable; ///< What has this value after `step`.
+    VariableId variable; ///< The variable that has this value after `step`.
     size_t step;
   };
   llvm::ArrayRef<Definition> definitions() const { return defined; }
@@ -61,8 +61,9 @@ private:
   TermContext &terms;
   VariableId nextName;
   std::vector<Term> current;
-  std::vector<Term> required;                                ///< The condition of each step.
-  std::vector<std::vector<std::pair<size_t, Term>>> history; ///< Of each variable: its values and since when.
+  std::vector<Term> required; ///< The condition of each step.
+  /// For each variable, this lists its values with the steps at which it took them.
+  std::vector<std::vector<std::pair<size_t, Term>>> history;
   std::vector<Choice> chosen;
   std::vector<Definition> defined;
 };

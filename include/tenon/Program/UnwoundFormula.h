@@ -34,8 +34,8 @@ namespace tenon::seq {
 struct UnwindOptions {
   unsigned bound = 5;
   bool checkBounds = false; ///< An access outside an array is an error.
-  /// Units whose values have names; none: of no unit. A value without a name is put in its place and simplified there.
-  /// Loops whose condition has a name are always unwound to the bound.
+  /// Selects the units whose values get names. If it is empty, no unit does. A value without a name is put in its place
+  /// and simplified there. Loops whose condition has a name are always unwound to the bound.
   std::function<bool(UnitId)> isNamed;
   bool checkUndefined = false; ///< All undefined behavior is an error, that of `checkBounds` too.
   LoopRounds rounds;
@@ -56,7 +56,7 @@ struct Definition {
     Fault, ///< That the evaluation of `root` has undefined behavior.
   };
   Term name = nullptr;
-  Term value = nullptr; ///< In the program as it is.
+  Term value = nullptr; ///< The value in the program without mutations.
   UnitId unit = None;
   ExprId root = None;
   Form form = Form::Value;
@@ -83,18 +83,19 @@ struct Violation {
 struct Cut {
   StmtId loop = None; ///< It is None for a recursion.
   Term condition = nullptr;
-  llvm::SMRange range; ///< Of the loop, of the recursive call, or of the call of the library that has the loop.
+  llvm::SMRange range; ///< The place of the loop, the recursive call, or the library call that has the loop.
 };
 
 class UnwoundFormula {
 public:
-  /// Exponential in nothing but the program's own calls and nested loops: as large as the unwound program.
+  /// Builds the formula, which is as large as the unwound program. Only the program's own calls and nested loops can
+  /// make it exponential.
   UnwoundFormula(const Program &program, TermContext &terms, const UnwindOptions &options, const Budget &budget);
   ~UnwoundFormula();
   UnwoundFormula(const UnwoundFormula &) = delete;
   UnwoundFormula &operator=(const UnwoundFormula &) = delete;
 
-  /// Each in the order of the program; a definition's value has only names of earlier ones.
+  /// These lists are in program order. The value of a definition uses only the names of earlier ones.
   llvm::ArrayRef<Definition> definitions() const;
   llvm::ArrayRef<InputInstance> inputs() const;
   llvm::ArrayRef<Violation> violations() const;
@@ -106,7 +107,7 @@ public:
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.
   Budget::Limit limit() const;
 
-  /// What a definition says in a mutant. Op::Unknown number k is `unknown(k, type)`.
+  /// Returns the value of a definition in a mutant. Op::Unknown number k is `unknown(k, type)`.
   Term valueOf(const Definition &definition, const Substitution &mutants) const;
   /// The variable that stands for Op::Unknown number k.
   Term unknown(size_t number, ScalarType type) const;

@@ -17,8 +17,8 @@ namespace tenon {
 /// Owns everything that one run of the front end makes of C files (docs/c-subset.md), which are one program together.
 class CFrontend {
 public:
-  /// `macros`: values for macros, instead of those in the files. `folders`: where headers are looked for that are not
-  /// beside the file that includes them.
+  /// `macros` overrides the values of macros in the files. `folders` are searched for headers that are not beside the
+  /// file that includes them.
   explicit CFrontend(std::map<std::string, std::string> macros = {}, std::vector<std::string> folders = {})
       : diagnostics(sources), macros(std::move(macros)), folders(std::move(folders)) {}
   CFrontend(const CFrontend &) = delete;
@@ -39,7 +39,7 @@ public:
   const std::map<std::string, llvm::StringRef> &headers() const { return included; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
   DiagnosticEngine &diagnosticEngine() { return diagnostics; }
-  /// After analyze(); mutants are added to it.
+  /// Returns the program, which exists only after analyze(). Mutants are added to it.
   seq::Program &program() { return *analyzed; }
 
 private:

@@ -1,7 +1,8 @@
 //===- tenon/Sema/ComponentModel.h - Components with data, resolved -------===//
 //
-// What Sema makes of `channel`, `component`, `observer` and of properties with constraints (docs/data.md; Frenkel,
-// Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definitions 2, 3 and 8).
+// These types are the resolved forms of `channel`, `component`, `observer` and of properties with constraints
+// (docs/data.md; Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definitions 2, 3 and
+// 8).
 //
 // A component is elaborated once for each list of parameter values that it is used with. Then nothing symbolic is left:
 // types have numbers for bounds, index values are expanded (a local process `S[i:0..3]` is four states), functions are
@@ -33,15 +34,15 @@ using StatementRef = std::shared_ptr<const Statement>;
 struct ChannelModel {
   LabelId label = LabelTable::Tau; ///< Its name; prefixes, relabelling, sharing and hiding change it like any label.
   std::string name;                ///< As the source writes it: `c[1]`.
-  DataType type;                   ///< Of the values. A value outside of a range goes to ERROR.
+  DataType type;                   ///< The type of its values. A value outside of a range goes to ERROR.
   llvm::SMRange range;             ///< Of the name in the declaration.
   std::shared_ptr<const MessageType> message = {}; ///< Null for numbers, and arrays of them.
   /// A buffer is a component that reads `c` and writes `c.out`. Both of these channels name it here.
   std::shared_ptr<const ComponentModel> buffer = {};
 
   bool isOperation() const { return message && message->isOperation; }
-  /// The single values that the end of a label names, `3.ack`; nothing unless it names a whole message. A number may
-  /// be outside of its range.
+  /// Parses the end of a label, such as `3.ack`, into single values. Returns nullopt unless it names a whole message. A
+  /// number may be outside of its range.
   std::optional<std::vector<int64_t>> valuesNamed(llvm::StringRef suffix) const;
 };
 
@@ -60,7 +61,7 @@ struct VariableModel {
   /// stays from one execution of the block to the next, unless the declaration has an initializer, which is an
   /// assignment each time.
   bool isLocal = false;
-  std::optional<DataType> declared; ///< In the first of the variables that one declaration makes: its type.
+  std::optional<DataType> declared; ///< The declared type, kept in the first variable that a declaration makes.
 };
 
 /// Variables from this number on are ComponentModel::temporaries.
@@ -69,10 +70,10 @@ constexpr uint32_t FirstTemporary = uint32_t(1) << 28;
 /// What an assignment or a read changes: a variable (perhaps a whole array) or an element.
 struct DataTarget {
   uint32_t variable = 0;
-  DataExprRef index; ///< Of an element, an int; otherwise null. Outside of the array: ERROR.
+  DataExprRef index; ///< The int index of an element, or else null. An index out of bounds goes to ERROR.
   llvm::SMRange range;
   DataType type;
-  std::vector<DataTarget> parts; ///< Its single values, where it is neither one nor all of one variable.
+  std::vector<DataTarget> parts; ///< The single values of a target that is neither one value nor a whole variable.
 };
 
 /// One step that a component can do. The order of the operands of a step is: the value is computed, then stored.
@@ -91,7 +92,7 @@ struct DataAction {
   llvm::SMRange range; ///< The action as it stands in the source.
   std::vector<LabelId> labels;
   uint32_t channel = 0; ///< Index into Model::channels.
-  /// Read: its type is the channel's, but for the bounds of ranges and that an int is read into a real.
+  /// For a Read, the target has the channel's type, except that range bounds may differ and a real may take an int.
   DataTarget target;
   /// Write, Assign: of the channel's or target's type (Int for ranges). Constraint: of type Bool. `[else]` is the
   /// negation of its siblings.
@@ -182,7 +183,7 @@ struct ComponentModel {
   /// alphabet extension, the name of a channel counts as both.
   std::vector<uint32_t> reads, writes;
 
-  /// What is declared within one step, and so is no part of any state.
+  /// The variables that are declared within one step, and so are not part of any state.
   std::vector<VariableModel> temporaries;
   std::vector<uint32_t> received;     ///< Those of them that a communication fills.
   std::vector<DataAction> operations; ///< Atomic actions that it offers everywhere.
@@ -209,7 +210,7 @@ struct ObserverTransition {
   /// Null: one of `labels`. A label that names a channel (as the system names it, prefixes applied) matches every
   /// communication on it, whatever the value; any other a plain action.
   DataExprRef constraint;
-  DataExprRef guard; ///< Of the labels, on the values before the step; may be null.
+  DataExprRef guard; ///< The guard of the labels, evaluated on the values before the step. It may be null.
   std::vector<LabelId> labels;
   bool isElse = false;
   llvm::SMRange range;

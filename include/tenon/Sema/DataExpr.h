@@ -1,7 +1,8 @@
 //===- tenon/Sema/DataExpr.h - Types and expressions over data ------------===//
 //
-// Values of components' variables: what FSP's own expressions (32-bit, evaluated during compilation, Model.h) are not.
-// All names are resolved, all types checked, constants folded; nothing here depends on parameters or index values.
+// These expressions compute with the variables of components. FSP's own expressions (Model.h) are separate: they have
+// 32 bits and are evaluated during compilation. All names are resolved, all types checked, constants folded; nothing
+// here depends on parameters or index values.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,9 +34,9 @@ struct DataType {
   unsigned width = 0;                              ///< Bits: N, at least 1.
   llvm::DynamicAPInt low = llvm::DynamicAPInt(0);  ///< Range
   llvm::DynamicAPInt high = llvm::DynamicAPInt(0); ///< Range, not less than `low`.
-  uint32_t size = 0;                               ///< Of an array of such values; 0: this is no array.
-  std::vector<uint32_t> innerSizes;       ///< Of an array of arrays: those of its elements, the outermost first.
-  std::shared_ptr<const NamedType> named; ///< Enum, whose values are the numbers `low` to `high`; Record
+  uint32_t size = 0;                               ///< The length of the array, or 0 if the type is not an array.
+  std::vector<uint32_t> innerSizes;                ///< The inner dimensions of an array of arrays, the outermost first.
+  std::shared_ptr<const NamedType> named;          ///< Enum, whose values are the numbers `low` to `high`; Record
 
   bool isArray() const { return size != 0; }
   /// Whether it takes more than one plain variable or index to hold it: records, and arrays of arrays.
@@ -62,8 +63,8 @@ struct NamedType {
   std::optional<uint32_t> find(llvm::StringRef member) const;
 };
 
-/// What an operation takes and gives, or what a channel carries if that is more than numbers. Such a message passes as
-/// a row of single values: those of the parameters, then those of the result.
+/// The parameters and result of an operation, or the type of a channel that carries more than numbers. Such a message
+/// passes as a row of single values: those of the parameters, then those of the result.
 struct MessageType {
   bool isOperation = false;
   std::vector<DataType> parameters; ///< A channel has one.
@@ -135,10 +136,10 @@ using DataExprRef = std::shared_ptr<const DataExpr>;
 
 /// A node of an expression; immutable, and shared where an expression function is used twice.
 ///
-/// What the solvers cannot decide has been refused: int and real products have a constant factor unless both factors
-/// are bounded (computed from ranges); divisors are constants other than zero, unless both operands are bounded or
-/// bits; shifts and bit operations are those of bits (and bool); a shift of an int to the left by a constant has become
-/// a product, and so has a power.
+/// Sema has already refused expressions that the solvers cannot decide: int and real products have a constant factor
+/// unless both factors are bounded (computed from ranges); divisors are constants other than zero, unless both operands
+/// are bounded or bits; shifts and bit operations are those of bits (and bool); a shift of an int to the left by a
+/// constant has become a product, and so has a power.
 struct DataExpr {
   DataOp op = DataOp::Constant;
   DataType type; ///< Never a Range; an array only for Variable, Conditional and Aggregate.

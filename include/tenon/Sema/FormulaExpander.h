@@ -17,7 +17,8 @@ class FormulaExpander {
 public:
   FormulaExpander(const Model &model, Evaluator &evaluator) : model(model), evaluator(evaluator) {}
 
-  /// With actual parameters; empty: the defaults. Time and space O(size of the result).
+  /// Expands a formula with these arguments, or with its defaults if there are none, in time and space linear in the
+  /// result.
   TemporalFormulaRef expand(const FormulaDeclaration &declaration, llvm::ArrayRef<Value> arguments);
   /// The labels of `+ set`, with actual parameters likewise.
   bool expandExtension(const FormulaDeclaration &declaration, llvm::ArrayRef<Value> arguments,
@@ -38,8 +39,8 @@ private:
   const Model &model;
   Evaluator &evaluator;
   llvm::DenseMap<LabelId, llvm::SMRange> *places = nullptr; ///< See recordPlaces().
-  size_t instances = 0;                                     ///< Of the quantifiers of the formula at work.
-  llvm::SmallVector<const FormulaDeclaration *, 4> parents; ///< Being expanded, to find circles.
+  size_t instances = 0;                                     ///< Counts the quantifier instances of the current formula.
+  llvm::SmallVector<const FormulaDeclaration *, 4> parents; ///< The formulas being expanded, kept to detect cycles.
 };
 
 } // namespace tenon

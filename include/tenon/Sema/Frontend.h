@@ -36,17 +36,17 @@ public:
   /// Parses a source text that is in memory already. `name` may be that of a file, from which `include` and `import`
   /// start.
   bool parseText(llvm::StringRef text, llvm::StringRef name);
-  /// Asked before a file that is included or imported is read: the text to take instead, if there is one.
+  /// This is called before an included or imported file is read. If it returns a text, that is used instead.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay;
   /// Analyzes all files parsed so far as one model; null if errors were reported (or if there is nothing to analyze).
   const Model *analyze(SemaOptions options);
 
-  /// What the last file parsed was; of a benchmark, the last of files() is what it was translated into.
+  /// Returns the format of the last file parsed. For a benchmark, the last of files() is its translation.
   InputFormat format() const { return lastFormat; }
   const std::deque<ast::SourceFile> &files() const { return parsed; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
-  /// What was reported about the translation of a benchmark is moved to the place in the benchmark, with a note that
-  /// points at the translation.
+  /// Returns the diagnostics. Those about the translation of a benchmark are moved to their place in the benchmark,
+  /// with a note that points at the translation.
   DiagnosticEngine &diagnosticEngine();
   const Model *model() const { return analyzed.get(); }
 

@@ -1,8 +1,8 @@
 //===- tenon/Sema/Model.h - A model with all names resolved ---------------===//
 //
-// What Sema makes of the AST: constants, ranges and named sets are evaluated, names are
-// bound, variables are slots of an environment. What depends on index values is still
-// symbolic; Lower expands it. Source ranges are kept for diagnostics.
+// Sema turns the AST into a Model: constants, ranges and named sets are evaluated, names are bound, variables are slots
+// of an environment. Anything that depends on index values is still symbolic; Lower expands it. Source ranges are kept
+// for diagnostics.
 //
 // Nodes live in the Model's arena and are trivially destructible.
 //
@@ -315,8 +315,8 @@ using TemporalFormulaRef = std::shared_ptr<const TemporalFormula>;
 
 struct FormulaDeclaration;
 
-/// A formula with its names resolved. What depends on parameters and index values is symbolic; FormulaExpander expands
-/// it.
+/// A formula with its names resolved. Parts that depend on parameters or index values stay symbolic until
+/// FormulaExpander expands them.
 struct FormulaPattern {
   enum class Kind { Operator, Quantifier, Rigid, Action, Fluent, Reference };
   Kind kind = Kind::Operator;
@@ -412,7 +412,7 @@ public:
   std::vector<ProgressTest> progressTests;
   std::vector<Fluent> fluents;
   std::vector<Menu> menus;
-  /// With one of these, errors in a definition count only where it is needed, as in MTSA.
+  /// If the model has a `controllerSpec`, errors in a definition count only where it is needed, as in MTSA.
   std::vector<SpecModel> specs;
   std::vector<Goal> goals;
   std::vector<DefinitionRef> definitions;
@@ -438,8 +438,8 @@ public:
   std::optional<uint32_t> findChannel(LabelId label) const;
   /// By the name with its indices: index into `fluents`.
   std::optional<uint32_t> findFluent(llvm::StringRef name) const;
-  /// What a name means where a process is expected: a process, an import or a constraint before a composite of the same
-  /// name (docs/processes.md, Names).
+  /// Looks up a name where a process is expected. A process, an import or a constraint takes precedence over a
+  /// composite of the same name (docs/processes.md, Names).
   std::optional<DefinitionRef> findDefinition(llvm::StringRef name) const;
   llvm::StringRef definitionName(const DefinitionRef &definition) const;
   /// Makes the look-ups by name work for what has been added.

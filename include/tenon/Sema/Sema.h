@@ -33,9 +33,9 @@ struct SemaOptions {
   std::map<std::string, std::string> overrides;
   /// Reads the contents of a file named in an `import`; an error message otherwise.
   std::function<llvm::ErrorOr<std::string>(llvm::StringRef path)> readFile;
-  /// Not null: takes what names of values denote, also where the model has errors.
+  /// If set, this receives the values of constants, ranges and sets, even when the model has errors.
   NamedValues *values = nullptr;
-  /// Not null: the table of another version of the model, so that both number their labels alike.
+  /// If set, this is the label table of another version of the model, so that both number their labels alike.
   std::shared_ptr<LabelTable> labels;
 };
 

@@ -1,8 +1,8 @@
 //===- tenon/Sema/SequentialProgram.h - A C program, checked --------------===//
 //
-// What the C subset (docs/c-subset.md) means, with names resolved and conversions made explicit: functions over a flat
-// table of variables, statements, and expressions in one table. It is what the interpreter runs, what the bounded
-// checker unwinds, and what mutation repair changes.
+// This is a program of the C subset (docs/c-subset.md), with names resolved and conversions made explicit: functions
+// over a flat table of variables, statements, and expressions in one table. It is what the interpreter runs, what the
+// bounded checker unwinds, and what mutation repair changes.
 //
 // Sites. An expression is a tree of nodes; the number of a node (ExprId) is stable and is a *site* of mutation: an
 // operator, a constant, a variable, an index, a call. A mutant is a Substitution: site -> node that stands in its
@@ -45,7 +45,7 @@ using VarId = uint32_t;
 using FunctionId = uint32_t;
 using InputId = uint32_t;
 using TypeId = uint32_t;
-constexpr uint32_t None = ~0U; ///< Of every kind of number above.
+constexpr uint32_t None = ~0U; ///< Stands for a missing id of any of the kinds above.
 
 /// No object has more cells, and no pointer moves further in one step.
 constexpr int64_t MostCells = int64_t(1) << 28;
@@ -99,7 +99,7 @@ struct ObjectType {
   int64_t cells = 0, bytes = 0, alignment = 1; ///< The sizes are 0 unless they are known and constant.
 };
 
-/// What the library and the operations on structs are made of. Counts are in cells, of the type `wide`.
+/// The library and the operations on structs are built from these primitives. Counts are in cells, of the type `wide`.
 enum class Primitive : uint8_t {
   Allocate, ///< (count) gives a new object without values, or NULL if that would be too large.
   Free,     ///< (pointer)
@@ -157,12 +157,13 @@ struct Expr {
   /// Not in the text: a conversion, or the `!= 0` of an integer that is used as a condition (then also its 0).
   bool isImplicit = false;
   bool isPostfix = false; ///< Assign: the result is the value before (`i++`).
-  /// An operator that is written as a part of its assignment, `+=` or `++`: there is `mark`. The 1 of the latter is
-  /// implicit, and what is assigned to is operand 0 (below a conversion perhaps).
+  /// Whether the operator is written as part of its assignment, as in `+=` or `++`, to which `mark` then points. The 1
+  /// of `++` is implicit. Operand 0 is the target of the assignment, possibly below a conversion.
   bool isCompound = false;
   bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
   UnitId unit = None;
-  int64_t constant = 0;     ///< Constant: normal for its type; of 64 bits without sign: as bits.
+  /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
+  int64_t constant = 0;
   VarId variable = None;    ///< Variable, Element, Assign, Address: which.
   FunctionId callee = None; ///< Call
   InputId input = None;     ///< Input
@@ -216,10 +217,10 @@ struct Variable {
   bool isLiteral = false;       ///< It must not be written to.
   bool isHidden = false;        ///< Made by Tenon: a literal's text, a function's result.
   FunctionId function = None;   ///< None: global, and 0 unless `initial` says another value.
-  FunctionId owner = None;      ///< Of a global: the function in which alone its name is known.
+  FunctionId owner = None;      ///< If a global's name is visible in only one function, this is that function.
   std::vector<int64_t> initial; ///< Globals, one for each element; empty: all 0.
   llvm::SMRange range;          ///< Of the name where it is declared.
-  /// Of a global: its name in each declaration outside of functions.
+  /// For a global, these are the places of its name in each declaration outside of functions.
   llvm::SmallVector<llvm::SMRange, 1> declared;
 
   bool isScalar() const { return !isArray && !isAggregate; }
@@ -243,7 +244,7 @@ enum class UnitKind : uint8_t { Assignment, Argument, Returned, Condition, Opera
 struct Unit {
   UnitKind kind = UnitKind::Assignment;
   FunctionId function = None; ///< None: an initializer of a global.
-  bool isFixed = false;       ///< Never mutated: of assume, of assert, of a library function.
+  bool isFixed = false;       ///< Units of assume, assert and library functions are never mutated.
   llvm::SMRange range;
 };
 
@@ -251,7 +252,8 @@ struct Unit {
 struct Input {
   std::string name; ///< Of the variable that takes it, or `nondet_int`.
   ScalarType type;
-  VarId array = None;  ///< Arbitrary arrays: which. Its elements follow each other as values of the input.
+  /// The array that takes arbitrary values, if any. Its elements are consecutive values of the input.
+  VarId array = None;
   llvm::SMRange range; ///< The call, or the variable's name.
 };
 
@@ -277,7 +279,7 @@ struct Program {
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }
-  /// A new node; references to others end.
+  /// Adds a node. This invalidates references to other nodes.
   ExprId addExpr(Expr expr);
   /// A copy of one node, with the same operands.
   ExprId cloneExpr(ExprId id) { return addExpr(Expr(exprs[id])); }
@@ -291,7 +293,7 @@ struct Program {
   ScalarType cellType(const Variable &variable, int64_t cell) const {
     return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
   }
-  /// As in `grid[1][2].x`.
+  /// Returns the name of a cell, such as `grid[1][2].x`.
   std::string cellName(const Variable &variable, int64_t cell) const;
   /// `value` as a variable of that type holds it.
   static int64_t normalize(ScalarType type, int64_t value) {

@@ -31,13 +31,14 @@ struct LabelOperation {
   Kind kind = Kind::Prefix;
   std::vector<LabelId> labels;
   std::vector<std::pair<LabelId, LabelId>> oldToNew;
-  uint32_t scope = 0; ///< Hide, Expose: which use of a composite hides; its leaves have the same number, no others.
+  /// For Hide and Expose, this identifies the use of the composite that hides. Only its leaves have this number.
+  uint32_t scope = 0;
 };
 
 struct SystemLeaf {
-  /// What its variables are written with in a property, unique in the system: the prefixes around it (`c[1]`), or the
-  /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`);
-  /// a number behind it where that is not unique either (`Client#2`), which no property can write.
+  /// The unique name that qualifies the leaf's variables in a property. It is the prefixes around it (`c[1]`), or the
+  /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
+  /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
   std::string prefix; ///< The prefixes around it as a label, `c.1`; empty if there are none.
   /// A component, or a process, import, constraint or composite without components, with its arguments.
@@ -75,8 +76,8 @@ std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model 
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
 
 /// Resolves the constraints of a property or observer against a system. Problems (no such component or variable, an
-/// ambiguous name, types) are reported with their places in the property, and for the goals of the file have been by
-/// Sema. Null after a problem. O(size of the observer with its index values expanded).
+/// ambiguous name, types) are reported with their places in the property; Sema has already done so for the goals of the
+/// file. Returns null after a problem. The time is O(size of the observer with its index values expanded).
 std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,
                                                   const Model &model, DiagnosticEngine &diagnostics);
 

@@ -10,8 +10,8 @@
 
 namespace tenon {
 
-/// The texts between separators outside of `()`, `[]` and `{}`, without blanks around them: `{a,b}::P, Q` has two.
-/// Nullopt if brackets do not match.
+/// Splits a text at the separators outside of `()`, `[]` and `{}`, and trims the parts: `{a,b}::P, Q` has two. Returns
+/// nullopt if the brackets do not match.
 std::optional<llvm::SmallVector<llvm::StringRef, 8>> splitOutsideBrackets(llvm::StringRef text, char separator);
 
 } // namespace tenon

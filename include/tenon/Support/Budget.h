@@ -27,8 +27,8 @@ struct SearchProgress {
 
 /// How far the search for an assumption has got.
 struct ProofProgress {
-  uint64_t assumptionStates = 0; ///< Of the current conjecture.
-  uint64_t actions = 0;          ///< That it is over.
+  uint64_t assumptionStates = 0; ///< The number of states of the current conjecture.
+  uint64_t actions = 0;          ///< The number of actions in its alphabet.
   uint64_t conjectures = 0;
   uint64_t queries = 0; ///< Membership queries; 0 where there are none.
 };
@@ -41,7 +41,7 @@ public:
     Time,
     Memory,
     Cancelled,
-    States, ///< Of one search that was to end after so many; exceeded() never says so.
+    States, ///< A search has reached its own limit on states. exceeded() never returns this.
   };
   using Clock = std::chrono::steady_clock;
 
@@ -56,7 +56,7 @@ public:
   void setMaxMemory(double gib);
   /// Takes the limits of another budget over, with this share of its memory.
   void inherit(const Budget &outer, double memoryShare = 1);
-  /// The run ends, too, `seconds` after this call.
+  /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
   void limitTo(double seconds);
   void cancel() { cancelled.store(true, std::memory_order_relaxed); }
 

@@ -1,8 +1,8 @@
 //===- tenon/Support/CommandLine.h - The options of a program -------------===//
 //
-// What LLVM's command line leaves out: options of the libraries are not the program's, and the values that an option
-// chooses from can be listed. Every option is declared once; parsing, help, messages, manual pages and completions all
-// read that declaration (tenon/Support/CommandManual.h).
+// This header adds two things to LLVM's command line: it removes the options that libraries register, and it lists the
+// values that an option accepts. Every option is declared once; parsing, help, messages, manual pages and completions
+// all read that declaration (tenon/Support/CommandManual.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,19 +17,20 @@
 
 namespace tenon {
 
-/// An option that takes one of a few values, and these.
+/// An option that takes one of a few values, together with those values.
 struct OptionChoices {
   const llvm::cl::Option *option;
   const llvm::cl::generic_parser_base *values;
 };
 
-/// Those of the program; `ChoiceOption` and `ChoiceListOption` add themselves.
+/// Returns all such options of the program. `ChoiceOption` and `ChoiceListOption` add themselves to the list.
 std::vector<OptionChoices> &optionChoices();
 
-/// Prints that an option does not take this value, and which ones it takes; true, as LLVM's parsers return.
+/// Prints that an option does not take this value, and which ones it takes. Returns true, which means failure to LLVM's
+/// parsers.
 bool refuseChoice(llvm::cl::Option &option, const llvm::cl::generic_parser_base &values, llvm::StringRef value);
 
-/// LLVM's own says only that it does not take a value.
+/// A parser that lists the valid values when it refuses one. LLVM's own parser only says that the value is wrong.
 template <typename T> class ChoiceParser : public llvm::cl::parser<T> {
 public:
   using llvm::cl::parser<T>::parser;

@@ -1,6 +1,7 @@
 //===- tenon/Support/CommandManual.h - Manual pages and completions -------===//
 //
-// Written from the declarations of the commands and options, so that they cannot differ from what the program takes.
+// Manual pages and shell completions are generated from the declarations of the commands and options, so that they
+// cannot differ from what the program takes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,7 +32,7 @@ struct ProgramEntry {
   llvm::StringRef name, version, summary;
   const llvm::cl::OptionCategory *category;
   std::vector<CommandEntry> commands;
-  llvm::StringRef extensions; ///< Of the files that it reads, separated by `|`: `fsp|c`.
+  llvm::StringRef extensions; ///< The file extensions that it reads, separated by `|`: `fsp|c`.
   llvm::StringRef exitStatus; ///< A line for each code: the code, a space, what it means.
 
   /// The command of that name; null if there is none.

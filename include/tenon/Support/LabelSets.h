@@ -11,10 +11,11 @@
 
 namespace tenon {
 
-/// `{get, put}.{[2..9], eos}`: common parts once, consecutive indices as ranges. The labels are in label order.
+/// Writes a set as in `{get, put}.{[2..9], eos}`, with common parts once and consecutive indices as ranges. The labels
+/// must be in label order.
 std::string compactSet(llvm::ArrayRef<std::string> labels);
 
-/// `p[1..2].enter`, shortened if it would fill more than a line.
+/// Describes actions as in `p[1..2].enter`, shortened if it would fill more than a line.
 std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels);
 
 } // namespace tenon

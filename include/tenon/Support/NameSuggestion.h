@@ -10,8 +10,8 @@
 
 namespace tenon {
 
-/// "; did you mean 'X'?" for the nearest of the candidates, or nothing. A third of the name may differ; a single letter
-/// is no hint of another.
+/// Returns "; did you mean 'X'?" for the nearest candidate, or an empty string if none is near. Up to a third of the
+/// name may differ, but one single letter is never suggested for another.
 std::string suggestion(llvm::StringRef name, llvm::ArrayRef<llvm::StringRef> candidates);
 
 } // namespace tenon

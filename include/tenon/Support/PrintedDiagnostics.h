@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// Diagnostics about another text than the one that a command has read, as they print: with their positions and
-/// carets, so that nothing is put in front of them.
+/// An error that carries diagnostics about a text other than the command's input. They are already formatted, with
+/// positions and carets, so they are printed without a prefix.
 class PrintedDiagnostics : public llvm::ErrorInfo<PrintedDiagnostics> {
 public:
   static char ID;

@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// A place in the text. What comes out of a macro has the range of the macro's use, and where it is spelled: an edit of
-/// it replaces the use by the macro's text with the edit in that.
+/// A place in the text. Code that comes from a macro records both where the macro is used and where the code is
+/// spelled. To edit such code, Tenon replaces the use by an edited copy of the macro's text.
 struct SourceSpan {
   llvm::SMRange range;    ///< In the text; invalid in what Tenon itself provides (`strlen`).
   llvm::SMRange spelling; ///< In the text of the macro that is used there; invalid for what is no part of one, and for
@@ -25,7 +25,8 @@ struct SourceSpan {
     return {all, {}, {}, all};
   }
   bool isInMacro() const { return macro.isValid(); }
-  /// From the begin of the first to the end of the last; within a macro only if both are in the same use of it.
+  /// Returns the span from the start of `first` to the end of `last`. It lies within a macro only if both are in the
+  /// same use of that macro.
   static SourceSpan join(const SourceSpan &first, const SourceSpan &last) {
     SourceSpan result;
     result.range = llvm::SMRange(first.range.Start, last.range.End);

@@ -23,7 +23,7 @@ struct SystemLimits {
   static constexpr size_t None = SIZE_MAX;
   size_t addressSpace = None; ///< `ulimit -v`
   size_t data = None;         ///< `ulimit -d`
-  size_t container = None;    ///< Of resident memory. Beyond it the kernel kills the process.
+  size_t container = None;    ///< The limit on resident memory, beyond which the kernel kills the process.
 
   /// The limit on what is reserved, whether it is used or not.
   size_t reservable() const { return std::min(addressSpace, data); }
@@ -36,7 +36,7 @@ const SystemLimits &systemLimits();
 /// `root` stands in front of /proc and /sys.
 size_t containerMemory(const std::string &root = "");
 
-/// What has refused more.
+/// The reason why a request for more memory or threads was refused.
 enum class Shortage { Unknown, Budget, Container, Allocation, Threads };
 
 /// Keeps the latest refusal. Workers (Worker.h) that are started after the first call share it with their parent.

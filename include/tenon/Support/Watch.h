@@ -14,8 +14,8 @@
 
 namespace tenon {
 
-/// Interrupts a solver, or what else goes on, when the budget ends. Solvers cannot be asked to call back, and cutting a
-/// long search into slices would have it start over.
+/// Interrupts a solver, or any other running work, when the budget ends. Solvers cannot be asked to call back, and
+/// cutting a long search into slices would have it start over.
 class Watch {
 public:
   /// `interrupt` is called in another thread, several times if need be.

@@ -18,26 +18,26 @@ namespace tenon {
 /// memory is its own, and it can be abandoned at any time: it ends with this object, and with the program.
 class Worker {
 public:
-  /// Starts; the string that the function returns is the worker's answer. Null if the system has no more processes.
-  /// The function must not rely on other threads of the program.
+  /// Starts a worker. The string that the function returns is the worker's answer. Returns null if the system has no
+  /// more processes. The function must not rely on other threads of the program.
   static std::unique_ptr<Worker> start(llvm::function_ref<std::string()> work);
   ~Worker();
   Worker(const Worker &) = delete;
   Worker &operator=(const Worker &) = delete;
 
-  /// Waits for some worker to end, at most so long. The position of one that has ended, and does not say so again.
+  /// Waits up to `milliseconds` for a worker to end, and returns its index. Each worker is reported only once.
   static std::optional<size_t> waitForAny(llvm::ArrayRef<Worker *> workers, int milliseconds);
 
-  /// To be polled together with others, for waitForAny(): readable when there is something to wait for no longer; -1
-  /// once the worker has ended.
+  /// Returns a descriptor that the caller can poll together with others. It becomes readable when waitForAny() has
+  /// something to read, and is -1 once the worker has ended.
   int pollDescriptor() const { return descriptor; }
 
-  /// What has come of a worker that has ended; nullopt if it broke down.
+  /// Returns the answer of a worker that has ended, or nullopt if it crashed.
   const std::optional<std::string> &answer() const { return result; }
 
 private:
   Worker(pid_t process, int end) : child(process), descriptor(end) {}
-  /// Reads what is there; true if that was the end.
+  /// Reads the available part of the answer, and returns true if it has reached the end.
   bool receive();
 
   pid_t child;

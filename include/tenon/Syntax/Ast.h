@@ -1,8 +1,8 @@
 //===- tenon/Syntax/Ast.h - The abstract syntax of a model ----------------===//
 //
-// What the user wrote (docs/language.md), with source ranges, before any name is resolved. Nodes are allocated in an
-// AstContext, are never destroyed one by one, and hold only trivially destructible members. Whether an upper-case name
-// is a set, a range, a constant or a parameter is decided in Sema, not here.
+// The AST holds what the user wrote (docs/language.md), with source ranges, before any name is resolved. Nodes are
+// allocated in an AstContext, are never destroyed one by one, and hold only trivially destructible members. Whether an
+// upper-case name is a set, a range, a constant or a parameter is decided in Sema, not here.
 //
 // Node families use LLVM's isa/cast/dyn_cast. Definitions are here; what they are made of is in AstExpr.h,
 // AstProcess.h, AstComponent.h and AstFormula.h, which this header includes.

@@ -1,8 +1,8 @@
 //===- tenon/Syntax/AstC.h - The abstract syntax of a C file --------------===//
 //
-// The C subset of docs/c-subset.md. It has names, operators and the context of the AST of models; its expressions are
-// of their own, since in C an assignment is one. What is outside the subset has been reported and is not here; an
-// expression in its place is Bad.
+// This is the AST of the C subset (docs/c-subset.md). It shares names, operators and the context with the AST of
+// models, but has its own expressions, because an assignment is an expression in C. The parser reports and omits
+// constructs outside the subset, and leaves a Bad node in place of such an expression.
 //
 //===----------------------------------------------------------------------===//
 
@@ -139,17 +139,17 @@ struct CFunction {
   const CStmt *body = nullptr; ///< Null: a prototype
   bool hasParameters = false;  ///< `()` says nothing about them.
   bool isStatic = false;       ///< Other files do not know it.
-  bool isBad = false;          ///< It is outside the subset, and reported: uses of it are not.
+  bool isBad = false;          ///< It was reported as outside the subset, so its uses are not reported again.
 };
 
 /// `enum { NAME = e }`: a constant of type int.
 struct CConstant {
   CName name;
   const CExpr *value = nullptr; ///< Null: one more than that before.
-  bool isFirst = false;         ///< Of its enum.
+  bool isFirst = false;         ///< It is the first constant of its enum.
 };
 
-/// One of the four.
+/// A top-level item of a file. One of the four members is set.
 struct CExternal {
   std::optional<CFunction> function;
   std::optional<CDeclaration> declaration;
@@ -169,7 +169,7 @@ namespace tenon {
 
 /// What a file gets from outside.
 struct CSurroundings {
-  /// They are defined from the start, and a `#define` of one has no effect.
+  /// These macros are defined from the start, and a `#define` of one has no effect.
   std::map<std::string, std::string> macros;
   /// The text of the header that is included at a place, at the same address each time; nullopt if there is none.
   std::function<std::optional<llvm::StringRef>(llvm::StringRef name, llvm::SMLoc place)> header;

@@ -97,7 +97,7 @@ public:
   static bool classof(const Statement *s) { return s->kind() == Kind::If; }
 };
 
-/// What changes something, or communicates: without its semicolon.
+/// A statement that changes something or communicates, without its semicolon.
 struct SimpleStatement {
   enum class Kind {
     Label,  ///< `target;`: a plain action

@@ -79,8 +79,7 @@ private:
 };
 
 /// A literal. `spelling` is what the user wrote (decimal, octal `017`, hexadecimal `0x1f`). Over data it may have any
-/// length; `value` is 0 if it does not
-/// fit, that is, `fits` is false.
+/// length. If it is too large, `fits` is false and `value` is 0.
 class IntegerExpr : public Expr {
 public:
   IntegerExpr(llvm::SMRange range, llvm::StringRef spelling, int32_t value, bool fits = true)

@@ -12,10 +12,10 @@ namespace tenon {
 
 /// Translates a benchmark of assume-guarantee-repair (Frenkel, Grumberg, Păsăreanu, Sheinvald) into source: components
 /// M1 and M2, an observer P, their System, and the goal that it satisfies P. The file has three sections, for M1, M2
-/// and P: a number of states, a line `[state, action, state]` for each transition, and `done`. docs/formats.md tells
-/// what the actions are and how slips of published files are read; each of these is a warning.
+/// and P: a number of states, a line `[state, action, state]` for each transition, and `done`. docs/formats.md (AGR
+/// benchmarks) lists the actions. Known typos of the published files are corrected, each with a warning.
 ///
-/// Nothing, with the errors reported, if some line cannot be read. Linear in the text.
+/// The translation reports errors and returns nothing if a line cannot be read. Its time is linear in the text.
 struct BenchmarkTranslation {
   std::string source;
   /// Where the parts of the source come from: each begins at an offset, and ends where the next begins. Invalid where

@@ -1,6 +1,7 @@
 //===- tenon/Syntax/Tokens.h - A text as a row of words -------------------===//
 //
-// What an editor asks about a text that need not be well-formed: where its words are, and which words are taken.
+// These functions tell an editor where the words of a text are and which words are reserved. The text need not be
+// well-formed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,7 +31,7 @@ struct TextToken {
   llvm::StringRef text; ///< Points into the text.
 };
 
-/// The tokens of a model in their order, comments among them. What is no token is left out. Linear.
+/// Returns the tokens and comments of a model in order, in linear time. Text that forms no token is skipped.
 std::vector<TextToken> tokenize(llvm::StringRef text);
 
 /// Words that no name of a model may be, in order.
