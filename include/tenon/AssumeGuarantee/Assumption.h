@@ -19,8 +19,8 @@
 
 namespace tenon {
 
-/// What both searches for an assumption start from. The two systems interact by the interface alone: no other label is
-/// in both alphabets.
+/// The input of both searches for an assumption. The two systems interact by the interface alone: no other label is in
+/// both alphabets.
 struct AssumptionProblem {
   /// M1 || P_err, the side that needs the assumption: it violates the property where it moves to ERROR.
   const Lts &checked;
@@ -38,10 +38,10 @@ struct AssumptionResult {
   /// Where `covered` is a composition that the rule was applied to in turn: the assumptions about its tail, from the
   /// outermost in. Each is what the next component relies on to satisfy the one before.
   std::vector<Lts> inner;
-  /// If it does not: a word over the interface that `covered` can do and after which `checked` can be in ERROR,
-  /// whatever each does in between by itself.
+  /// If the property is violated, this is a word over the interface that `covered` can do and after which `checked` can
+  /// be in ERROR, whatever each does in between by itself.
   std::optional<std::vector<Action>> violation;
-  /// Why there is neither.
+  /// The limit that was reached, if there is neither an assumption nor a violation.
   Budget::Limit limit = Budget::Limit::None;
 
   uint64_t iterations = 0; ///< Conjectures made.

@@ -35,10 +35,10 @@ struct CircularProblem {
   const Lts &property;          ///< Goes to ERROR where it is violated. Every label of it is one of a side.
 };
 
-/// What an attempt may cost before it is given up. Not measured in seconds, so that the outcome is always the same.
+/// Limits the cost of one attempt. The limits count work instead of seconds, so that the outcome is always the same.
 struct CircularEffort {
   uint64_t conjectures = ~uint64_t(0);
-  uint64_t premiseStates = ~uint64_t(0); ///< Explored in all; some more for large sides.
+  uint64_t premiseStates = ~uint64_t(0); ///< The total of explored states. Large sides get some more.
   uint64_t conflicts = 0;                ///< Of the SAT solver; 0: any number.
   uint64_t projection = ~uint64_t(0);    ///< Transitions looked at where a side is determinized.
 };
@@ -52,8 +52,8 @@ struct CircularOptions {
   /// all actions that are the property's or common to two sides.
   bool refineAlphabet = false;
   unsigned jobs = 1; ///< Premises are checked in parallel; the result does not depend on it.
-  /// Where assumptions need not be the smallest: what is tried first, four times as much in each round after it; and
-  /// what smaller assumptions are worth when there is a proof.
+  /// These limits apply if assumptions need not be the smallest. `first` limits the first round, and grows fourfold
+  /// with each round. `improving` limits the search for smaller assumptions once there is a proof.
   CircularEffort first = {64, uint64_t(1) << 18, uint64_t(1) << 12, uint64_t(1) << 20};
   CircularEffort improving = {256, uint64_t(1) << 18, uint64_t(1) << 13, uint64_t(1) << 20};
 };
@@ -62,13 +62,15 @@ struct CircularResult {
   /// If the property holds: by side, a deterministic LTS without ERROR over actions of the side; none for a side that
   /// takes no part in the proof.
   std::optional<std::vector<std::optional<Lts>>> assumptions;
-  /// With them: for the premise of each side, and then the last one, the sides whose assumptions are enough for it.
+  /// If there are assumptions, this lists for the premise of each side, and then the last one, the sides whose
+  /// assumptions are enough for it.
   std::vector<std::vector<uint32_t>> reliesOn;
-  /// If it does not: a word over `interface` that the sides together can do and that violates the property.
+  /// If the property is violated, this is a word over `interface` that the sides together can do and that violates the
+  /// property.
   std::optional<std::vector<Action>> violation;
   /// All labels that are the property's or common to two sides.
   Alphabet interface;
-  /// Why there is neither.
+  /// The limit that was reached, if there are neither assumptions nor a violation.
   Budget::Limit limit = Budget::Limit::None;
 
   uint64_t iterations = 0;     ///< Conjectures made.

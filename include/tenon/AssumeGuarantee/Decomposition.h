@@ -20,7 +20,7 @@ namespace tenon {
 struct Decomposition {
   std::string system;
   std::string propertyName;
-  /// What is to be decided: whether this can come to ERROR. The property is the first component.
+  /// The question is whether this network can reach ERROR. The property is the first component.
   Network whole;
   /// The property with its labels that can occur; every transition it lacks goes to ERROR.
   LtsRef property;
@@ -28,8 +28,8 @@ struct Decomposition {
     std::string name;
     std::vector<Component> components;
   };
-  std::vector<Side> sides;           ///< Together the components of `whole` but the property.
-  std::vector<LabelId> absentLabels; ///< Of the property: those that the system does not have.
+  std::vector<Side> sides;           ///< Together, the sides hold all components of `whole` except the property.
+  std::vector<LabelId> absentLabels; ///< The labels of the property that the system does not have.
 };
 
 /// How the user wants the system to be divided. Each item names a side by one or several operands or components of the
@@ -40,8 +40,8 @@ struct Split {
   bool leaves = false;
 };
 
-/// What `about` names on one side, everything else on the other; empty if that is what the operands are, or there is no
-/// such side.
+/// Puts the parts that `about` names on one side and everything else on the other. The split is empty if the operands
+/// already divide the system that way, or if there is no such side.
 Split splitAround(llvm::ArrayRef<Operand> operands, llvm::StringRef about);
 
 /// Divides a system. Fails if the system has priority (its parts do not determine it), if an item names nothing or

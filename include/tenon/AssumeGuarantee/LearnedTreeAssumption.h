@@ -8,7 +8,7 @@
 
 namespace tenon {
 
-/// What rule AG-NC starts from: tree languages over common letters 0, 1, …
+/// The input of rule AG-NC: tree languages over common letters 0, 1, …
 struct TreeProblem {
   const TreeSide &checked;       ///< M1.
   const TreeSide &covered;       ///< M2, which the assumption is about.
@@ -19,10 +19,10 @@ struct TreeProblem {
 struct TreeAssumption {
   /// If M1 || M2 is simulated by S: accepts all trees of M2, and none that M1 simulates and S does not.
   std::optional<TreeDfa> assumption;
-  /// If it is not: a tree that both sides simulate and S does not.
+  /// If the simulation fails, this is a tree that both sides simulate and S does not.
   std::optional<TreeId> violation;
   TreeDag trees;
-  /// Why there is neither.
+  /// The limit that was reached, if there is neither an assumption nor a violation.
   Budget::Limit limit = Budget::Limit::None;
   LearningStatistics statistics;
 };
@@ -34,7 +34,7 @@ struct TreeAssumption {
 /// are smallest trees. Deterministic.
 TreeAssumption learnTreeAssumption(const TreeProblem &problem, const Budget &budget);
 
-/// The weakest assumption itself, learned to the end: M2 plays no part. Nullopt at a limit.
+/// Learns the complete weakest assumption, which does not depend on M2. Returns nullopt at a limit.
 std::optional<TreeDfa> learnWeakestTreeAssumption(const TreeSide &checked, const TreeSide &specification,
                                                   uint32_t letters, const Budget &budget);
 

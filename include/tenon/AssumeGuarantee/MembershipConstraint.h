@@ -1,8 +1,8 @@
 //===- tenon/AssumeGuarantee/MembershipConstraint.h - Words of assumptions --===//
 //
-// What a counterexample for a premise of a circular rule says of the assumptions: words that must or must not be in
-// their languages (Abd Elkader, Grumberg, Pasareanu and Shoham, "Automated Circular Assume-Guarantee Reasoning", §4.3
-// and §5).
+// A counterexample for a premise of a circular rule constrains the assumptions. It yields words that must or must not
+// be in their languages (Abd Elkader, Grumberg, Pasareanu and Shoham, "Automated Circular Assume-Guarantee Reasoning",
+// §4.3 and §5).
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,7 +40,7 @@ struct MembershipConstraint {
   static MembershipConstraint excludes(uint32_t side, std::vector<Action> word) {
     return {Kind::Excludes, side, std::move(word), {}};
   }
-  /// The part itself where there is but one.
+  /// Combines the parts. A single part is returned as it is.
   static MembershipConstraint join(Kind kind, std::vector<MembershipConstraint> parts) {
     if (parts.size() == 1)
       return std::move(parts.front());
@@ -92,8 +92,8 @@ private:
   LegalLanguage legal;
 };
 
-/// What follows from a counterexample: a constraint that rules it out and that all assumptions satisfy with which the
-/// rule applies; or that it is a violation.
+/// A counterexample yields either a real violation or a constraint that rules it out. All assumptions with which the
+/// rule applies satisfy that constraint.
 struct ConstraintUpdate {
   std::optional<MembershipConstraint> constraint;
   /// A word that every side can do, by itself, and that violates the property.

@@ -9,11 +9,11 @@
 namespace tenon {
 
 /// Answers the goals `check S satisfies P using RULE`, where the rule may be `auto`. The rule of `options` is that of
-/// the goal. What `auto` cannot divide, and properties that are no processes, are left to the checker.
+/// the goal. Systems that `auto` cannot divide, and properties that are not processes, are left to the checker.
 GoalRunner ruleRunner(VerifyOptions options);
 
-/// A user's assumption with the labels of another table: a property, which allows what it does not take to ERROR, or
-/// any deterministic process without silent steps.
+/// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not
+/// take to ERROR, or any deterministic process without silent steps.
 llvm::Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table);
 
 } // namespace tenon

@@ -30,7 +30,7 @@ struct SeparatingOptions {
 /// length of the words that it takes; checking a conjecture takes O(k × (transitions of `covered` + legal states ×
 /// letters)).
 ///
-/// The result tells conjectures as iterations, and the variables and clauses that the solver was given.
+/// The result counts conjectures as iterations, and the variables and clauses that the solver was given.
 AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget,
                                           const SeparatingOptions &options = {});
 

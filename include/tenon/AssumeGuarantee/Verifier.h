@@ -52,10 +52,10 @@ struct VerifyOptions {
 /// the property's or a component's own.
 ///
 /// A proof never composes the two sides; the circular rules first search a few states of the whole for a violation.
-/// When a rule finds a violation, it composes them along that word alone to get a run
-/// of the whole, unless the whole is small enough to be searched for a shortest one. Fails if the rule does not apply
-/// to the system; a budget that ends is a verdict. Rule::Simulation asks whether the property simulates the system: the
-/// result has that kind, and a tree instead of a trace.
+/// When a rule finds a violation, it composes them along that word alone to get a run of the whole, unless the whole is
+/// small enough to be searched for a shortest one. Fails if the rule does not apply to the system; a budget that ends
+/// gives the verdict Unknown. Rule::Simulation asks whether the property simulates the system: the result has that
+/// kind, and a tree instead of a trace.
 llvm::Expected<CheckResult> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
                                    const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
 

@@ -12,51 +12,55 @@ namespace tenon {
 
 /// What a system does, without the steps into ERROR.
 struct Behavior {
-  /// How often each action was seen: at all; on a cycle, or repeatedly within a run; in every terminal set of states.
+  /// These count how often each action was seen: `possible` anywhere, `recurring` on a cycle or repeatedly within a
+  /// run, and `lasting` in every terminal set of states.
   std::map<LabelId, uint64_t> possible, recurring, lasting;
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
-  bool canEnd = false; ///< Other than in a deadlock.
+  bool canEnd = false; ///< The system can end other than in a deadlock.
   uint64_t states = 0;
   bool isComplete = true; ///< All states of the space were seen.
   bool isSampled = false;
 };
 
-/// Looks at all states, in linear time. If that takes more than `maxWork` (StateSpace::work) or the budget, it looks at
-/// the nearest ones and at long runs, always the same. Actions and labels that are `avoided` are not done.
+/// Summarizes a system's behavior by visiting all states, in linear time. If that takes more than `maxWork`
+/// (StateSpace::work) or the budget, it looks at the nearest ones and at a repeatable sample of long runs. Actions and
+/// labels that are `avoided` are not done.
 Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget,
                     const llvm::DenseSet<LabelId> &avoided = {});
 
-/// Enough for millions of states, and some seconds.
+/// This much work covers millions of states and takes a few seconds.
 constexpr uint64_t ThoroughWork = 30'000'000;
 
-/// How many visible runs of up to some length only the first of two systems has, only the second, and both.
+/// Counts the visible runs up to some length that only the first system has (`lost`), that only the second has
+/// (`added`), and that both have (`kept`).
 struct RunCounts {
   static constexpr unsigned Length = 6;
   double lost = 0, added = 0, kept = 0;
 };
 
-/// The spaces have one table of labels. Where runs branch very widely, shorter ones are counted.
+/// Counts the lost, added and kept runs. The spaces must share one table of labels. Where runs branch very widely,
+/// shorter ones are counted.
 RunCounts compareRuns(StateSpace &before, StateSpace &after, unsigned length = RunCounts::Length);
 
-/// What is worse after a change. Each action is in the first list that applies.
+/// Lists the ways in which a change has made a system worse. Each action is in the first list that applies.
 struct BehaviorChange {
   std::vector<LabelId> impossible; ///< It can no longer happen.
   std::vector<LabelId> ceasing;    ///< It can no longer happen again and again.
-  std::vector<LabelId> abandoned;  ///< Fewer take part in it.
-  std::vector<LabelId> endangered; ///< After some runs it can never happen again, as it always could.
-  std::optional<BadRun> deadlock;  ///< There was none before.
-  bool reachesError = false;       ///< It did not before.
+  std::vector<LabelId> abandoned;  ///< Fewer processes take part in it.
+  std::vector<LabelId> endangered; ///< It always stayed possible before, but some runs now lose it for good.
+  std::optional<BadRun> deadlock;  ///< A deadlock, if the system had none before.
+  bool reachesError = false;       ///< The system can now reach ERROR, and could not before.
   bool isCertain = true;           ///< All states and values were compared.
 
-  /// A sentence for each of these but the last: `this can no longer happen: enter`.
+  /// Returns a sentence for each finding except `isCertain`, such as `this can no longer happen: enter`.
   std::vector<std::string> describe(const LabelTable &labels) const;
 };
 
 BehaviorChange compare(const Behavior &before, const Behavior &after);
 
-/// `a, b, c`, without the middle of a long run.
+/// Prints a run as `a, b, c`, leaving out the middle of a long one.
 std::string describeRun(const BadRun &run, const LabelTable &labels);
 
 } // namespace tenon

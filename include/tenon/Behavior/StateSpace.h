@@ -14,7 +14,7 @@
 
 namespace tenon {
 
-/// A graph that is built as far as somebody looks. State 0 is the initial one, and ErrorState stands for a violation.
+/// A graph that is built on demand. State 0 is the initial one, and ErrorState stands for a violation.
 class StateSpace {
 public:
   virtual ~StateSpace() = default;
@@ -24,11 +24,11 @@ public:
     LabelId action = LabelTable::Tau; ///< Without them.
     StateId target = 0;
   };
-  /// They stay valid as long as the space.
+  /// Returns the edges that leave a state. They stay valid as long as the space lives.
   llvm::ArrayRef<Edge> edges(StateId state);
   bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
 
-  /// How many places in the texts of components no state has been at so far.
+  /// Counts the places in the components' source that no state has reached so far.
   virtual size_t unvisited() const { return 0; }
 
   /// The variables that have had several values so far, where all values are tried.
@@ -36,9 +36,9 @@ public:
 
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
-  llvm::DenseSet<LabelId> blocked;            ///< A process has no step for it, or the observer never allows it.
-  bool isSampled = false;                     ///< Only some values of unbounded data were tried.
-  uint64_t work = 0;                          ///< So far, in about the time that an edge between processes takes.
+  llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
+  bool isSampled = false;          ///< Only some values of unbounded data were tried.
+  uint64_t work = 0; ///< The work done so far. One unit takes about as long as one edge between processes.
 
 private:
   virtual void expand(StateId state, std::vector<Edge> &found) = 0;
@@ -51,12 +51,13 @@ private:
 
 struct SpaceOptions {
   llvm::StringRef property; ///< A property or observer that watches; may be empty.
-  bool showsHidden = false; ///< What the system itself hides keeps its name.
+  bool showsHidden = false; ///< Actions that the system itself hides keep their names.
   ConstraintReading reading = ConstraintReading::Urgent;
-  llvm::ArrayRef<Rational> numbers = {}; ///< Tried, with their neighbors, where a value can be one of very many.
+  /// These numbers and their neighbors are tried where there are too many possible values.
+  llvm::ArrayRef<Rational> numbers = {};
 };
 
-/// The space of a definition, or of DEFAULT. Null after an error or at a limit, which `lowering` tells.
+/// The space of a definition, or of DEFAULT. Returns null after an error or at a limit, which `lowering` tells.
 std::unique_ptr<StateSpace> spaceOf(llvm::StringRef system, Lowering &lowering, const SpaceOptions &options);
 
 /// The numbers that a system with data and its property compute with, for SpaceOptions.
@@ -68,10 +69,12 @@ struct BadRun {
   std::vector<LabelId> steps;
 };
 
-/// One that so much more work finds: a shortest one among the nearest states, or else one of some long runs.
+/// Searches for a bad run with at most `maxWork` further work. It returns a shortest one among the nearest states, or
+/// else one of a few long runs.
 std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
 
-/// Whether the space can follow the run of another until it ends as badly. False if that takes much work.
+/// Whether the space can follow a run of another space to the same kind of failure. Returns false if that takes much
+/// work.
 bool goesAsBadly(StateSpace &space, const BadRun &run);
 
 /// Adds the states that silent steps lead to, up to a thousand, and sorts them.

@@ -1,7 +1,7 @@
 //===- tenon/Check/Animation.h - Systems stepped through by hand ----------===//
 //
-// A system in one of its states, what can happen there, and the way that led there. Moves are those of the plain
-// interpreters (Lts/Interpreter.h, Program/Replay.h), which the searches are checked against.
+// An animation steps through a system. It holds the current state, the possible moves and the steps taken so far. Moves
+// are those of the plain interpreters (Lts/Interpreter.h, Program/Replay.h), which the searches are checked against.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,17 +27,18 @@ public:
     std::string hiddenAction;        ///< What a `tau` was before the system hid it; else empty.
     std::vector<std::string> movers; ///< The components that take part.
     bool takesValue = false;         ///< A value from the environment is needed.
-    bool leadsToError = false;       ///< Whatever the value.
+    bool leadsToError = false;       ///< The move leads to ERROR whatever the value is.
     std::string text;                ///< As Counterexample::Step::text.
   };
 
   virtual ~Animation() = default;
 
-  /// What can happen now, in a fixed order.
+  /// Returns the moves that are possible now, in a fixed order.
   virtual std::vector<Move> moves() const = 0;
-  /// Does one of them, by its number. Fails, with nothing done, if the value is missing, unreadable or impossible.
+  /// Takes the move with this index in moves(). Fails, with nothing done, if the value is missing, unreadable or
+  /// impossible.
   virtual llvm::Error take(size_t move, llvm::StringRef value = "") = 0;
-  /// Goes back to the state after so many of the steps done; those that were undone are forgotten.
+  /// Returns to the state after the first `steps` steps, and forgets the later ones.
   virtual void goBack(size_t steps) = 0;
 
   /// The steps done, with the variables that each has set.
@@ -50,7 +51,8 @@ public:
   virtual const std::vector<Choice> &choices() const = 0;
   /// Each component with the state that it is in now.
   virtual std::vector<std::pair<std::string, std::string>> states() const = 0;
-  /// The same for people: with the names of the text, and the parts of composites that had to be composed.
+  /// Returns states() for display, with the names of the source and with the parts of composites that had to be
+  /// composed.
   virtual std::vector<std::pair<std::string, std::string>> statesWithParts() const { return states(); }
   /// All variables and their values now.
   virtual std::vector<Valuation> values() const = 0;
@@ -58,16 +60,16 @@ public:
   virtual std::vector<Valuation> initialChoices() const = 0;
   /// Gives a variable another initial value, before the first step. Fails if it has an initializer, or cannot have it.
   virtual llvm::Error setInitial(llvm::StringRef variable, llvm::StringRef value) = 0;
-  /// `ERROR` of a component, `END`, `deadlock`; empty where it goes on.
+  /// Returns `ERROR` of a component, `END` or `deadlock`, or an empty string if the system can go on.
   virtual std::string outcome() const = 0;
 
-  /// Goes back to the beginning and does the steps of a run of this system; steps of what only watches are left out.
-  /// Where several moves look like a step, those are taken that can go on as the run does, and have this outcome() at
-  /// its end unless it is empty. Fails, at the beginning, where none do.
+  /// Replays a run of this system from the beginning, leaving out the steps of `watchers`. If several moves match a
+  /// step, it takes one from which the rest of the run can follow and end with the outcome() `wanted`, unless that is
+  /// empty. If there is none, it fails and leaves the animation at the beginning.
   llvm::Error follow(const Counterexample &run, llvm::ArrayRef<std::string> watchers, llvm::StringRef wanted = "");
 
 protected:
-  /// Takes the move as the step of a run did; whether it came out as there.
+  /// Takes the move as `step` did, and returns whether the result matches that step.
   virtual bool takeAs(size_t move, const Counterexample::Step &step) = 0;
   virtual llvm::Error beginAs(const Counterexample &run) = 0;
 
@@ -79,7 +81,7 @@ private:
 std::unique_ptr<Animation> animate(Network network, Lowering *lowering = nullptr);
 /// Variables without an initializer begin with the value nearest to zero. A monitor is left out.
 std::unique_ptr<Animation> animate(ProgramSystem system);
-/// The same with the monitor, which counts as the last component.
+/// Works like animate(), but includes the monitor as the last component.
 std::unique_ptr<Animation> animateWatched(ProgramSystem system);
 
 } // namespace tenon

@@ -28,14 +28,15 @@ struct BoundedOptions {
   bool checkUndefined = true;
 };
 
-/// Whether some execution fails. Holds: none does, and none is cut off by the bound. Violated: with the inputs nearest
-/// to 0, if they are found with little effort, and what the program then does, line by line; every counterexample is
-/// replayed by the interpreter. Unknown: no execution within the bound fails, but there are longer ones; or the budget
-/// ran out.
+/// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
+/// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
+/// interpreter replays every counterexample. Unknown means that no execution within the bound fails but there are
+/// longer ones, or that the budget ran out.
 CheckResult checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                          const Budget &budget);
 
-/// The run of the program on these inputs, as a counterexample. `names`: inputs to be listed, with their values.
+/// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
+/// their values.
 Counterexample describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
                            const seq::RunOptions &options, const seq::Substitution &mutants,
                            std::vector<Valuation> named, seq::Outcome &outcome);
@@ -43,13 +44,13 @@ Counterexample describeRun(const seq::Program &program, const llvm::SourceMgr &s
 /// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
-/// After Satisfiable: for each input, what the execution of the model takes, in order.
+/// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
 
-/// `prog.c:12:3`; empty for a place in the library.
+/// Formats a position as `prog.c:12:3`. The result is empty for a place in the library.
 std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 
-/// The text there, on one line.
+/// Returns the source text of the range, on one line.
 std::string textOf(llvm::SMRange range);
 
 } // namespace tenon::seq

@@ -37,18 +37,20 @@ struct BuchiOptions {
   const Alphabet *occurring = nullptr;
 };
 
-/// The sequences of steps that satisfy a formula, as a nondeterministic automaton. Nullopt when the budget ends.
+/// The sequences of steps that satisfy a formula, as a nondeterministic automaton. Returns nullopt when the budget
+/// ends.
 ///
-/// The formula in normal form (Lower/Ltl.h) becomes a very weak alternating automaton, that a generalized automaton
-/// with marks on transitions (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001), and that, for each
-/// strongly connected component with the marks that it needs, the result. It has only states from which an accepting
-/// cycle can be reached, and no two that simulate each other directly (bisimilar, for very large ones). A fluent is
-/// tracked only where the rest of the formula depends on it. Exponential in the formula in the worst case.
+/// The formula in normal form (Lower/Ltl.h) becomes a very weak alternating automaton. That becomes a generalized
+/// automaton with marks on transitions (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001), which is
+/// turned into the result, using in each strongly connected component only the marks that it needs. The result has only
+/// states from which an accepting cycle can be reached, and no two that simulate each other directly (bisimilar, for
+/// very large ones). A fluent is tracked only where the rest of the formula depends on it. The cost is exponential in
+/// the formula in the worst case.
 std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                              const BuchiOptions &options = {});
 
-/// The same language by an automaton that is deterministic from every accepting state on, where it also has exactly
-/// one transition for each label of the alphabet and for action 0. Nullopt when the budget ends.
+/// Builds an automaton for the same language that is deterministic from every accepting state on, where it also has
+/// exactly one transition for each label of the alphabet and for action 0. Returns nullopt when the budget ends.
 ///
 /// With fair choice (every enabled transition has positive probability), a system satisfies the language with positive
 /// probability if and only if its product with this automaton has a reachable bottom strongly connected component with
@@ -60,7 +62,7 @@ std::optional<BuchiAutomaton> limitDeterministic(const BuchiAutomaton &automaton
 
 /// Whether the two accept sequences that differ only in steps outside of the alphabet of the first. For a formula and
 /// its negation: whether adding or removing such steps can change its value. Linear in the product of the automata.
-/// Nullopt when the budget ends.
+/// Returns nullopt when the budget ends.
 std::optional<bool> acceptAlike(const BuchiAutomaton &first, const BuchiAutomaton &second, const Budget &budget);
 
 } // namespace tenon

@@ -14,7 +14,7 @@ namespace tenon {
 /// serves `--certify`. Exponential in `right` in the worst case; nullopt when the budget ends.
 std::optional<bool> certifyRefinement(const Lts &left, const Lts &right, const Budget &budget);
 
-/// Whether the evidence of refinesTraces() is one: `left` has the trace and `right` does not.
+/// Checks the counterexample of refinesTraces(): `left` must have the trace and `right` must not.
 bool certifyDifference(const Lts &left, const Lts &right, const ComparisonResult &evidence);
 
 } // namespace tenon

@@ -1,6 +1,6 @@
 //===- tenon/Check/CertifySimulation.h - Simulation by definition ---------===//
 //
-// Answers about simulation, checked again from the definitions. Nothing is shared with the searches of
+// These functions check answers about simulation again from the definitions. Nothing is shared with the searches of
 // Lts/Simulation.h and Lts/TreeAutomaton.h. It is slow and serves `--certify`.
 //
 //===----------------------------------------------------------------------===//
@@ -18,11 +18,11 @@
 namespace tenon {
 
 /// Whether `right` simulates `left`, in the sense of searchSimulation(): pairs are thrown out of the full relation
-/// until nothing changes. Nullopt when the budget ends.
+/// until nothing changes. Returns nullopt when the budget ends.
 std::optional<bool> certifySimulation(const Lts &left, const Lts &right, const SimulationOptions &options,
                                       const Budget &budget);
 
-/// How a system does a tree.
+/// The rules for replaying a tree on a system.
 struct TreeReplay {
   /// Silent steps may come before each letter; otherwise tau is a letter.
   bool weak = false;
@@ -45,7 +45,7 @@ struct TreeSide {
   std::vector<TreeLetter> everywhere;
 };
 
-/// Premise C2 of rule AG-NC: every tree that `side` simulates is accepted. Nullopt when the budget ends.
+/// Premise C2 of rule AG-NC: every tree that `side` simulates is accepted. Returns nullopt when the budget ends.
 std::optional<bool> certifyAccepted(const TreeSide &side, const TreeDfa &automaton, const Budget &budget);
 /// Premise C1: every tree that is accepted and that `side` simulates is simulated by `specification`. Exponential in
 /// the latter at worst.

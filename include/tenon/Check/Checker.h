@@ -18,8 +18,8 @@
 
 namespace tenon {
 
-/// Answers goals of a library above this one. True if the goal is one of its own; it then adds its results, or none if
-/// the diagnostics of the lowering say why.
+/// A runner lets a library above this one answer goals. It returns true if the goal is one of its own; it then adds its
+/// results, or none if the diagnostics of the lowering say why.
 using GoalRunner = std::function<bool(const Goal &goal, Lowering &lowering, std::vector<CheckResult> &results)>;
 
 struct CheckOptions {
@@ -30,14 +30,15 @@ struct CheckOptions {
   /// Re-check every verdict with the independent interpreter.
   bool certify = false;
   uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
-  /// Temporal formulas: fair choice, every enabled transition with positive probability; or else every infinite run.
+  /// If set, temporal formulas assume fair choice, where every enabled transition has positive probability. Otherwise
+  /// they must hold for every infinite run.
   bool fair = true;
   /// Systems with data: when a property's constraints are taken.
   ConstraintReading reading = ConstraintReading::Urgent;
   /// How deadlock and safety are decided.
   SafetyEngine engine;
   LanguageOptions language;
-  /// Asked in this order, before the checker itself, about each goal of the file.
+  /// Each goal of the file is offered to these runners, in order, before the checker answers it itself.
   std::vector<GoalRunner> runners;
   /// Answer this instead of the model's goals.
   std::optional<Goal> goal;
@@ -69,11 +70,11 @@ private:
   std::vector<CheckResult> checkControllers(bool wantsAll);
 
   void checkTarget(const Target &target);
-  /// What is left of the default checks of a system with data: those that need transition systems.
+  /// Runs the remaining default checks of a system with data, namely those that need transition systems.
   void checkDataLiveness(const Target &target, CheckResult &safety);
   /// Why a question about the definition has no answer on transition systems, if it has data; otherwise empty.
   std::string obstacleTo(llvm::StringRef system, bool isSafety) const;
-  /// `known`: what the search for deadlock and ERROR has found. `obstacle`: why there is no network.
+  /// `known` is the result of the search for deadlock and ERROR. If there is no network, `obstacle` says why.
   void checkLiveness(const Target &target, const std::optional<Network> &network, const SafetyAnswer &known,
                      const std::string &obstacle);
   void checkGoal(const Goal &goal);
@@ -87,7 +88,7 @@ private:
   void checkSimulates(const Goal &goal);
   /// The network to explore for a target; its `property` modifier takes effect, as do all where `whole` says so.
   std::optional<Network> networkOf(const Target &target);
-  /// Unknown because a budget ended or because an earlier result says so.
+  /// Makes an Unknown result, for use when a budget has ended or an earlier result leaves the question open.
   CheckResult unknown(CheckKind kind, llvm::StringRef system, llvm::StringRef property, std::string reason) const;
   std::string limitReason() const;
   static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
@@ -99,15 +100,15 @@ private:
   std::string limitReason(const SafetyAnswer &answer) const;
   CheckResult searchResult(CheckKind kind, const Network &network, const SafetyAnswer &answer,
                            const std::optional<SafetySearch::Finding> &finding) const;
-  /// What the independent check said. Nullopt: nothing, because the budget ended (what holds is then unknown) or
-  /// because it is too large.
+  /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
+  /// because the budget ended. In the latter case, Holds becomes Unknown.
   void setCertified(CheckResult &result, std::optional<bool> certified) const;
   void add(CheckResult result, double seconds, const Goal *goal = nullptr);
 
   // LivenessChecks.cpp
-  /// All that one name stands for: an indexed definition gives several.
+  /// Returns all progress tests of this name. An indexed definition gives several.
   std::vector<const ProgressTest *> progressTestsOf(llvm::StringRef name) const;
-  /// The results of tests (none: of the default test) on one network, by one search.
+  /// Checks all `tests` on the network in one search. If there are none, it checks the default test.
   void checkProgress(const Network &network, llvm::StringRef system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Goal *goal = nullptr, const SafetyAnswer *known = nullptr);
   void checkFormula(const Network &network, llvm::StringRef system, const AssertionModel &assertion,

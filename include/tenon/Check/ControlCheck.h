@@ -11,7 +11,7 @@ namespace tenon {
 /// Whether a controller exists, or the assumptions are compatible. A controller or losing play whose certificate fails
 /// gives *unknown*. The controller is written as source if it has at most `maxWrittenStates`.
 CheckResult checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates);
-/// The same for a composite that hasVerdict(), with default parameters. Nullopt after an error.
+/// The same for a composite that hasVerdict(), with default parameters. Returns nullopt after an error.
 std::optional<CheckResult> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
                                         uint64_t maxWrittenStates);
 

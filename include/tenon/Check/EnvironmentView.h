@@ -11,22 +11,23 @@ namespace tenon {
 /// An action that an environment sees.
 struct VisibleLabel {
   LabelId label = LabelTable::Tau;
-  /// A channel's: its type, as that of a variable. Its name is what conditions call the value. None: a plain action.
+  /// For a channel, this variable gives the type of the value and the name that conditions use for it. A plain action
+  /// has none.
   std::optional<ProgramVariable> value;
-  /// Instead, for an operation or a channel of more than numbers: the single values of a message.
+  /// An operation, or a channel that carries more than numbers, has the fields of its message here instead of `value`.
   std::vector<ProgramVariable> fields = {};
   std::shared_ptr<const MessageType> message = {};
 };
 
 /// A system with data as a graph of guarded assignments whose actions are visible or silent, for predicate abstraction.
-/// ERROR are the places that violate. What analyses know of places (Check/ProgramChecker.h) comes with it: arrays are
+/// Violating places count as ERROR. The view includes the results of the analyses of Check/ProgramChecker.h: arrays are
 /// cut into their elements, places from which ERROR cannot be reached are marked, and intervals, octagons and
 /// congruences of variables are facts.
 ///
-/// A label `ch.undefined` is added behind channel `ch` where the system may write what is undefined there.
+/// A label `ch.undefined` is added after channel `ch` where the system may write an undefined value there.
 class EnvironmentView {
 public:
-  /// Channels with so many values are exact (OpenProgram::Label::isExact).
+  /// Channels with up to this many values are exact (OpenProgram::Label::isExact).
   static constexpr uint64_t MaxExactValues = 64;
 
   /// The system must outlive the view. `isComplete` is false if the budget ended, or there are more than a million
@@ -36,7 +37,7 @@ public:
 
   const OpenProgram &program() const;
   bool isComplete() const;
-  /// A term over variables of the view and values of labels, with the names of the source.
+  /// Prints a term over variables of the view and values of labels, with the names of the source.
   std::string text(Term term) const;
   /// Which of `visible` a label of the program belongs to; those behind them are `ch.undefined`.
   LabelId systemLabel(uint32_t label) const;

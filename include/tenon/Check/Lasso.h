@@ -27,8 +27,8 @@ bool satisfies(const Model &model, const TemporalFormula &formula, llvm::ArrayRe
 /// The fluents that a formula mentions, as sorted indices into Model::fluents.
 std::vector<uint32_t> fluentsOf(const TemporalFormula &formula);
 
-/// Those of some fluents that are true after each step of a finite run from the start. On a lasso the first pass
-/// through the cycle may differ from the later ones, which are all alike.
+/// Returns which of the given fluents are true after each step of a finite run from the start. On a lasso the first
+/// pass through the cycle may differ from the later ones, which are all alike.
 std::vector<std::vector<uint32_t>> fluentsAt(const Model &model, llvm::ArrayRef<uint32_t> fluents,
                                              llvm::ArrayRef<LabelId> steps);
 

@@ -1,7 +1,8 @@
 //===- tenon/Check/LivenessMethod.h - Ways to decide progress and formulas ===//
 //
-// The methods of SafetyMethod.h for liveness. All give the same verdicts, and runs of the network itself. Where a
-// method would be unsound, the direct search answers: docs/liveness.md says where, and in which order Auto tries them.
+// These functions apply the methods of SafetyMethod.h to liveness. All give the same verdicts, and runs of the network
+// itself. Where a method would be unsound, the direct search answers: docs/liveness.md says where, and in which order
+// Auto tries them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +25,7 @@ template <typename Search> struct LivenessAnswer {
 Alphabet visibleAlphabet(const Network &network);
 
 /// Decides as searchProgress() does. Methods other than the direct one find one terminal set for each requirement that
-/// is violated. With `mayGiveUp`, what would take more than some seconds ends with Budget::Limit::States.
+/// is violated. With `mayGiveUp`, a search that would take more than a few seconds ends with Budget::Limit::States.
 LivenessAnswer<ProgressSearch> decideProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,
                                               const SafetyEngine &engine, const Budget &budget, bool mayGiveUp = false);
 

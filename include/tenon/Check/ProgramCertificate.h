@@ -14,8 +14,8 @@ enum class ReachabilityGoal {
   Deadlock,  ///< Is a state possible without a step, that is no successful termination (hasEnded())?
 };
 
-/// A proof that it is not: for each place conditions over the system's variables, all of which hold whenever an
-/// execution is there. Places that are not listed are never reached.
+/// A proof that the goal is unreachable. For each place it lists conditions over the system's variables, all of which
+/// hold whenever an execution is there. Places that are not listed are never reached.
 struct ProgramInvariant {
   struct Entry {
     Place place;
@@ -24,10 +24,10 @@ struct ProgramInvariant {
   std::vector<Entry> entries;
 };
 
-/// Whether the invariant is one and proves the goal impossible, by separate queries: it holds initially, every step
-/// preserves it, no state of it is what is asked about. Shares with the engines only the composition (stepsFrom()) and
-/// Z3; that variables stay within their ranges is not believed but added to the invariant. Nullopt if the budget ends
-/// or a query is too hard. Time O(steps) queries.
+/// Checks by separate queries that the invariant holds initially, that every step preserves it, and that it excludes
+/// the goal. The check shares only the composition (stepsFrom()) and Z3 with the engines. It does not assume that
+/// variables stay within their ranges, but adds that to the invariant. Returns nullopt if the budget ends or a query is
+/// too hard. It takes O(steps) queries.
 std::optional<bool> certifyInvariant(const ProgramSystem &system, ReachabilityGoal goal,
                                      const ProgramInvariant &invariant, const Budget &budget);
 

@@ -1,7 +1,8 @@
 //===- tenon/Check/ProgramChecker.h - Systems with data -------------------===//
 //
-// Whether a composition of communicating programs can reach what is asked about, for data of any size. Undecidable: a
-// portfolio of engines, of which the first conclusive answer counts. docs/data-checking.md describes them.
+// This checker asks whether a composition of communicating programs can reach a violation or a deadlock, for data of
+// any size. The question is undecidable, so several engines try, and the first conclusive answer counts.
+// docs/data-checking.md describes them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,46 +18,48 @@
 namespace tenon {
 
 enum class ProgramEngine {
-  States,    ///< Breadth first, one state after the other, where data is finite: finds the canonical trace as well.
-  Search,    ///< Breadth first, on sets of states: finds the canonical trace; ends where the sets do.
-  Intervals, ///< Octagons (Mine, 2006) with widening: holds, or facts for the others.
-  Induction, ///< Backwards from what is asked about, within those facts.
-  Spacer,    ///< Horn clauses, in a process of its own.
+  States,    ///< Searches single states breadth first, where data is finite. It finds the canonical trace.
+  Search,    ///< Searches sets of states breadth first until no new ones appear. It finds the canonical trace.
+  Intervals, ///< Uses octagons (Mine, 2006) with widening. It finds a proof, or facts for the other engines.
+  Induction, ///< Searches backwards from the goal, within the facts that Intervals has found.
+  Spacer,    ///< Solves Horn clauses, in a process of its own.
 };
 constexpr size_t ProgramEngineCount = 5;
 llvm::StringRef programEngineName(ProgramEngine engine);
 
 struct ProgramCheckOptions {
   ReachabilityGoal goal = ReachabilityGoal::Violation;
-  /// Processes at a time.
+  /// The number of processes that run at a time.
   unsigned jobs = 1;
-  /// Those that take part, in the order of the enumeration; for tests. A violation is known only by States and Search.
+  /// Tests select engines here, in the order of ProgramEngine. Only States and Search can report a violation.
   std::array<bool, ProgramEngineCount> engines = {true, true, true, true, true};
-  /// A quick look, whose answer does not depend on the time it takes: few single states, the search, among so many sets
-  /// of states, then Intervals, then Induction, among as many. 0: no limit.
+  /// A value other than 0 asks for a quick check whose answer does not depend on timing. It tries a few single states,
+  /// then Search, Intervals and Induction. Search and Induction are limited to this many sets of states. 0 means no
+  /// limit.
   size_t maxSets = 0;
   /// If not 0, only single states are searched, and about so many of them.
   size_t maxStates = 0;
-  /// What holds has to come with an invariant, or it counts as unknown.
+  /// If set, Holds has to come with an invariant, or the verdict is Unknown.
   bool wantInvariant = false;
 };
 
 struct ProgramAnswer {
   Verdict verdict = Verdict::Unknown;
-  std::optional<ProgramEngine> engine; ///< That has answered: may differ from run to run, as may the invariant.
-  /// Violated: the shortest run; of these, the one with the least row of steps by their positions in stepsFrom(); of
-  /// these, the one with the least values (leastValues()), initial ones first, then those that are read, in order.
+  /// The engine that gave the answer. It may differ from run to run, as may the invariant.
+  std::optional<ProgramEngine> engine;
+  /// For Violated, this is the shortest run. Ties go to the least sequence of positions in stepsFrom(), and then to the
+  /// least values (leastValues()), initial ones first, then those that are read, in order.
   std::optional<ProgramRun> run;
-  std::optional<ProgramInvariant> invariant; ///< Holds.
-  std::string reason;                        ///< Unknown: why.
+  std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
+  std::string reason;                        ///< Why the verdict is Unknown.
   std::vector<std::string> notes;            ///< Unknown: how far each engine has got.
   uint64_t states = 0;                       ///< States, or sets of states, that the search has seen.
-  uint64_t depth = 0;                        ///< That it has reached.
+  uint64_t depth = 0;                        ///< The depth that the search has reached.
   bool reachesError = false;                 ///< The search for a deadlock has come upon ERROR, where runs end.
 };
 
-/// Decides whether the system can reach the goal. Deterministic but for `engine`, `invariant`, `notes` and what has
-/// been seen; whether the verdict is unknown can depend on the budget.
+/// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`
+/// and the statistics; whether the verdict is unknown can depend on the budget.
 ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOptions &options, const Budget &budget);
 
 /// The canonical run along these steps, by their positions in stepsFrom(); nullopt if there is none, or a query is too
@@ -67,8 +70,8 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
 /// The run as people read it: who moves, what the source says, which values change.
 Counterexample describeRun(const ProgramSystem &system, const ProgramRun &run);
 
-/// One step of it. Its values are those of the variables that it assigns or reads into; of an `atomic` block, only
-/// those that change or that it assigns on every way.
+/// Describes one step of a run. Its values are those of the variables that it assigns or reads into; of an `atomic`
+/// block, only those that change or that it assigns on every path.
 Counterexample::Step describeMove(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs,
                                   const ConcreteState &before, const ConcreteState &after);
 

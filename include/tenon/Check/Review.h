@@ -22,7 +22,7 @@ public:
   Review(Lowering &lowering, const CheckOptions &options);
   ~Review();
 
-  /// Warns of what the alphabets of a system show, with no more than a short search.
+  /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
   void warnAbout(llvm::StringRef system) { subjectOf(system); }
 
   /// Reviews the results of one goal, or without a goal those of the default checks of one system:

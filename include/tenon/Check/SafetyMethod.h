@@ -10,9 +10,8 @@
 namespace tenon {
 
 enum class SafetyMethod {
-  /// Direct up to a million states; then compositional, up to half a million states; then direct again, without a
-  /// limit.
-  /// What it does depends on the network alone.
+  /// Searches directly up to a million states, then compositionally up to half a million, and then directly without a
+  /// limit. The choice depends on the network alone.
   Auto,
   Direct,        ///< searchSafety()
   Reduced,       ///< searchReduced()
@@ -32,7 +31,7 @@ struct SafetyEngine {
 /// What a search found, and how.
 struct SafetyAnswer {
   SafetySearch search;
-  SafetyMethod method = SafetyMethod::Direct; ///< That of the last search; never Auto.
+  SafetyMethod method = SafetyMethod::Direct; ///< The method of the last search, which is never Auto.
   std::vector<std::string> notes; ///< For the user: which reductions were used, why a method does not apply.
   /// The search was shared, and this process alone has no room for a search of the same states for liveness.
   bool exceedsOneProcess = false;

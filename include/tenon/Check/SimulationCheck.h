@@ -12,16 +12,17 @@
 
 namespace tenon {
 
-/// A definition, or DEFAULT, with what lowers its model.
+/// A definition, or DEFAULT, with the lowering of its model.
 struct SimulationSide {
   Lowering &lowering;
   llvm::StringRef name;
   std::string title = name.str(); ///< What it is called in the report.
 };
 
-/// Whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is not
-/// composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation() or
-/// certifyTree() on the composed LTS. Nullopt: the diagnostics of a lowering say why.
+/// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
+/// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
+/// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
+/// why.
 std::optional<CheckResult> checkSimulation(const SimulationSide &left, const SimulationSide &right,
                                            const SimulationOptions &options, bool certify);
 

@@ -37,7 +37,7 @@ enum class CheckKind {
 /// What a goal in the model expects; without an expectation a goal should hold.
 enum class Expectation { None, Holds, Violated };
 
-/// A variable of a system with data, and what it is.
+/// A variable of a system with data, and its value.
 struct Valuation {
   std::string variable; ///< `Client.pw`
   DataValue value;
@@ -61,10 +61,10 @@ struct Counterexample {
     const std::string &shown() const { return text.empty() ? action : text; }
   };
   std::vector<Step> trace;
-  std::vector<Valuation> initialValues;          ///< Systems with data: of all variables.
-  bool areInputs = false;                        ///< C programs: they are what the program takes from outside.
-  std::vector<Step> cycle;                       ///< Liveness: repeated for ever after the trace.
-  std::string culprit;                           ///< Safety: the first component in ERROR.
+  std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
+  bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
+  std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
+  std::string culprit;                  ///< Safety: the first component in ERROR.
   std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
 
   const std::string &shown(const std::string &name) const {
@@ -73,11 +73,11 @@ struct Counterexample {
   }
 };
 
-/// Progress: a terminal set of states without what has to happen in it.
+/// A terminal set of states that lacks the actions that a progress test requires.
 struct TerminalSetReport {
-  Counterexample run;               ///< To one of its states, and around; no cycle where the run ends there.
-  std::vector<std::string> actions; ///< All that happen in it, in label order.
-  std::vector<std::string> missing; ///< Those of which one (by default: all) should.
+  Counterexample run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
+  std::vector<std::string> actions; ///< All actions that occur in the set, in label order.
+  std::vector<std::string> missing; ///< One of these actions should occur; for the default test, all should.
   uint64_t states = 0;
 };
 
@@ -99,21 +99,23 @@ struct AssumptionReport {
 
 /// What was found out about the environments of a component (Interface/InterfaceGoals.h).
 struct InterfaceReport {
-  /// Found: `true` (every environment will do), `false` (none does) or `assumption`; `unknown`. Given: `given`.
+  /// For a computed interface, this is `true` (every environment will do), `false` (none does), `assumption` or
+  /// `unknown`. For one that the user gave, it is `given`.
   std::string verdict;
   std::optional<AutomatonReport> automaton; ///< None if no environment will do.
   bool safe = false;
   std::string permissive;                            ///< `proved`, `not refuted`, `refuted` or `unknown`.
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
   std::vector<std::string> internal;                 ///< The other actions of the component and the property.
-  std::optional<std::vector<std::string>> allowed;   ///< Given: a shortest word that it wrongly allows.
-  std::optional<std::vector<std::string>> forbidden; ///< Given: a shortest word that it wrongly forbids.
-  /// May and must: the predicates that the abstractions are made of, each with its place.
+  std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
+  std::optional<std::vector<std::string>> forbidden; ///< A shortest word that a given interface wrongly forbids.
+  /// A predicate of the may and must abstractions, with its place.
   struct Predicate {
     std::string place, condition;
   };
   std::vector<Predicate> predicates;
-  /// May and must, undecided: the largest interface known to be safe, and the smallest known to be permissive.
+  /// If the may and must method ends undecided, these are the largest interface known to be safe, and the smallest
+  /// known to be permissive.
   std::optional<AutomatonReport> bestSafe, bestPermissive;
   std::optional<std::vector<std::string>> difference; ///< A shortest word that only the latter allows.
 };
@@ -132,27 +134,27 @@ struct RepairStepReport {
   std::string location;   ///< Where it stands, or where the trace ended.
 };
 
-/// What has become of a component (Repair/RepairGoals.h).
+/// The outcome of repairing a component (Repair/RepairGoals.h).
 struct RepairReport {
   std::string component;
   /// `verified` (nothing to repair), `repaired`, `trivial`, `diverges`, `unrepairable` or `unknown`.
   std::string outcome;
   std::string method;     ///< `exact`, `approximate`, `aggressive`: the one that was taken.
-  uint64_t states = 0;    ///< Of the component; repaired: of the repaired one.
+  uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
   std::string source;     ///< The whole file, repaired; empty if it is not.
   std::string diff;       ///< What `diff -u` says about it.
   std::string assumption; ///< The assumption that the proof rests on, as source; empty if there is none.
   std::vector<RepairStepReport> steps;
-  /// Repaired, in words: goals that held before and do not any more, actions that nobody does any more, deadlocks that
-  /// were not there, constraints that stay false; or that this is not known.
+  /// Describes the side effects of the repair: goals that held before and do not any more, actions that nobody does any
+  /// more, deadlocks that were not there, constraints that stay false. It may also say that they are not known.
   std::vector<std::string> costs;
-  std::vector<std::string> remarks; ///< Repaired: what else there is to say of how it was done.
+  std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
   std::vector<std::string> cycle;   ///< `diverges`: the steps that error traces repeat.
   struct Alternative {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< In words.
   };
-  std::vector<Alternative> alternatives; ///< The best first, which is the repair itself.
+  std::vector<Alternative> alternatives; ///< The best comes first, and is the repair itself.
   std::vector<std::string> details;      ///< Methods and counts, for --verbose.
 };
 
@@ -178,10 +180,10 @@ struct CheckResult {
   std::string system;
   std::string property; ///< Empty where the kind says it all.
   std::string method = "direct";
-  std::string engine; ///< Where several may: which has answered. Changes from run to run.
+  std::string engine; ///< The engine that answered, if several could. It may change from run to run.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
-  std::string reason; ///< Unknown: why. Violated: a remark, if any.
+  std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
   std::optional<Counterexample> counterexample;
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   std::vector<TerminalSetReport> terminalSets; ///< Progress: shortest trace first; the first is the counterexample.
@@ -189,16 +191,17 @@ struct CheckResult {
   std::optional<InterfaceReport> interface;
   std::optional<RepairReport> repair;
   std::shared_ptr<const ControlReport> control;
-  std::vector<AssumptionReport> assumptions;  ///< Of a rule: that about the most sides first.
+  std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
   std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
   std::optional<uint64_t> membershipQueries;  ///< Learning.
   std::optional<uint64_t> equivalenceQueries; ///< Learning.
   std::optional<uint64_t> satVariables;       ///< Rules that use SAT.
   std::optional<uint64_t> satClauses;         ///< Likewise.
-  std::vector<std::string> invariant;         ///< Holds, with data: what is true where. As `engine`, it may change.
-  std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
+  /// For a proof with data, this says what is true at each place. It may change from run to run.
+  std::vector<std::string> invariant;
+  std::vector<std::string> notes; ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
-  bool searched = false;         ///< The statistics mean something.
+  bool searched = false;         ///< Whether `statistics` is meaningful.
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   double seconds = 0;
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
@@ -206,7 +209,7 @@ struct CheckResult {
 
   /// `why` becomes part of the reason. A vacuous result has no certificate.
   void setVacuous(const std::string &why);
-  /// The word that people see: the verdict, but `vacuous` for what holds because nothing was checked.
+  /// The word that people see: the verdict, but `vacuous` for a goal that holds because nothing was checked.
   llvm::StringRef word() const;
   bool asWanted() const {
     return !vacuous && verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);

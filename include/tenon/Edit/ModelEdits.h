@@ -1,6 +1,6 @@
 //===- tenon/Edit/ModelEdits.h - What a person would do to a model --------===//
 //
-// One space of edits for processes, components and compositions. A row of actions and a list of statements are the
+// Processes, components and compositions share one set of edits. A sequence of actions and a list of statements are the
 // same thing here, and so are the alternatives of a choice and the branches of a `select`.
 //
 //===----------------------------------------------------------------------===//
@@ -14,35 +14,36 @@
 
 namespace tenon {
 
-/// What an edit does. The commoner a slip, the earlier stands the edit that mends it.
+/// The kinds of edits. Those that mend the most common mistakes come first.
 enum class EditKind {
   Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
   Exchange, ///< Two neighboring steps change places.
-  Number,   ///< One more or less.
+  Number,   ///< A number goes up or down by one.
   Guard,    ///< A `when` where there was none.
 
-  LeaveOut, ///< An alternative or a branch.
+  LeaveOut, ///< An alternative or a branch is removed.
   Narrow,   ///< A guard gets one more part.
   Insert,   ///< A step is put in.
   Remove,   ///< A step is left out.
 
-  Operand, ///< Another name, constant or comparison, or a part of an expression less.
+  Operand, ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
   NextState,
   Widen, ///< A guard gets another case, or a condition that chooses between two ways gets a part or a case.
   Turns, ///< Alternatives take turns, one ends in STOP, or an event of what is given has to wait.
 
-  Alphabet, ///< A label more or less in an extension.
+  Alphabet, ///< An alphabet extension gains or loses a label.
   Reshape,  ///< Alternatives that begin alike are joined, or an operand of a composition changes.
 
   Enclose, ///< A pair of steps goes around others, as `lock` and `unlock` do.
   Move,    ///< A step goes further than its neighbor.
-  Replace, ///< Another step.
+  Replace, ///< A step is replaced by another.
 
   Offer,  ///< One more alternative.
   Recast, ///< A composition gets another size, or loses a process for another.
 };
 
-/// How far an edit is from a slip of the pen. Two of the smallest are less than one of the largest.
+/// The weight says how much larger an edit is than a typo. Two of the lightest edits weigh less than one of the
+/// heaviest.
 inline unsigned weightOf(EditKind kind) {
   return kind <= EditKind::LeaveOut ? 2 : kind <= EditKind::Widen ? 3 : 5;
 }
@@ -60,7 +61,7 @@ struct ModelEdit {
   llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
   std::vector<SourceEdit> changes;
   std::string description; ///< `enter is put in before exit`
-  /// The edit cannot affect a run that stays possible with this change, which puts ProbeAction in.
+  /// This change inserts ProbeAction. If a run is still possible with it, the edit cannot affect that run.
   std::optional<SourceEdit> probe;
   /// How many more pairs of neighboring steps stand in the same order elsewhere in the system.
   int familiarity = 0;
@@ -70,16 +71,17 @@ struct ModelEdit {
   unsigned weight() const { return weightOf(isAbduced ? EditKind::Guard : kind); }
 };
 
-/// The material for the edits of a system. It all comes from the system, so that what else a file holds has no say.
+/// The material for the edits of a system. It all comes from the system, so that the rest of the file has no influence.
 struct EditWords {
   llvm::StringRef text;                        ///< Of the file.
   std::vector<const ast::Definition *> system; ///< With its properties, constants, ranges and sets.
   std::vector<const ast::Definition *> editable;
-  llvm::StringSet<> fixed; ///< Properties and what is given, which a composition has to keep as well.
+  llvm::StringSet<> fixed; ///< The properties and `given` definitions. An edited composition has to keep them, too.
 
   llvm::StringMap<std::vector<std::string>>
       labels; ///< Actions of the system, dotted, as each definition would name them.
-  llvm::StringMap<std::vector<std::string>> conditions; ///< From abduction, by definition.
+  /// The conditions that abduction has found, for each definition.
+  llvm::StringMap<std::vector<std::string>> conditions;
 };
 
 /// All edits, by weight, by kind and then in the order of the text. Some give a text that does not compile. An

@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// Where everything is, in pixels from the top left. Texts are in a font of fixed width.
+/// The layout of an automaton, in pixels from the top left. Texts are in a font of fixed width.
 struct Drawing {
   using Point = std::complex<double>;
   static constexpr double NodeHeight = 28, NodeFont = 13, ArrowHead = 10;
@@ -32,14 +32,14 @@ struct Drawing {
   std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
   std::vector<Arrow> arrows;
   Point size;
-  double labelFont = 13; ///< In a dense drawing the labels give way, so that its shape shows.
+  double labelFont = 13; ///< Labels get smaller in a dense drawing, so that its shape shows.
 };
 
 /// A drawing in the proportions of a slide, in which states are as far apart as there are steps between them. `names`
 /// has one for each state, or is empty. Time is quadratic up to some hundred states, and about linear beyond.
 Drawing drawingOf(const Lts &lts, llvm::ArrayRef<std::string> names);
 
-/// That drawing as an SVG picture.
+/// Writes the result of drawingOf() as an SVG picture.
 void writeSvg(const Lts &lts, llvm::ArrayRef<std::string> names, llvm::raw_ostream &os);
 
 } // namespace tenon

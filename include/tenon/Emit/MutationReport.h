@@ -26,7 +26,7 @@ struct MutationReport {
   std::vector<Repair> repairs;
   std::vector<Refuted> refuted;
   std::vector<seq::SourceFile> files;
-  Verdict verdict = Verdict::Unknown; ///< Holds: as it is, or with the repairs.
+  Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
   std::string summary;                ///< It follows the number of repairs, if there are any.
   std::vector<std::string> notes;     ///< They stand in front of the repairs.
   std::vector<std::string> references;
@@ -41,27 +41,30 @@ struct MutationReport {
   bool isComponent() const { return !component.empty(); }
 };
 
-/// What there is to say of a program. It refers to the texts of the files.
+/// Builds the report for a program. The report refers to the texts of the files.
 MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
                         llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
                         const Budget &budget);
 MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
                         llvm::ArrayRef<seq::SourceFile> files, const Budget &budget);
-/// What searchMutations finds in a model. It refers to the text.
+/// Runs searchMutations on a model and builds its report, which refers to the text.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
                                                const RepairQuestion &question, const RepairSettings &settings,
                                                const seq::MutationRepairOptions &options, const Budget &budget);
 
-/// Each repair as a unified diff, in their order, then what is known of others. Statistics only if verbose.
+/// Writes each repair as a unified diff, in their order, then what is known of others. Statistics appear only if
+/// verbose.
 void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-/// The same where the first repair is chosen, whose diff stands elsewhere: nothing of the others but their number.
+/// Writes the report for when the first repair is chosen and its diff is shown elsewhere. The other repairs are only
+/// counted.
 void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
 
-/// The JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds`: of the run.
+/// Writes the JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds` is the
+/// duration of the run.
 void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
 
-/// One of the results of that object, to be within another.
+/// Writes a single result of that object, for embedding in other JSON.
 void writeJson(const MutationReport &report, llvm::json::OStream &json);
 
 } // namespace tenon

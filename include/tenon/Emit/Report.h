@@ -35,27 +35,29 @@ struct DefinitionStatistics {
 };
 
 struct ReportOptions {
-  bool quiet = false;   ///< Only what is not as wanted.
+  bool quiet = false;   ///< Show only the results that are not as wanted.
   bool verbose = false; ///< Times, memory, search depth.
-  /// The report is a comment, and the interfaces follow: the whole is FSP. Quiet: only these.
+  /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
+  /// interfaces are written.
   bool asSource = false;
 };
 
-/// One line a goal: system, kind, verdict, sizes; then the trace, one step a line with the components that moved; a
-/// summary line at the end. Nothing that changes from run to run, unless verbose.
+/// Writes one line for each goal, with its system, kind, verdict and sizes. A trace follows with one line for each step
+/// and the components that moved, and a summary line comes last. The output is the same on every run, unless it is
+/// verbose.
 void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
 
-/// The JSON object of docs/schema.json. Times and memory are in `run` only.
+/// Writes the JSON object of docs/schema.json. Times and memory are in `run` only.
 void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
 
-/// One of the results of that object, to be within another.
+/// Writes a single result of that object, for embedding in other JSON.
 void writeJson(const CheckResult &result, llvm::json::OStream &json);
-/// Variables and their values, as the results have them.
+/// Writes variables and their values, as the results have them.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
-/// The member `diagnostics` of the object that is being written.
+/// Writes the member `diagnostics` of the object that is being written.
 void writeDiagnostics(llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::json::OStream &json);
-/// A JSON object that has members already, with `diagnostics` as one more.
+/// Writes a JSON object that has members already, with `diagnostics` as one more.
 void writeWithDiagnostics(llvm::StringRef object, llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::raw_ostream &os);
 
 void writeStatisticsText(llvm::ArrayRef<DefinitionStatistics> rows, llvm::raw_ostream &os);

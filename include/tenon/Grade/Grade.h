@@ -11,20 +11,20 @@
 
 namespace tenon {
 
-/// How much is told. What lies above the level is not in the results, so no format can give it away.
+/// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
 enum class HintLevel { Goals, Run, Place, Edit };
 
 struct GradeOptions {
   HintLevel hints = HintLevel::Run;
-  double seconds = 10;    ///< Of processor time for each submission, and once more for its hint.
+  double seconds = 10;    ///< The processor time for each submission. Its hint gets as much again.
   double memory = 1;      ///< GiB for each submission.
-  uint64_t maxStates = 0; ///< Of a component with data.
+  uint64_t maxStates = 0; ///< The state limit for a component with data.
   unsigned jobs = 1;
   bool fair = true;
   SemaOptions sema;
 };
 
-/// What earns points: a goal of the exercise, or to behave as its reference does.
+/// A criterion earns points. It is a goal of the exercise, or the requirement to behave like the reference.
 struct Criterion {
   std::string name;
   double points = 1;
@@ -57,7 +57,7 @@ struct Submission {
 
   std::string text;                              ///< In UTF-8.
   std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
-  std::string likeness;                          ///< Equal within a group.
+  std::string likeness;                          ///< The key by which submissions are grouped.
   std::vector<std::string> includes;             ///< Real paths.
   bool lacksSystem = false;
 };
@@ -66,9 +66,10 @@ struct Gradebook {
   std::string exercise, system;
   HintLevel hints = HintLevel::Run;
   std::vector<Criterion> criteria; ///< The goals, and last the behavior.
-  /// Those with the same verdicts and the same runs of actions that count, or the same error. The largest comes first.
+  /// A group holds the submissions with the same verdicts and the same runs of actions that count, or the same error.
+  /// The largest comes first.
   std::vector<std::vector<Submission>> groups;
-  std::map<std::string, std::string> skipped; ///< Files that are no submissions, and why.
+  std::map<std::string, std::string> skipped; ///< Files that are not submissions, and why.
   std::vector<std::string> inputs;            ///< All files that were read.
 };
 
@@ -78,11 +79,11 @@ struct Gradebook {
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 
-/// `quiet` leaves out those who have passed.
+/// Writes the grades as text. `quiet` leaves out the submissions that passed.
 void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
-/// No cell is a formula to a spreadsheet.
+/// Writes the grades as CSV, in such a way that a spreadsheet reads no cell as a formula.
 void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
-/// The object `grades` of docs/schema.json.
+/// Writes the object `grades` of docs/schema.json.
 void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
 /// Writes `index.html` and `group-N.html` in place of those of an earlier run. Fails rather than replace other files.
 llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);

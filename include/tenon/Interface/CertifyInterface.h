@@ -21,7 +21,7 @@ std::set<StateId> statesAfter(const Lts &system, const Alphabet &alphabet, llvm:
 
 /// Whether an interface (deterministic, over its own alphabet, without ERROR) is safe and, if `permissive` is asked
 /// too, allows all legal words, by enumerating the words of the interface with the sets of states of the system after
-/// them. Slow: tens of thousands of sets a second. Nullopt if the budget ends.
+/// them. Slow: tens of thousands of sets a second. Returns nullopt if the budget ends.
 std::optional<bool> certifyInterface(const Lts &system, const Lts &interface, bool permissive, const Budget &budget);
 
 } // namespace tenon

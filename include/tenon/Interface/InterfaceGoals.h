@@ -1,6 +1,6 @@
 //===- tenon/Interface/InterfaceGoals.h - Questions about interfaces ------===//
 //
-// `interface M for P`, and what `tenon interface` asks, from a model to a result.
+// These functions answer the goal `interface M for P` and the command `tenon interface` for a model.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,29 +30,30 @@ struct InterfaceOptions {
   /// The interface alphabet, as dot-prefixes of labels. Empty: what the component shares with the rest of the model,
   /// and what the property has beyond the component's alphabet.
   ///
-  /// More precisely: with composites in which the component is beside others that are not properties, these are the
-  /// rest; without, all other processes are. An action that the component has and the rest does not is
-  /// internal; but if the rest has none of its actions, none of them is.
+  /// If composites put the component beside other parts that are not properties, the rest means those parts. Otherwise
+  /// it means all other processes. An action that the component has and the rest does not is internal; but if the rest
+  /// has none of its actions, none of them is.
   std::vector<std::string> alphabet;
   /// Check the result again with a plain checker that shares no code with how it was found.
   bool certify = false;
 };
 
-/// Which component, and against which property; without one, the component's own ERROR is what must not happen.
+/// Names the component and the property. Without a property, the component's own ERROR must be avoided.
 struct InterfaceQuestion {
   DefinitionRef component;
   std::optional<DefinitionRef> property;
-  /// MayMust: a property or observer with constraints on data, instead.
+  /// With MayMust, this may name a property or observer with constraints on data, instead of `property`.
   std::string observer;
 };
 
-/// The interface of a component. Holds if some environment will do; violated, with a run of the component by itself, if
-/// none does. Nullopt, with diagnostics in the lowering, if the model is wrong or the alphabet is.
+/// Computes the interface of a component. The verdict is Holds if some environment will do, and Violated, with a run of
+/// the component by itself, if none does. Nullopt, with diagnostics in the lowering, if the model is wrong or the
+/// alphabet is.
 std::optional<CheckResult> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                          const InterfaceOptions &options);
 
-/// The same with may and must abstractions, for a component whose data may be unbounded: a process, a component, or a
-/// composite of components. Unknown, with approximations, where a limit ends it.
+/// Computes the interface with may and must abstractions, for a component whose data may be unbounded: a process, a
+/// component, or a composite of components. At a limit the verdict is Unknown, and comes with approximations.
 std::optional<CheckResult> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
                                              const InterfaceOptions &options);
 
@@ -64,8 +65,8 @@ std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQue
 /// Answers the goals `interface M for P`.
 GoalRunner interfaceGoals(const InterfaceOptions &options);
 
-/// The labels that a list like `a, b[1..3].{x, y}` stands for, as dotted text; of what FSP has for sets, names and
-/// numbers only. An error says what is wrong.
+/// Returns the labels that a list like `a, b[1..3].{x, y}` stands for, as dotted text. Of FSP's syntax for sets, only
+/// names and numbers are accepted. An error says what is wrong.
 llvm::Expected<std::vector<std::string>> expandLabelList(llvm::StringRef text);
 
 } // namespace tenon

@@ -5,9 +5,9 @@
 //
 // The letters of such an interface are labels with conditions on the value that is communicated: `put[x > 0]`. They
 // begin as labels, and are split where a condition tells legal from illegal uses. A letter is a set of communications:
-// a word is legal if ERROR cannot have been reached after it, whichever of their values were chosen. What a letter
-// forbids is illegal for each of its values where the channel has few (OpenProgram::Label::isExact); otherwise for some
-// of them, in each state in which the component can be.
+// a word is legal if ERROR cannot have been reached after it, whichever of their values were chosen. A forbidden letter
+// is illegal for each of its values where the channel has few (OpenProgram::Label::isExact); otherwise for some of
+// them, in each state in which the component can be.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,11 +26,11 @@ struct LetterAutomaton;
 struct MayMustOptions {
   PredicateAbstraction::Kind abstraction = PredicateAbstraction::Kind::Boolean;
   LearnerKind learner = LearnerKind::DiscriminationTree;
-  /// Ends without an answer when there are so many.
+  /// Learning ends without an answer when there are this many predicates.
   size_t maxPredicates = 200;
-  /// Whether a safe interface forbids only what comes to ERROR, found out without must edges, which may never be
-  /// enough: behind a condition that does not matter they need its whole truth. Asked when there are 16, 32, 64, …
-  /// predicates. May be empty.
+  /// This optional callback decides whether a safe interface forbids only words that lead to ERROR. It works without
+  /// must edges, which may never suffice, because they need the exact truth even of a condition that does not matter.
+  /// It is called when there are 16, 32, 64, … predicates.
   std::function<bool(const LetterAutomaton &safe)> forbidsHarmOnly;
 };
 
@@ -51,7 +51,8 @@ struct LetterAutomaton {
   uint32_t target(uint32_t state, size_t letter) const { return next[state * letters.size() + letter]; }
 };
 
-/// Why what an interface forbids is illegal: the part of the must abstraction that leads from its words to ERROR.
+/// The proof that the words that an interface forbids are illegal: the part of the must abstraction that leads from its
+/// words to ERROR.
 struct MustEvidence {
   struct State {
     uint32_t place = 0;
@@ -73,8 +74,9 @@ struct MayMustInterface {
   /// Nullopt: not decided.
   std::optional<Environments> environments;
   std::optional<LetterAutomaton> interface; ///< Safe and permissive. None where `environments` is None, or undecided.
-  std::optional<MustEvidence> evidence;     ///< With the interface, unless `forbidsHarmOnly` has said that it is one.
-  std::string reason;                       ///< Undecided: why.
+  /// It comes with the interface, unless `forbidsHarmOnly` confirmed that instead.
+  std::optional<MustEvidence> evidence;
+  std::string reason; ///< Why the question is undecided.
   Budget::Limit limit = Budget::Limit::None;
 
   /// Undecided: the largest interface known to be safe, and the smallest known to be permissive; over the same letters.
@@ -88,8 +90,8 @@ struct MayMustInterface {
 };
 
 /// Learns with the three procedures of the paper: queries (figure 13), safety with respect to may (figure 14), and
-/// permissiveness with respect to must (figure 15). What must be is determinized only where the component itself is not
-/// deterministic. Ends if the component has a finite bisimulation quotient, or at a limit.
+/// permissiveness with respect to must (figure 15). The must abstraction is determinized only where the component
+/// itself is not deterministic. Learning ends if the component has a finite bisimulation quotient, or at a limit.
 MayMustInterface learnMayMust(const OpenProgram &program, SmtContext &smt, const MayMustOptions &options,
                               const Budget &budget);
 

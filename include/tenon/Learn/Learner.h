@@ -61,16 +61,16 @@ public:
 
   /// The next conjecture: an automaton that agrees with all answers about access words and experiments of its states.
   /// These tell all its states apart, so that it is minimal, and no automaton that agrees with the answers is smaller.
-  /// States are numbered breadth first in the order of the letters. Null if the teacher has given up. Valid until the
-  /// next call.
+  /// States are numbered breadth first in the order of the letters. Returns null if the teacher has given up. Valid
+  /// until the next call.
   virtual const Dfa *conjecture() = 0;
-  /// Learns from a word about which the last conjecture is wrong, until it is right about it: at least one more state
-  /// in the next conjecture. A word about which the conjecture is right changes nothing. False if the teacher has given
-  /// up.
+  /// Learns from a word about which the last conjecture is wrong, until it is right about it. The next conjecture has
+  /// at least one more state. A word about which the conjecture is right changes nothing. Returns false if the teacher
+  /// has given up.
   virtual bool refine(llvm::ArrayRef<Letter> counterexample) = 0;
   /// Adds letters, which must be new. With `answersChange`, words that have been asked may now have other answers, and
-  /// the language is learned anew, but for what saves counterexamples: a table keeps the experiments that still tell
-  /// states apart; a tree asks about the counterexamples that have been useful.
+  /// the language is learned anew. The learner keeps only information that saves counterexamples: a table keeps the
+  /// experiments that still tell states apart; a tree asks about the counterexamples that have been useful.
   virtual void grow(llvm::ArrayRef<Letter> letters, bool answersChange) = 0;
 
   virtual const LearningStatistics &statistics() const = 0;

@@ -37,7 +37,7 @@ public:
   /// Closes the table and makes a conjecture of it; null if the teacher has given up. Valid until the next call.
   const TreeDfa *conjecture();
   /// Adds the experiment that procedure ExpGen extracts from a tree about which the last conjecture is wrong: the next
-  /// one has at least one state more. False if the teacher has given up.
+  /// one has at least one state more. Returns false if the teacher has given up.
   bool refine(TreeId counterexample);
 
   /// The table, for those who want to look at it: S, in the order of the states; E; the rows of all of S ∪ Σ•S ∪ S+S,
@@ -70,7 +70,7 @@ private:
   std::vector<Row> table;
   llvm::DenseMap<TreeId, uint32_t> rowOf;
   llvm::StringMap<uint32_t> stateOf; ///< By the bits of the row.
-  size_t closed = 0;                 ///< Rows from here on may be like none of S.
+  size_t closed = 0;                 ///< Rows from this index on may differ from all rows of S.
   TreeDfa automaton;
   LearningStatistics counts;
 };

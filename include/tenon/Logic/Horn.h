@@ -23,7 +23,7 @@ struct Lemma {
 /// A relation applied to arguments.
 struct HornAtom {
   uint32_t relation = 0;
-  std::vector<Term> arguments; ///< In a body: different variables.
+  std::vector<Term> arguments; ///< In a body, these must be distinct variables.
 };
 
 /// Each variable stands for all values. Without a body the constraint alone implies the head; without a head the clause
@@ -35,28 +35,29 @@ struct HornClause {
 };
 
 struct HornProblem {
-  std::vector<std::vector<Term>> relations; ///< Of each: its parameters, different variables.
+  std::vector<std::vector<Term>> relations; ///< The parameters of each relation, which are distinct variables.
   std::vector<HornClause> clauses;
 };
 
 struct HornOptions {
   /// Generalizes over indices of arrays, with quantifiers.
   bool quantifiers = false;
-  /// Bound variables of lemmas get these numbers and those behind them.
+  /// The bound variables of lemmas are numbered from here upwards.
   VariableId firstFresh = 0;
 };
 
 struct HornAnswer {
-  /// Whether the clauses contradict each other; no relations are a solution then.
+  /// Whether the clauses contradict each other, in which case they have no solution.
   SmtAnswer contradiction = SmtAnswer::Unknown;
-  /// Unsatisfiable: for each relation the conditions over its parameters that together define it.
+  /// If the answer is Unsatisfiable, this holds for each relation the conditions over its parameters that together
+  /// define it.
   std::vector<std::vector<Lemma>> solution;
-  std::string reason;  ///< Unknown: why.
-  uint32_t levels = 0; ///< So many unfoldings were considered.
+  std::string reason;  ///< Why the answer is Unknown.
+  uint32_t levels = 0; ///< The number of unfoldings that were considered.
 };
 
-/// Solves, or does not end: Z3 is interrupted when the budget ends, but need not listen at once. Run it where it can be
-/// abandoned (Support/Worker.h). A solution that cannot be read as terms counts as Unknown.
+/// Solves the clauses. The call may never return: Z3 is interrupted when the budget ends, but need not react at once.
+/// Run it where it can be abandoned (Support/Worker.h). A solution that cannot be read as terms counts as Unknown.
 HornAnswer solveHorn(SmtContext &context, const HornProblem &problem, const HornOptions &options, const Budget &budget);
 
 } // namespace tenon

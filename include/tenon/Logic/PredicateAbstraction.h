@@ -5,11 +5,11 @@
 // (Giannakopoulou and Pasareanu, "Context Synthesis", §5).
 //
 // An abstract state is a block: a place with the values of the predicates of that place. Predicates are kept as a
-// binary tree for each place, so that a split concerns one block, not all of its place. Blocks exist where a search
-// looks; edges between them are decided by Z3 when they are asked for, once: what a split leaves as it was stays known.
+// binary tree for each place, so that a split concerns one block, not all of its place. Blocks are created only where a
+// search looks. Z3 decides an edge when it is first asked for, and the answer is kept unless a split affects it.
 //
-// What must be is not lost by a split: inner nodes of the trees, the blocks that were, keep their must edges, and what
-// is in a block is in those above it. So the must system only grows, as the may system only shrinks.
+// A split loses no must edges. The split block stays as an inner node of the tree and keeps them, and each state of a
+// block also belongs to the blocks above it. So the must system only grows, as the may system only shrinks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -31,11 +31,12 @@ struct OpenProgram {
   /// An action that the environment sees.
   struct Label {
     std::string name;
-    /// Stand for what is communicated: one, or one for each element of an array. None: a plain action.
+    /// These terms stand for the communicated value: one term, or one for each element of an array. A plain action has
+    /// none.
     llvm::SmallVector<Term, 1> values;
     /// Which values the channel can carry, over `values`. Null: there are no values.
     Term domain = nullptr;
-    /// Few values: uses that differ for some value are to be told apart in any case.
+    /// Set if the channel has few values. Uses that differ for some value must then always be told apart.
     bool isExact = false;
   };
   static constexpr uint32_t Silent = ~uint32_t(0);
@@ -44,7 +45,7 @@ struct OpenProgram {
     uint32_t target = 0;
     uint32_t label = Silent;
     Term guard = nullptr;              ///< Over the variables, the inputs and the label's values.
-    llvm::SmallVector<Term, 1> inputs; ///< What is arbitrary and nobody sees.
+    llvm::SmallVector<Term, 1> inputs; ///< Arbitrary values that the environment does not see.
     bool isReceived = false;           ///< The environment chooses the values.
     llvm::SmallVector<std::pair<VariableId, Term>, 2> updates;
   };
@@ -60,7 +61,7 @@ struct OpenProgram {
   std::vector<Label> labels;
   std::vector<Place> places; ///< The first one is the initial one.
   Step initial;              ///< Sets the variables; has inputs where these start arbitrarily.
-  /// The values of variables, inputs and label values that have few.
+  /// Lists the possible values of each variable, input and label value that has only a few.
   llvm::DenseMap<VariableId, std::vector<Term>> smallDomains;
 };
 
@@ -74,8 +75,10 @@ public:
   static constexpr Letter SilentLetter = ~Letter(0);
 
   enum class Kind {
-    Boolean,  ///< An edge is decided as a whole.
-    Cartesian ///< Each predicate of its target by itself; as a whole only where a counterexample depends on it.
+    Boolean, ///< An edge is decided as a whole.
+    /// Each predicate of the target is decided separately. The edge is decided as a whole only if a counterexample
+    /// depends on it.
+    Cartesian
   };
 
   /// The program and the context must outlive the abstraction. Without predicates a place is one block, a label one
@@ -86,23 +89,23 @@ public:
     uint32_t label = 0;
     Term condition = nullptr; ///< Over the label's values; null for a label without values.
   };
-  /// Those in use, by label and then as they were split.
+  /// Returns the letters in use, ordered by label and then by the order of their splits.
   llvm::ArrayRef<Letter> letters() const { return currentLetters; }
   const LetterClass &letter(Letter number) const { return classes[number].meaning; }
 
   struct Edge {
-    uint32_t step = 0; ///< Of the place.
+    uint32_t step = 0; ///< An index into the steps of the source place.
     Block target = 0;
   };
   /// Blocks in which the component may start; it does start in each of them, for some of its initial values.
   std::vector<Block> initialBlocks();
-  /// May: some state of the block has this step, with a value of the letter, to the target. Steps to where ERROR cannot
-  /// be reached are left out.
+  /// Returns the may edges, for which some state of the block has this step, with a value of the letter, to the target.
+  /// Steps to places from which ERROR cannot be reached are left out.
   std::vector<Edge> mayEdges(Block from, Letter letter);
-  /// Must: every state of the block has the step to the target, with every value of the letter; or, where refine()
-  /// found that no condition on the value alone could tell values apart, with some value.
+  /// Returns the must edges, for which every state of the block has the step to the target, with every value of the
+  /// letter. Where refine() found that no condition on the value alone could tell values apart, some value is enough.
   std::vector<Edge> mustEdges(Block from, Letter letter);
-  /// The block whose part this is, with less known of it.
+  /// Returns the coarser block from which this one was split.
   std::optional<Block> parent(Block block) const {
     return blocks[block].parent == None ? std::nullopt : std::optional(blocks[block].parent);
   }
@@ -119,16 +122,17 @@ public:
     Letters,  ///< A letter was split: words over letters() mean something else now.
     TooHard,  ///< Z3 does not know, or a limit was reached.
   };
-  /// Learns from a path of may edges from an initial block to ERROR: backwards, each block is split by the weakest
-  /// precondition of what follows, until there is none or all edges are must. What follows are all states of which it
-  /// is known that they must come to ERROR on the rest of the path: `mustFail` tells whether a block must, with the
-  /// letters of the path from the position on. So it is never the same path again. Terminates for components with a
-  /// finite bisimulation quotient, all paths taken together: blocks are always unions of its classes.
+  /// Refines the abstraction along a path of may edges from an initial block to ERROR, so that the same path never
+  /// comes up again. Going backwards, it splits each block by the weakest precondition of the states that are known to
+  /// have to reach ERROR on the rest of the path, until the precondition is empty or all edges are must edges.
+  /// `mustFail` tells whether a block must reach ERROR with the letters of the path from the given position on.
+  /// Refinement terminates for components with a finite bisimulation quotient, all paths taken together: blocks are
+  /// always unions of its classes.
   Refinement refine(llvm::ArrayRef<PathEdge> path, llvm::function_ref<bool(Block, size_t)> mustFail);
 
   /// Grows whenever something new is known about blocks, letters or edges.
   size_t version() const { return knowledge; }
-  /// No more queries: what is not known counts as may, and as not must.
+  /// Stops all further queries. From then on, an undecided edge counts as a may edge but not as a must edge.
   void setOffline() { offline = true; }
   /// Why a refinement was too hard, for people.
   llvm::StringRef whyTooHard() const { return obstacle; }
@@ -137,7 +141,7 @@ public:
     uint32_t place = 0;
     Term condition = nullptr;
   };
-  /// Of all places, in the order of places, each once.
+  /// Returns the predicates of all places, each once, in the order of the places.
   std::vector<Predicate> predicates() const;
   /// How many blocks and letters were split.
   size_t predicateCount() const { return splitCount + letterSplits; }
@@ -149,13 +153,13 @@ public:
 private:
   enum class Strength : uint8_t { Unknown, None, Some, Every };
   static constexpr uint32_t None = ~uint32_t(0);
-  /// In the place of a block: before the initial step.
+  /// This pseudo-block stands for the state before the initial step.
   static constexpr Block Start = None;
 
   struct BlockNode {
     uint32_t place = 0;
     Term formula = nullptr;
-    Term predicate = nullptr; ///< Of an inner node.
+    Term predicate = nullptr; ///< Only inner nodes have a predicate.
     Block parent = None;
     Block children[2] = {None, None}; ///< Where the predicate is true; where it is not.
   };
@@ -169,7 +173,7 @@ private:
   };
   struct EdgeList {
     std::vector<Edge> edges;
-    size_t epoch = 0; ///< splitCount when all targets were leaves.
+    size_t epoch = 0; ///< The value of splitCount when all targets were last known to be leaves.
   };
   using EdgeKey = std::tuple<Block, Letter, uint32_t, Block>; ///< From, letter, step, target.
 
@@ -225,9 +229,10 @@ private:
   std::vector<Letter> currentLetters;
   std::map<std::pair<Block, Letter>, EdgeList> lists;
   std::map<EdgeKey, Necessity> necessities;
-  std::map<std::pair<Block, Letter>, std::vector<Edge>> knownMust;              ///< Those of them that are must.
-  std::map<std::tuple<uint32_t, uint32_t, Letter, Block>, Term> preconditions;  ///< By place, step, letter, target.
-  std::map<std::tuple<Block, Letter, uint32_t, uint32_t>, bool> literalAnswers; ///< Cartesian: the last is a term's id.
+  std::map<std::pair<Block, Letter>, std::vector<Edge>> knownMust; ///< The edges that are known to be must edges.
+  std::map<std::tuple<uint32_t, uint32_t, Letter, Block>, Term> preconditions; ///< By place, step, letter, target.
+  /// Caches the answers for Kind::Cartesian. The last part of the key is a term's id.
+  std::map<std::tuple<Block, Letter, uint32_t, uint32_t>, bool> literalAnswers;
   size_t splitCount = 0, letterSplits = 0, knowledge = 0;
   bool offline = false;
   std::string obstacle;

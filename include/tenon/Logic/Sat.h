@@ -42,13 +42,12 @@ public:
   SatSolver(const SatSolver &) = delete;
   SatSolver &operator=(const SatSolver &) = delete;
 
-  /// A new variable, as the literal that says that it is true. Where nothing speaks against it, it gets the value
-  /// false.
+  /// Adds a variable and returns its positive literal. The solver makes it false unless it has a reason not to.
   SatLiteral addVariable();
   /// One of the literals must be true. The empty clause makes everything unsatisfiable.
   void addClause(llvm::ArrayRef<SatLiteral> clause);
 
-  /// All searches together end after so many conflicts, with Budget::Limit::States; 0: there is no such limit.
+  /// Limits the total number of conflicts of all searches, which then end with Budget::Limit::States. 0 means no limit.
   void limitConflicts(uint64_t most) { mostConflicts = most; }
 
   enum class Answer {
@@ -59,10 +58,10 @@ public:
   /// Looks for values with which all clauses and assumptions are true. What has been learned stays for later calls.
   Answer solve(llvm::ArrayRef<SatLiteral> assumptions, const Budget &budget);
 
-  /// In the last answer, if it was Satisfiable.
+  /// Returns the literal's value in the last answer, which must have been Satisfiable.
   bool value(SatLiteral literal) const;
-  /// If the last answer was Unsatisfiable: assumptions that together contradict the clauses, sorted; none if the
-  /// clauses contradict themselves. Not always the fewest.
+  /// After an Unsatisfiable answer, returns a sorted set of assumptions that together contradict the clauses. The set
+  /// need not be minimal, and is empty if the clauses contradict themselves.
   llvm::ArrayRef<SatLiteral> failedAssumptions() const { return failed; }
   Budget::Limit limit() const { return limitReached; }
 

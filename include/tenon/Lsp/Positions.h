@@ -33,14 +33,14 @@ public:
   /// The position of a byte; within a character, that of the character. Logarithmic, and linear in the line. A byte
   /// that is not UTF-8 counts as one unit.
   Position positionOf(size_t offset) const;
-  /// The byte at a position. One behind the end of its line is the end of the line, without what ends it; one behind
-  /// the last line is the end of the text; one within a character is its begin.
+  /// Returns the byte offset of a position. A position past the end of its line maps to the end of that line, before
+  /// the line break. One past the last line maps to the end of the text, and one inside a character to its first byte.
   size_t offsetOf(Position position) const;
 
   size_t lineCount() const { return starts.size(); }
 
 private:
-  /// The end of a line, without what ends it.
+  /// Returns the offset at which a line ends, before its line break.
   size_t endOf(size_t line) const;
   /// How many units the character at `offset` has, and how many bytes.
   void measure(size_t offset, size_t end, int64_t &units, size_t &bytes) const;

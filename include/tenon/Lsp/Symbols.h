@@ -4,8 +4,8 @@
 // and has errors. Scopes are those of the analysis (Sema).
 //
 // An action has no definition in FSP: its symbol stands for a part of labels, wherever that is written (`put` in
-// `left.put`). Labels are rows of such parts, so that changing one everywhere leaves a model as it is. A channel, an
-// operation and a member of a set are the symbols of their actions.
+// `left.put`). Labels are sequences of such parts, so that changing one everywhere leaves a model as it is. A channel,
+// an operation and a member of a set are the symbols of their actions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -55,7 +55,7 @@ using SymbolId = uint32_t;
 struct Symbol {
   SymbolKind kind = SymbolKind::Action;
   llvm::StringRef name;
-  llvm::SMRange definition;       ///< Its name where it is defined; invalid for actions that are no values.
+  llvm::SMRange definition;       ///< Its name where it is defined; invalid for actions that are not values.
   llvm::SMRange extent;           ///< All of the definition or declaration.
   std::optional<SymbolId> parent; ///< The definition within which it can be used; none: everywhere.
   bool isInMacro = false;         ///< C: some use comes out of a macro.
@@ -74,10 +74,10 @@ public:
   /// In the order of their places within a file, file by file.
   llvm::ArrayRef<Occurrence> occurrences() const { return uses; }
   const Symbol &operator[](SymbolId id) const { return all[id]; }
-  /// What is written there: a name, or the end of one.
+  /// Returns the occurrence of a name that contains this place or ends at it.
   const Occurrence *find(llvm::SMLoc place) const;
   std::vector<Occurrence> occurrencesOf(SymbolId symbol) const;
-  /// A definition that is in no other.
+  /// Finds the top-level definition of this name.
   std::optional<SymbolId> findGlobal(llvm::StringRef name) const;
 
 private:
@@ -89,7 +89,8 @@ private:
   std::vector<Occurrence> uses;
 };
 
-/// The files of a model, included ones first. Nearly linear. Definitions with syntax errors are not in it.
+/// Collects the symbols of a model in nearly linear time. Included files come first in `files`. Definitions with syntax
+/// errors are left out.
 SymbolTable collectSymbols(const std::deque<ast::SourceFile> &files);
 
 /// The same for a C program.

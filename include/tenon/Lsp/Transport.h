@@ -15,8 +15,8 @@
 
 namespace tenon::lsp {
 
-/// Takes messages out of a stream of bytes. What is no message is passed over, up to the next header that names a
-/// length, and said to be a problem.
+/// Takes messages out of a stream of bytes. Bytes that are not a message are skipped, up to the next header that names
+/// a length, and tookOffence() reports that.
 class MessageReader {
 public:
   void append(llvm::StringRef bytes) { buffer += bytes; }

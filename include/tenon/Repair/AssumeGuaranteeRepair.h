@@ -19,28 +19,33 @@ namespace tenon {
 
 /// Where a constraint goes.
 enum class Placement {
-  Early, ///< At the first place where its variables have their values, of those that keep as much good behavior: the
-         ///< first with which the system satisfies the property, if there is one.
-  End,   ///< At the end of the error trace, as in the paper.
+  /// At the first place where its variables have their values, among those that keep as much good behavior. If some of
+  /// these make the system satisfy the property, the first of them is taken.
+  Early,
+  End, ///< At the end of the error trace, as in the paper.
 };
 
 /// Which language is learned.
 enum class AssumptionGoal {
-  Traces,  ///< T(M2), the paper's choice, always regular.
-  Weakest, ///< All with which the rest satisfies the property: more general. Only without constraints (Lemma 6).
-  Auto,    ///< Weakest where there are no constraints, and some ten thousand queries are enough for it.
+  Traces, ///< T(M2), the paper's choice, always regular.
+  /// All traces with which the rest satisfies the property. This is more general, but works only without constraints
+  /// (Lemma 6).
+  Weakest,
+  Auto, ///< Weakest where there are no constraints, and some ten thousand queries are enough for it.
 };
 
 struct AgrOptions {
   SyntacticMethod method = SyntacticMethod::Approximate;
   Placement place = Placement::Early;
   AssumptionGoal goal = AssumptionGoal::Auto;
-  /// Early: whether a constraint can be written at this location of the original component. Places where it can are
-  /// preferred. Empty: at all.
+  /// For Placement::Early, this tells whether a constraint can be written at this location of the original component.
+  /// Places where it can are preferred. If it is empty, all locations qualify.
   std::function<bool(Location)> hasPlaceFor;
-  /// The same of a constraint in front of these actions of the original component, which begin at one location.
+  /// Tells whether a constraint can be written in front of these actions of the original component, which begin at one
+  /// location.
   std::function<bool(llvm::ArrayRef<ProgramTransition>)> hasPlaceBefore;
-  uint64_t maxWork = UINT64_MAX; ///< For each goal of learning, in about the time that one step of the system takes.
+  /// Limits the work for each goal of learning. One unit takes about as long as one step of the system.
+  uint64_t maxWork = UINT64_MAX;
   unsigned maxRepairs = 200;
   LearnerKind learner = LearnerKind::ObservationTable;
   ProgramCheckOptions check;
@@ -50,32 +55,32 @@ struct AgrOptions {
 struct RepairStep {
   bool inEquivalenceQuery = false; ///< Otherwise in a membership query.
   std::string trace;               ///< The component's part of the error trace, as source.
-  std::string constraint;          ///< By abduction; empty: syntactic.
+  std::string constraint;          ///< The constraint found by abduction; empty for a syntactic repair.
   std::string location;            ///< Where the constraint stands, or where the trace ended: an original location.
 };
 
 struct AgrResult {
   enum class Outcome {
-    Verified,     ///< As it stands.
-    Repaired,     ///< `component` does.
+    Verified,     ///< The property holds without a repair.
+    Repaired,     ///< The property holds with `component`.
     Trivial,      ///< Repaired, but the component has no execution left that accepts, or only the empty one.
     Diverges,     ///< Exact removal would not end: see `cycle`.
     Unrepairable, ///< The rest violates the property without the component: see `reason`.
     Unknown,      ///< See `reason`.
   };
   Outcome outcome = Outcome::Unknown;
-  std::optional<ComponentRepair> component; ///< What has been reached, whatever the outcome.
+  std::optional<ComponentRepair> component; ///< The component with all repairs so far, whatever the outcome.
   std::vector<RepairStep> repairs;
-  /// Verified, Repaired, Trivial. None where the component has states from which it accepts no more, as a component may
-  /// fail there: the system is then checked as a whole.
+  /// The assumption, for the outcomes Verified, Repaired and Trivial. There is none if the component has states from
+  /// which it can no longer accept. It may still fail there, so the system is then checked as a whole.
   std::optional<Dfa> assumption;
   std::shared_ptr<const TraceAlphabet> alphabet; ///< Of the assumption.
-  bool isWeakest = false;                        ///< Which goal was learned for.
+  bool isWeakest = false;                        ///< Whether the learner aimed at AssumptionGoal::Weakest.
   LearningStatistics statistics;
   std::optional<PumpableCycle> cycle;
   std::string reason;
 
-  /// Of the loop of verification and repair, as the published table counts.
+  /// Counts the rounds of verification and repair, as the published table does.
   size_t iterations() const { return repairs.size() + 1; }
 };
 llvm::StringRef outcomeName(AgrResult::Outcome outcome);
@@ -85,8 +90,9 @@ llvm::StringRef outcomeName(AgrResult::Outcome outcome);
 AgrResult repairComponent(const ProgramSystem &system, uint32_t component, const AgrOptions &options,
                           const Budget &budget);
 
-/// Takes one execution that violates, found elsewhere, out of the component: `repairs` has the step. Outcome Repaired
-/// says no more than that; otherwise as above. Nothing is learned.
+/// Removes from the component one violating execution that was found elsewhere, and records the step in `repairs`. The
+/// outcome Repaired only means that this execution is gone; the others are as for repairComponent(). No assumption is
+/// learned.
 AgrResult repairRun(const ProgramSystem &system, uint32_t component, llvm::ArrayRef<SystemStep> run,
                     const AgrOptions &options, const Budget &budget);
 

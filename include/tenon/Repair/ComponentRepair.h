@@ -27,30 +27,31 @@ public:
   explicit ComponentRepair(Program original);
 
   const Program &program() const { return current; }
-  /// The original location of each.
+  /// Maps each location to the original location that it comes from.
   llvm::ArrayRef<Location> origins() const { return origin; }
-  /// Locations of the program, those counted that the product with a trace makes and nothing reaches: what the
-  /// published tables have.
+  /// Counts the program's locations as the published tables do, including the unreachable ones that a product with a
+  /// trace creates.
   uint64_t fullSize() const { return full; }
 
-  /// Removes a trace of the component. `withExtensions`: all that begins with it as well, for what follows a failure is
-  /// worth nothing. `word` is over letters of `alphabet`, which may grow. O(length × transitions).
+  /// Removes a trace of the component. With `withExtensions` it also removes all traces that begin with it, because
+  /// steps after a failure are worthless. `word` is over letters of `alphabet`, which may grow. O(length ×
+  /// transitions).
   void removeTrace(llvm::ArrayRef<Letter> word, SyntacticMethod method, bool withExtensions, TraceAlphabet &alphabet);
 
-  /// Splits `location`: what arrives there goes on only if the condition holds (figure 7). `atEnd`: the location itself
-  /// does not accept any more. `fromStart`: what begins there does not pass either. If nothing arrives, or nothing goes
-  /// on, but through constraints that were inserted before, these become stronger instead.
+  /// Splits `location`, so that a run that arrives there goes on only if the condition holds (figure 7). With `atEnd`,
+  /// the location itself no longer accepts. With `fromStart`, a run that begins there has to meet the condition, too.
+  /// If all ways in or all ways out pass constraints that were inserted before, those are strengthened instead.
   void insertConstraint(Location location, Term condition, bool atEnd, bool fromStart, SmtContext &context,
                         const Budget &budget);
-  /// What the transition at this position does happens only if the condition holds: the same for all that stand at its
-  /// place of the source and begin where it does. Other ways from there stay as they are.
+  /// Guards the transition at this position with the condition, along with all transitions that have the same source
+  /// position and start location. Other branches from there stay as they are.
   void insertBefore(uint32_t transition, Term condition, SmtContext &context, const Budget &budget);
   /// Positions of the constraints that the last insertion has made or made stronger.
   std::vector<uint32_t> lastInserted() const;
   /// The actions of the source that the transition stands for: itself with those at the same place of the source, or,
   /// if it is a constraint that was inserted, what is behind it. All begin at one location.
   std::vector<ProgramTransition> actionsAt(uint32_t transition) const;
-  /// Leaves out what leads to no accepted trace. T() stays.
+  /// Removes the parts that lead to no accepted trace. The trace language T() is unchanged.
   void trim();
   /// A condition that was inserted.
   struct Gate {
@@ -58,10 +59,10 @@ public:
     Location origin;     ///< Where it stands, in the original.
     Term condition;
     bool isAtEnd;                           ///< A location that accepted does not accept any more.
-    bool isBranch;                          ///< There are other ways from the location, which do not pass.
-    std::vector<ProgramTransition> guarded; ///< What is behind it.
+    bool isBranch;                          ///< Other branches leave the location without passing this condition.
+    std::vector<ProgramTransition> guarded; ///< The transitions that the condition guards.
   };
-  /// Those that are still there, in the order of their transitions.
+  /// Returns the inserted conditions that are still there, in the order of their transitions.
   std::vector<Gate> gates() const;
   /// Whether no trace was removed.
   bool onlyConstraints() const { return constraintsOnly; }
@@ -100,7 +101,8 @@ struct PumpableCycle {
 
 /// Whether infinitely many error traces of the component have no constraints (Lemma 9), so that removing one after the
 /// other does not end. The lemma wants a trace longer than the product has states; the cycle is looked for in the
-/// product instead, before any such trace is known. Nullopt also if the product has more than `maxPlaces` places.
+/// product instead, before any such trace is known. Returns nullopt also if the product has more than `maxPlaces`
+/// places.
 std::optional<PumpableCycle> findPumpableCycle(const ProgramSystem &system, uint32_t component,
                                                size_t maxPlaces = 100'000);
 

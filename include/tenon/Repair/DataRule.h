@@ -21,12 +21,12 @@ struct DataRuleOptions {
   bool certify = false;
 };
 
-/// Answers goals `using asym-learn` whose system or property is no transition system.
+/// Answers goals `using asym-learn` whose system or property is not a transition system.
 GoalRunner dataRuleRunner(DataRuleOptions options);
 
 /// Checks both premises of the goal with these assumptions, which are components of the model. Each is about the
-/// definition that its name tells; a single one is about `options.assume`, if that is given. Nothing comes back if the
-/// diagnostics say why.
+/// definition that its name tells; a single one is about `options.assume`, if that is given. On failure it returns
+/// nullopt, and the diagnostics say why.
 std::optional<CheckResult> checkAssumptions(const Goal &goal, llvm::ArrayRef<const ComponentModel *> assumptions,
                                             Lowering &lowering, const DataRuleOptions &options);
 

@@ -31,14 +31,14 @@ namespace tenon::seq {
 
 struct MutationOptions {
   unsigned level = 1;                          ///< 1, 2 or 3
-  std::vector<std::string> fixedFunctions;     ///< Whose units stay as they are.
-  std::vector<std::string> freeFunctions = {}; ///< They are never taken for references.
+  std::vector<std::string> fixedFunctions;     ///< The units of these functions are not mutated.
+  std::vector<std::string> freeFunctions = {}; ///< These functions are never treated as reference functions.
 };
 
-/// Functions that say what is right, and those that only they call.
+/// The functions that specify the correct result, and the functions that only they call.
 struct ReferenceFunctions {
   std::vector<std::string> names;
-  bool isGuess = false; ///< It is not their names that tell, but that only assertions call them.
+  bool isGuess = false; ///< They were chosen because only assertions call them, not by their names.
 };
 ReferenceFunctions findReferences(const Program &program, const MutationOptions &options);
 
@@ -61,9 +61,9 @@ struct Mutation {
   UnitId unit = None;
   ExprId site = None;
   ExprId replacement = None;
-  ExprId parent = None;     ///< Of the site: the expression in which it is an operand; None at the root.
+  ExprId parent = None;     ///< The expression that has the site as an operand; None at the root.
   ExprId added = None;      ///< Conjunct, Disjunct: the condition, without the negation.
-  bool isNegated = false;   ///< Of what is added.
+  bool isNegated = false;   ///< Whether `added` is negated.
   bool isStatement = false; ///< The site, or the assignment around it, is a statement: nothing reads its value.
   uint32_t unknown = None;  ///< Unknown: the number of Op::Unknown.
   /// There are calls in the replacement that are not in the site, or the site's are not evaluated any more: the
@@ -71,9 +71,9 @@ struct Mutation {
   bool isAlternative = false;
 };
 
-/// All mutations, in the order of the program. Their replacements are added to the program. What comes from assume,
-/// assert, a library function, a function that `entry` does not call, or one of the fixed functions has none.
-/// Linear in their number: with level 3, quadratic in the program.
+/// Collects all mutations, in the order of the program. Their replacements are added to the program. Code that comes
+/// from assume, assert, a library function, a function that `entry` does not call, or one of the fixed functions has
+/// none. The time is linear in their number, which at level 3 is quadratic in the program.
 std::vector<Mutation> collectMutations(Program &program, const MutationOptions &options);
 
 /// The replacements of a patch. Those with unknown constants refer to them by number.

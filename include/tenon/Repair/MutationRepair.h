@@ -11,9 +11,9 @@
 //     the formula on the counterexample is a must location set (Definitions 2 and 3): a repair must change one of its
 //     units.
 //
-// Past the paper: among the mutations of the units in the slice, only those count that change a value of the slice on
-// this counterexample; and every counterexample so far is run against a candidate before Z3 sees it. Both keep all
-// minimal repairs.
+// Two steps go beyond the paper. Among the mutations of the units in the slice, only those count that change a value of
+// the slice on this counterexample; and every counterexample so far is run against a candidate before Z3 sees it. Both
+// keep all minimal repairs.
 //
 // A repair is correct up to the bound: each loop is entered at most so many times. If no execution of the program
 // reaches the bound, none of a repair may.
@@ -46,8 +46,8 @@ struct ProgramRepair {
   /// By number of Op::Unknown; what the patch does not use is 0. Each is as near to the original constant as is
   /// possible, the first before the others.
   std::vector<Number> constants;
-  /// Of so many runs of the original without an error, these do the same after the repair: decisions, and values
-  /// assigned and returned.
+  /// Of `runs` error-free runs of the original, `sameRuns` make the same decisions and assign and return the same
+  /// values after the repair.
   size_t sameRuns = 0, runs = 0;
   WrittenRepair written = {}; ///< If `write` gave it.
   bool mayBeCut = false;      ///< The search has not shown that its executions end within the bound.
@@ -63,8 +63,8 @@ struct MutationRepairOptions {
   bool localization = true; ///< false: only the refuted candidate itself is blocked.
   bool replay = true;       ///< Known counterexamples are run on a candidate before the solver is asked.
   bool explain = false;     ///< Keep the must location set of each refuted candidate.
-  uint64_t effort = 0;      ///< Of Z3 for one candidate; 0: the usual.
-  /// nullopt: the repair cannot be written, and is none.
+  uint64_t effort = 0;      ///< Z3's effort for one candidate; 0 means the default.
+  /// Turns a repair into source text. If it returns nullopt, the repair cannot be written and is discarded.
   std::function<std::optional<WrittenRepair>(llvm::ArrayRef<Mutation>, const ProgramRepair &)> write = {};
 };
 
@@ -75,13 +75,13 @@ struct Refutation {
 };
 
 struct MutationStatistics {
-  size_t units = 0;     ///< That can be mutated.
+  size_t units = 0;     ///< Units that can be mutated.
   size_t mutations = 0; ///<
   size_t definitions = 0;
   size_t candidates = 0;    ///< Chosen by the SAT solver.
-  size_t refutedByRuns = 0; ///< By counterexamples known before.
-  size_t solverCalls = 0;   ///< Of Z3, about candidates.
-  size_t constantCalls = 0; ///< Of Z3, for constants.
+  size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
+  size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
+  size_t constantCalls = 0; ///< Calls of Z3 that look for constants.
   size_t undecided = 0;     ///< Candidates about which Z3 does not know.
   size_t unwritten = 0;     ///< Repairs that cannot be written.
   size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
@@ -98,22 +98,23 @@ struct MutationRepairResult {
   Verdict verdict = Verdict::Unknown;
   std::vector<Mutation> mutations;
   std::vector<ProgramRepair>
-      repairs; ///< By size; last those with loops that can go on; then by sameRuns; then by kind.
+      repairs; ///< Sorted by size, then with those whose loops can go on last, then by sameRuns, then by kind.
   std::vector<Refutation> refutations; ///< With `explain`.
   /// All minimal repairs up to this size are there.
   size_t finishedSize = 0;
   bool isComplete = false; ///< There are no minimal repairs of any other size.
   bool hasCuts = false;    ///< Some executions may go on after the bound.
   Budget::Limit limit = Budget::Limit::None;
-  InputValues counterexample;          ///< Of the program as it is.
-  Outcome failure;                     ///< Of that run.
+  InputValues counterexample;          ///< Inputs on which the unrepaired program fails.
+  Outcome failure;                     ///< The outcome of that run.
   std::vector<std::string> references; ///< Functions that were left alone although they are not among the fixed ones.
   MutationStatistics statistics;
 
   explicit operator bool() const { return verdict == Verdict::Repaired; }
 };
 
-/// Adds expressions to the program, no more. `onRepair` is called for each repair as it is found.
+/// Searches for minimal repairs. It changes the program only by adding expressions. `onRepair` is called for each
+/// repair as it is found.
 MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                       const std::function<void(const ProgramRepair &)> &onRepair = {});
 

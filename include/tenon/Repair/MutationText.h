@@ -22,13 +22,13 @@ struct SourceFile {
 enum class TextStyle : uint8_t {
   WhereTyped, ///< In the argument or the definition of a macro with parameters.
   AsWritten,  ///< As the program has it elsewhere, by names of macros.
-  Expanded,   ///< What is added, without macros.
+  Expanded,   ///< The added text is written without macros.
   SpelledOut, ///< All of the expression that changes, without macros.
 };
 
-/// The files with the repair in them, in their order: the user's text with the mutated expressions changed in place,
-/// and nothing else but parentheses that are needed. What comes from a macro is changed where the macro is used, by the
-/// macro's text with the change. Linear in the text.
+/// Returns the files with the repair in them, in their order: the user's text with the mutated expressions changed in
+/// place, and nothing else but parentheses that are needed. Code that comes from a macro is changed where the macro is
+/// used, by the macro's text with the change. Linear in the text.
 std::vector<std::string> applyRepair(const Program &program, llvm::ArrayRef<Mutation> mutations,
                                      const ProgramRepair &repair, llvm::ArrayRef<SourceFile> files,
                                      TextStyle style = TextStyle::AsWritten);

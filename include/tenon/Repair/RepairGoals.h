@@ -46,20 +46,20 @@ struct RepairSettings {
   Placement place = Placement::Early;
   bool allowTrivial = false;
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
-  bool needsAssumption = false; ///< Otherwise the search adds one to its repair only if that is quickly learned.
+  bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
   LearnerKind learner = LearnerKind::ObservationTable;
   AssumptionGoal goal = AssumptionGoal::Auto;
   ConstraintReading reading = ConstraintReading::Urgent;
   SafetyEngine engine; ///< Of the checks of the whole system.
   SemaOptions sema;
-  /// For the file's other goals, whose expectations are to be right again.
+  /// These answer the file's other goals, so that their expectations can be brought up to date.
   std::vector<GoalRunner> runners;
 };
 
-/// Verifies or repairs one component. `text` is the file's, `file` its name, for the diff and for what it includes.
-/// The result's kind is Repair and it has a RepairReport. Its verdict: Holds if the property holds, now or before;
-/// Violated if nothing could be repaired; Unknown at a limit. An error if the question or the text is wrong. What is no
-/// safety property (deadlock, progress, formulas, refinement, simulation) is repaired by the search, whatever the
+/// Verifies or repairs one component. `text` is the file's, `file` its name, for the diff and for what it includes. The
+/// result's kind is Repair and it has a RepairReport. Its verdict: Holds if the property holds, now or before; Violated
+/// if nothing could be repaired; Unknown at a limit. It fails if the question or the text is wrong. A goal that is not
+/// a safety property (deadlock, progress, formulas, refinement, simulation) is repaired by the search, whatever the
 /// settings say.
 llvm::Expected<CheckResult> repairSource(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &question,
                                          const RepairSettings &settings, const Budget &budget);

@@ -1,7 +1,7 @@
 //===- tenon/Repair/RepairSearch.h - The search for repairs ---------------===//
 //
 // Each edit is compiled, and ruled out if a known counterexample is still one, or a short search finds another. The
-// survivors are put in the order of preference, and proved in that order. docs/repair.md explains the choice.
+// survivors are put in the order of preference, and proved in that order. docs/repair.md gives the order of preference.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,10 +16,11 @@
 
 namespace tenon {
 
-/// The property of a question about the progress test of a file that has none. An empty one asks for no ERROR.
+/// A question has this as its property to ask for the default progress test of a file that defines none. An empty
+/// property asks that ERROR is unreachable.
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
-/// A text that has been read again, and with which the question is proved.
+/// A repaired text that has been parsed again and proved to satisfy the question.
 struct FoundRepair {
   std::string text; ///< The whole file. Its goals expect what holds now.
   struct Change {
@@ -30,22 +31,22 @@ struct FoundRepair {
   std::vector<Change> changes;
   std::vector<std::string> costs; ///< Whole sentences.
   RunCounts runs;
-  bool counts = true;     ///< All goals that held still do, and only what the property never allows has stopped.
+  bool counts = true; ///< All goals that held still hold, and only actions that the property never allows have stopped.
   bool isCompared = true; ///< The costs are about all states and values.
   std::optional<bool> certified;
 };
 
 struct RepairSearchOptions {
-  unsigned alternatives = 1; ///< Those that behave as a better one does are left out.
+  unsigned alternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
   unsigned maxEdits = 3;
-  std::function<bool(const ModelEdit &)> allows; ///< Empty: all.
+  std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
 };
 
 struct RepairSearchResult {
-  CheckResult asWritten;             ///< There is no search unless this is violated.
+  CheckResult asWritten;             ///< The result for the unchanged model. The search runs only if it is violated.
   std::vector<std::string> why;      ///< Sentences about the violation.
   std::vector<std::string> editable; ///< The definitions that were tried.
-  /// The best first. If none counts, there is at most the best of those that do not.
+  /// The best repair comes first. If no repair counts, this holds at most the best of those that do not.
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, replayed = 0, proved = 0, trivial = 0;
   uint64_t undecided = 0;      ///< Candidates that might have been repairs.
@@ -59,15 +60,16 @@ llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::Str
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const RepairSearchOptions &options, const Budget &budget);
 
-/// Proves and compares a text that another method has made. Nothing if the question is not proved.
+/// Proves and compares a text that another method has made. Returns nullopt if the question is not proved.
 llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, llvm::StringRef after,
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
 
-/// What the goals of a model ask, in their order; without goals, its default checks.
+/// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals.
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings);
 
-/// The worst result of a question, certified if it is final. A vacuous one counts as violated. Nothing after an error.
+/// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated. Returns nullopt
+/// after an error.
 std::optional<CheckResult> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                     bool isFinal = false);
 

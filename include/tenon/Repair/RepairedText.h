@@ -1,7 +1,7 @@
 //===- tenon/Repair/RepairedText.h - Repairs of C files, read again -------===//
 //
-// A repair is a tree, and what the user gets is a text. Before a text is shown it is parsed, and compared with the tree
-// that was verified; then the program that was read is checked once more.
+// A repair is found as a tree, but the user gets a text. Before a text is shown it is parsed, and compared with the
+// tree that was verified; then the program that was read is checked once more.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,9 +36,9 @@ std::vector<SourceFile> sourceFilesOf(const CFrontend &frontend);
 std::unique_ptr<CFrontend> readProgram(llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> texts,
                                        const ReadingOptions &options, bool isMath);
 
-/// The files with the repair, which read as such and pass the bounded check, in the first style for which that is so;
-/// nullopt if there is none: the repair cannot be written at this place. A check that comes to no end within the budget
-/// is no objection.
+/// Returns the repaired files in the first TextStyle in which they parse back to the repair and pass the bounded check.
+/// Returns nullopt if no style works, so that the repair cannot be written at this place. A check that does not finish
+/// within the budget does not reject the repair.
 std::optional<WrittenRepair> writeRepair(const Program &program, llvm::ArrayRef<Mutation> mutations,
                                          const ProgramRepair &repair, llvm::ArrayRef<SourceFile> files,
                                          const ReadingOptions &options, const Budget &budget);

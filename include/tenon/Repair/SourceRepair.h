@@ -1,6 +1,6 @@
 //===- tenon/Repair/SourceRepair.h - Repairs as edits of the source -------===//
 //
-// What a repair changes in the user's own text: a constraint goes where it belongs and nothing else is touched; where
+// A repair is written into the user's own text. A constraint goes where it belongs and nothing else is touched; where
 // the text has no place for a change, the component is printed anew as an automaton.
 //
 //===----------------------------------------------------------------------===//
@@ -18,14 +18,15 @@ namespace tenon {
 /// The text of one component.
 class ComponentText {
 public:
-  /// `program` is what has become of the component in a system; its positions must be in `buffer`.
+  /// `program` is the component as it was lowered into a system; its positions must be in `buffer`.
   ComponentText(const Program &program, const ComponentModel &component, llvm::StringRef buffer);
 
-  /// Whether a constraint can be written where control is at this location: before a statement that is no loop; behind
-  /// each action that leads there, in the automaton form.
+  /// Whether a constraint can be written where control is at this location. It can stand before a statement that is not
+  /// a loop or, in the automaton form, after each action that leads there.
   bool hasPlaceFor(Location location) const;
-  /// Whether one can be written in front of these actions, which begin at one location, so that it is about no other:
-  /// before a statement, also the first one of a branch of `select`; before the action, in the automaton form.
+  /// Whether a constraint can be written so that it guards only these actions, which begin at one location. It can
+  /// stand before a statement, including the first one of a `select` branch, or before the action in the automaton
+  /// form.
   bool hasPlaceBefore(llvm::ArrayRef<ProgramTransition> actions) const;
 
   /// The edits that make the repair; nullopt if it needs more than constraints at such places.

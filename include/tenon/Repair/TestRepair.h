@@ -17,7 +17,7 @@ namespace tenon::seq {
 
 struct ProgramTest {
   std::string name, input;
-  std::string output; ///< It has no blanks at the ends of lines, and no line end at its own.
+  std::string output; ///< The expected output, without trailing blanks on its lines or a final newline.
 };
 
 /// The tests in a folder and below it, the shortest first. It is an error if there are none, or an input has no output.

@@ -1,9 +1,9 @@
 //===- tenon/Repair/TraceLanguage.h - Programs as regular languages -------===//
 //
 // A component as a finite automaton over its own actions (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume,
-// guarantee or repair", 2022, section 5): T(M) is the set of the rows of actions that lead to an accepting location,
-// whether or not data makes them feasible. T(M) is regular where the set of executions is not, so that it can be
-// learned.
+// guarantee or repair", 2022, section 5): T(M) is the set of the sequences of actions that lead to an accepting
+// location, whether or not data makes them feasible. T(M) is regular where the set of executions is not, so that it can
+// be learned.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +18,7 @@
 namespace tenon {
 
 /// The letters of a component: its actions. One that leads to ERROR is a letter of its own, and ERROR an accepting
-/// state without an end, as what leads there must not be lost.
+/// state without an end, because the traces that lead there must not be lost.
 class TraceAlphabet {
 public:
   /// Letters are numbered in the order in which they are first asked for.
@@ -54,9 +54,9 @@ struct TraceAutomaton {
   bool accepts(llvm::ArrayRef<Letter> word) const;
 };
 
-/// The shortest of the words that the automaton accepts and `dfa` does not; of these the least. Nullopt if there is
-/// none: premise 2 of the rule, T(M2) within T(A). `dfa` must have all letters of the automaton. O(states of both,
-/// multiplied).
+/// The shortest of the words that the automaton accepts and `dfa` does not; of these the least. Returns nullopt if
+/// there is none: premise 2 of the rule, T(M2) within T(A). `dfa` must have all letters of the automaton. O(states of
+/// both, multiplied).
 std::optional<Word> findAcceptedOutside(const TraceAutomaton &automaton, const Dfa &dfa);
 
 /// Whether a step is possible to a state from which no accepting one can be reached. It is in no word of T(M), though
@@ -66,9 +66,9 @@ bool hasDeadPart(const TraceAutomaton &automaton);
 /// Whether the automaton accepts another word than the empty one.
 bool acceptsSomething(const TraceAutomaton &automaton);
 
-/// The program without locations that cannot be reached, or from which neither an accepting location nor ERROR can. T()
-/// stays; the initial location stays in any case. What remains is in the old order; `origin`, if given, gets for each
-/// location its old number.
+/// Returns the program without locations that cannot be reached, or from which neither an accepting location nor ERROR
+/// can. The trace language T() is unchanged, and the initial location stays in any case. The remaining locations keep
+/// their old order; `origin`, if given, gets for each location its old number.
 Program trimmed(const Program &program, std::vector<Location> *origin = nullptr);
 
 /// A program with the traces that `dfa` accepts, trimmed, with the alphabet of `like`: an assumption in the place of
@@ -81,7 +81,7 @@ Program programOf(llvm::ArrayRef<Letter> word, const TraceAlphabet &alphabet, co
 /// The word that a run has done in a component.
 Word wordOf(llvm::ArrayRef<SystemStep> run, uint32_t component, const Program &program, TraceAlphabet &alphabet);
 
-/// As source: `read?pw, [pw > 999], enc!pw`.
+/// Prints a word as source text, such as `read?pw, [pw > 999], enc!pw`.
 std::string describeWord(llvm::ArrayRef<Letter> word, const TraceAlphabet &alphabet, const ProgramSystem &system,
                          const Program &program);
 

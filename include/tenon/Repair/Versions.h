@@ -12,7 +12,7 @@ namespace tenon {
 /// A model that was read from a text in memory, and what it takes to lower it.
 class LoadedModel {
 public:
-  /// `file`: its name, for includes.
+  /// `file` is the name of the text, and is used to find includes.
   LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget,
               decltype(Frontend::overlay) overlay = nullptr);
 
@@ -22,7 +22,7 @@ public:
   Frontend &frontend() { return front; }
   /// The buffer that the positions in the model are in.
   llvm::StringRef text() const;
-  /// All, of included files, too.
+  /// Returns all definitions, including those of included files.
   std::vector<const ast::Definition *> definitions() const;
   /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
   /// there is none.
@@ -41,17 +41,17 @@ class Mentions {
 public:
   explicit Mentions(const LoadedModel &loaded);
 
-  /// The name, and all that it is made of.
+  /// Returns the name and all definitions that it is built from.
   llvm::StringSet<> partsOf(llvm::StringRef name) const;
-  /// The name, and all that are made of it.
+  /// Returns the name and all definitions that are built from it.
   const llvm::StringSet<> &usersOf(llvm::StringRef name);
 
 private:
   llvm::StringMap<llvm::StringSet<>> mentioned, users;
 };
 
-/// A model with some changes. Only the definitions that these are in are parsed again, and only what is made of them is
-/// lowered again.
+/// A model with some changes. Only the definitions that contain changes are parsed again, and only those built from
+/// them are lowered again.
 class ModelVersion {
 public:
   /// Each search and composition in it ends after `maxStates`.
@@ -73,8 +73,9 @@ private:
   std::optional<Lowering> lowerer;
 };
 
-/// What may be edited for a question, and with which words. `others` are the questions of the file, whose properties
-/// are never edited. Fails if the question names a component that cannot be.
+/// Collects the definitions that may be edited for a question, and the words that edits may use. `others` are the
+/// questions of the file, whose properties are never edited. Fails if the question names a component that cannot be
+/// edited.
 llvm::Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
                                    llvm::ArrayRef<RepairQuestion> others);
 

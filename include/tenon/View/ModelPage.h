@@ -16,11 +16,11 @@ namespace tenon {
 struct ModelPageOptions {
   /// A transition system with more states is left out of the page, which says so.
   uint64_t maxStates = DefaultStates;
-  /// Transitions of all systems in the page; those that are too much are left out, the later ones first.
+  /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
   CheckOptions check;
   RepairSettings repair;
-  seq::MutationRepairOptions mutation; ///< Of the repair goals that ask for it, and of C programs.
+  seq::MutationRepairOptions mutation; ///< These apply to C programs, and to repair goals that ask for mutation.
 
   static constexpr uint64_t DefaultStates = 100'000;
 };
@@ -30,8 +30,8 @@ struct ModelPageOptions {
 /// components; each counterexample with the states of all components after each step, replayed with Check/Animation.h;
 /// assumptions and interfaces as automata; repairs with their diffs.
 ///
-/// `file` is the model's name, `lowering` that of what `frontend` has read. Nullopt after errors, which are in the
-/// diagnostics. What does not fit a limit is left out, and the page says why.
+/// `file` is the model's name, `lowering` that of what `frontend` has read. Returns nullopt after errors, which are in
+/// the diagnostics. Anything that does not fit a limit is left out, and the page says why.
 std::optional<Page> modelPage(Frontend &frontend, Lowering &lowering, llvm::StringRef file,
                               const ModelPageOptions &options);
 

@@ -20,7 +20,7 @@ struct Page {
   std::string data; ///< A JSON object; docs/view.md describes it.
 };
 
-/// Whatever the title and the data contain, they stay text.
+/// Writes the HTML file. The title and the data are escaped, so that they are never read as markup.
 void writePage(const Page &page, llvm::raw_ostream &os);
 
 } // namespace tenon
