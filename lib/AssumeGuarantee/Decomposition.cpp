@@ -18,7 +18,7 @@ static LtsRef restrictedProperty(const Lts &monitor, const Network &network, std
   const Alphabet &alphabet = monitor.alphabet();
   std::vector<LabelId> labels;
   for (LabelId label : alphabet.labels()) {
-    if (network.hiding && network.hiding->hides(label))
+    if (network.visible(label) == LabelTable::Tau)
       continue;
     if (any_of(network.components, [label](const Component &c) { return c.lts->alphabet().contains(label); }))
       labels.push_back(label);
@@ -65,7 +65,8 @@ static StringRef definitionOf(StringRef component) {
   return parts ? parts->back().split('(').first : component;
 }
 
-/// What a name means: an operand, else a component, else all instances of a process. Empty: nothing.
+/// What a name means: an operand, else a component, else all instances of a process, else a nested composite or all its
+/// instances. Empty: nothing.
 static std::vector<Piece *> named(StringRef name, MutableArrayRef<Piece> pieces) {
   std::vector<Piece *> found;
   auto collect = [&](auto nameOf) {
@@ -76,7 +77,9 @@ static std::vector<Piece *> named(StringRef name, MutableArrayRef<Piece> pieces)
   };
   collect([](const Piece &piece) { return piece.operand; }) ||
       collect([](const Piece &piece) { return StringRef(piece.component->name); }) ||
-      collect([](const Piece &piece) { return definitionOf(piece.component->name); });
+      collect([](const Piece &piece) { return definitionOf(piece.component->name); }) ||
+      collect([&](const Piece &piece) { return isLabelPrefix(name, piece.component->name) ? name : StringRef(); }) ||
+      collect([](const Piece &piece) { return definitionOf(piece.operand); });
   return found;
 }
 

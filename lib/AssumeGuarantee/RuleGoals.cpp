@@ -7,6 +7,7 @@
 #include "tenon/AssumeGuarantee/AutoVerifier.h"
 #include "tenon/Lower/SystemParts.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -66,15 +67,44 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
   erase_if(operands, [](const Operand &operand) { return operand.components.empty(); });
 }
 
-/// Undoes spellHidden().
-static LtsRef withHiddenLabels(const LtsRef &assumption, const Network &network) {
-  StringMap<std::string> hidden;
-  for (const Component &component : network.components)
-    for (LabelId label : component.lts->alphabet().labels())
-      if (StringRef text = network.table->text(label); text.contains('#'))
-        hidden[spellHidden(text)] = text;
-  auto original = [&](StringRef text) { return hidden.contains(text) ? hidden[text] : text.str(); };
-  return hidden.empty() ? assumption : std::make_shared<const Lts>(withLabels(*assumption, original));
+/// The rules that a label of an assumption stands for: those that show it, or else those that had it before they were
+/// hidden. One rule can also be spelled with its number.
+static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
+  StringMap<SmallVector<LabelId, 1>> rules;
+  Alphabet shown = network.alphabet();
+  for (LabelId rule : network.rules().labels()) {
+    StringRef text = network.table->text(rule);
+    std::set<std::string> names{spellHidden(text), spellHidden(text.rsplit(".#").first), nameOfRule(text)};
+    for (const std::string &name : names)
+      if (network.labelOf(rule) != LabelTable::Tau || !shown.find(name))
+        rules[name].push_back(rule);
+  }
+  return rules;
+}
+
+static LtsRef withRules(const Lts &assumption, const Network &network) {
+  StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
+  return std::make_shared<const Lts>(mapLabels(assumption, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    images = rules.try_emplace(network.table->text(label), size_t(1), label).first->second;
+  }));
+}
+
+/// Undoes withRules() where the assumption treats all rules of a name alike.
+static Lts withNames(const Lts &assumption, const Network &network) {
+  StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
+  return withLabels(assumption, [&](StringRef text) {
+    Action own = *assumption.alphabet().find(text);
+    auto isAlike = [&](LabelId rule) {
+      std::optional<Action> other = assumption.alphabet().find(rule);
+      return other && all_of(seq(assumption.stateCount()), [&](StateId s) {
+               return std::ranges::equal(assumption.successors(s, own), assumption.successors(s, *other), {},
+                                         &Transition::target, &Transition::target);
+             });
+    };
+    std::string name = nameOfRule(text);
+    return is_contained(rules[name], assumption.alphabet().label(own)) && all_of(rules[name], isAlike) ? name
+                                                                                                       : text.str();
+  });
 }
 
 /// Nullopt, if there are no errors in the diagnostics, at a limit.
@@ -96,8 +126,15 @@ static std::optional<Question> questionOf(const Goal &goal, Lowering &lowering, 
 }
 
 /// Adds what was found; or the errors of the model, or the limit that was reached.
-static void conclude(const Goal &goal, Lowering &lowering, Expected<CheckResult> result,
+static void conclude(const Goal &goal, Lowering &lowering, const Network &network, Expected<CheckResult> result,
                      std::vector<CheckResult> &results) {
+  if (result && !network.seenAs.empty())
+    for (AssumptionReport &report : result->assumptions)
+      if (report.lts) {
+        AssumptionReport named = describe(withNames(*report.lts, network), report.about);
+        report.automaton = std::move(named.automaton);
+        report.lts = std::move(named.lts);
+      }
   if (result)
     results.push_back(std::move(*result));
   else
@@ -119,8 +156,8 @@ static void answer(const Goal &goal, Lowering &lowering, VerifyOptions options, 
   if (!question)
     return concludeWithout(goal, lowering, results);
   if (options.assumption)
-    options.assumption = withHiddenLabels(options.assumption, question->network);
-  conclude(goal, lowering,
+    options.assumption = withRules(*options.assumption, question->network);
+  conclude(goal, lowering, question->network,
            verify(question->network, question->operands, goal.property.text, question->monitor, options,
                   lowering.theBudget()),
            results);
@@ -145,7 +182,8 @@ static bool answerAutomatically(const Goal &goal, Lowering &lowering, const Veri
       question->network, question->operands, goal.property.text, question->monitor, options, lowering.theBudget());
   if (result && !*result)
     return false;
-  conclude(goal, lowering, result ? Expected<CheckResult>(std::move(**result)) : result.takeError(), results);
+  conclude(goal, lowering, question->network, result ? Expected<CheckResult>(std::move(**result)) : result.takeError(),
+           results);
   return true;
 }
 

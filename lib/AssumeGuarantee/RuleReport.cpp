@@ -95,7 +95,7 @@ void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::
 
 std::string spellHidden(StringRef label) {
   auto [name, scope] = label.split('#');
-  return scope.empty() ? label.str() : (name + "._" + scope).str();
+  return scope.empty() ? label.str() : name.rtrim('.').str() + "._" + spellHidden(scope);
 }
 
 Lts withLabels(const Lts &assumption, function_ref<std::string(StringRef)> rename) {
@@ -133,8 +133,7 @@ Counterexample describe(const Network &network, const SafetySearch::Finding &fin
   for (const Step &step : finding.trace.steps) {
     Counterexample::Step &described = counterexample.trace.emplace_back();
     described.action = network.table->text(step.label).str();
-    if (step.label != step.visibleLabel)
-      described.hiddenAction = network.table->text(step.visibleLabel).str();
+    described.hiddenAction = network.hiddenName(step.visibleLabel);
     for (uint32_t mover : step.movers)
       if (mover < network.components.size())
         described.movers.push_back(network.components[mover].name);

@@ -16,9 +16,8 @@ namespace tenon {
 // The sides
 //===----------------------------------------------------------------------===//
 
-/// END becomes an action that stays possible. A component without END is no obstacle to the end of the whole, but for
-/// its silent steps and for being busy if it can be idle (docs/processes.md, Compositions).
-static LtsRef withEndAction(const Lts &lts, LabelId label, bool needsEnd) {
+/// END becomes an action that stays possible in the states that are over.
+static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(StateId)> isOver) {
   std::vector<LabelId> labels = lts.alphabet().labels();
   labels.push_back(label);
   Alphabet alphabet(lts.alphabet().table(), std::move(labels));
@@ -28,27 +27,10 @@ static LtsRef withEndAction(const Lts &lts, LabelId label, bool needsEnd) {
     for (const Transition &t : lts.successors(s))
       builder.addAction(s, t.action == TauAction ? TauAction : *alphabet.find(lts.alphabet().label(t.action)),
                         t.target);
-    bool isBusy = lts.hasIdle() && !lts.isIdle(s);
-    bool isOver = lts.end() ? s == lts.end() : !needsEnd && !isBusy && lts.successors(s, TauAction).empty();
-    if (isOver)
+    if (isOver(s))
       builder.addAction(s, *alphabet.find(label), s);
   }
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
-}
-
-/// Whether the system has an end: some component has END, and no other one has a label that those lack.
-static bool canTerminate(const Decomposition &decomposition) {
-  DenseSet<LabelId> terminating, others;
-  bool some = false;
-  for (const Decomposition::Side &side : decomposition.sides)
-    for (const Component &component : side.components) {
-      const Lts &lts = *component.lts;
-      bool counts = lts.end() && !(decomposition.whole.ltsaEndRule && lts.end() == Lts::initial());
-      some |= counts;
-      for (LabelId label : lts.alphabet().labels())
-        (counts ? terminating : others).insert(label);
-    }
-  return some && all_of(others, [&](LabelId label) { return terminating.contains(label); });
 }
 
 /// M1 is the first side, M2 all others, composed, unless `assume` names the one that is M2.
@@ -75,12 +57,21 @@ Error SimulationRule::composeSides() {
   checkedName = first.name;
   coveredName = rest.name;
   specification = decomposition.property;
-  if (canTerminate(decomposition)) {
+  Network both = decomposition.whole;
+  both.components = first.components;
+  append_range(both.components, rest.components);
+  if (RestRule rule = both.restRule(); rule.canEnd()) {
     LabelId end = decomposition.whole.table->intern("END");
-    for (Decomposition::Side *side : {&first, &rest})
-      for (Component &component : side->components)
-        component.lts = withEndAction(*component.lts, end, /*needsEnd=*/false);
-    specification = withEndAction(*specification, end, /*needsEnd=*/true);
+    size_t number = 0;
+    for (Component &component : concat<Component>(first.components, rest.components)) {
+      // A component without END is no obstacle to the end of the whole, where it may rest and has no silent step.
+      unsigned allowed = rule.allowed(number) & RestRule::AtEnd ? unsigned(RestRule::AtEnd) : rule.allowed(number);
+      component.lts = withEndAction(*component.lts, end, [&](StateId s) {
+        return (allowed & rule.standing(number, *component.lts, s)) && component.lts->successors(s, TauAction).empty();
+      });
+      ++number;
+    }
+    specification = withEndAction(*specification, end, [&](StateId s) { return specification->end() == s; });
   }
   for (auto [side, place] : {std::pair(&first, &checked), {&rest, &covered}}) {
     Expected<LtsRef> composed = composeSide(decomposition, *side, budget);
@@ -184,9 +175,11 @@ void SimulationRule::reportTreeViolation(const TreeAssumption &found, CheckResul
     tree.letters.push_back(decomposition.whole.table->text(label).str());
   result.reason =
       checkedName + " and " + coveredName + " can do this tree, and " + decomposition.propertyName + " cannot";
-  reportTree(tree, result);
   if (options.certify)
     result.certified = replays(checked, tree) && replays(covered, tree) && !replays(specification, tree);
+  for (std::string &letter : tree.letters)
+    letter = nameOfRule(letter);
+  reportTree(tree, result);
 }
 
 Expected<CheckResult> SimulationRule::run() {

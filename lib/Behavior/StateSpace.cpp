@@ -46,10 +46,11 @@ public:
         for (const Transition &transition : component.lts->successors(state))
           isUsed[transition.action] = true;
       for (Action action = 1; action <= alphabet.size(); ++action) {
-        if (!isUsed[action])
-          blocked.insert(alphabet.label(action));
+        if (!isUsed[action] && network.labelOf(alphabet.label(action)) != LabelTable::Tau)
+          blocked.insert(network.labelOf(alphabet.label(action)));
         users[alphabet.label(action)].emplace_back(number, action);
-        ++partners[alphabet.label(action)];
+        if (LabelId label = network.labelOf(alphabet.label(action)); label != LabelTable::Tau)
+          ++partners[label];
       }
       work += 4 * uint64_t(alphabet.size()) + component.lts->transitionCount();
     }
@@ -84,18 +85,14 @@ private:
         join(c, label, rest.drop_front(), found);
       }
     } else {
-      std::optional<Action> action =
-          property && label != LabelTable::Tau ? property->alphabet().find(label) : std::nullopt;
-      if (action && !isHidden(label))
+      LabelId seen = network.visible(label);
+      if (std::optional<Action> action =
+              property && seen != LabelTable::Tau ? property->alphabet().find(seen) : std::nullopt)
         for (const Transition &transition : property->successors(own, *action))
           c[who] = transition.target;
       found.push_back({label, label, numberOf(c)});
     }
     c[who] = own;
-  }
-
-  bool isHidden(LabelId label) const {
-    return label != LabelTable::Tau && network.hiding && network.hiding->hides(label);
   }
 
   void expand(StateId state, std::vector<Edge> &found) override {
@@ -111,12 +108,11 @@ private:
           join(c, label, all, found);
       }
     }
-    auto isLow = [&](const Edge &edge) { return network.priority->isLow(edge.label, labels->text(edge.label)); };
+    auto isLow = [&](const Edge &edge) { return network.isLow(edge.label); };
     if (network.priority && !all_of(found, isLow))
       erase_if(found, isLow);
     for (Edge &edge : found)
-      if (!showsHidden && isHidden(edge.label))
-        edge.label = edge.action = LabelTable::Tau;
+      edge.label = edge.action = showsHidden ? network.labelOf(edge.label) : network.visible(edge.label);
   }
 
   bool mayRest(StateId state) override {
@@ -197,6 +193,8 @@ private:
     work += packed ? EdgeWork : 8 * EdgeWork;
     if (!showsHidden && binary_search(system.hidden, action.label))
       return {LabelTable::Tau, LabelTable::Tau, target};
+    if (LabelId seen = system.seenAs.lookup(action.label))
+      return {labels->intern(nameOfRule(labels->text(valueLabel(*labels, action, message)))), seen, target};
     return {message.empty() ? action.label : valueLabel(*labels, action, message), action.label, target};
   }
 
@@ -311,9 +309,9 @@ private:
   /// A state may only seem stuck, because no sample gets through a guard.
   bool mayRest(StateId state) override {
     if (packed)
-      return isSampled || hasEnded(system, packed->place(state - 1));
+      return isSampled || rest.contains(packed->place(state - 1));
     const Place &place = states[state - 1].place;
-    return hasEnded(system, place) ||
+    return rest.contains(place) ||
            any_of(places[place].steps, [](const auto &step) { return mentionsInputs(step.first.guard); });
   }
 
@@ -322,6 +320,7 @@ private:
     std::map<std::vector<Rational>, StateId> states;
   };
   ProgramSystem system;
+  PlacesOfRest rest{system};
   bool showsHidden;
   std::optional<FiniteStates> packed;
   std::vector<int64_t> firstRow;

@@ -88,8 +88,7 @@ public:
     for (const Interpreter::Move &move : possibleMoves()) {
       Move &described = result.emplace_back();
       described.action = network.table->text(move.label).str();
-      if (move.label != move.visibleLabel)
-        described.hiddenAction = network.table->text(move.visibleLabel).str();
+      described.hiddenAction = network.hiddenName(move.visibleLabel);
       for (uint32_t mover : move.movers)
         described.movers.push_back(network.components[mover].name);
       described.leadsToError = isInError(move.target);
@@ -181,7 +180,8 @@ private:
   std::vector<Interpreter::Move> possibleMoves() const {
     std::vector<Interpreter::Move> result = interpreter.moves(configurations.back());
     stable_sort(result, [&](const Interpreter::Move &a, const Interpreter::Move &b) {
-      return compareLabels(network.table->text(a.visibleLabel), network.table->text(b.visibleLabel)) < 0;
+      return compareLabels(network.table->text(network.labelOf(a.visibleLabel)),
+                           network.table->text(network.labelOf(b.visibleLabel))) < 0;
     });
     return result;
   }
@@ -382,7 +382,7 @@ public:
       return "";
     bool isAnyAtEnd = any_of(zip(system.components, place),
                              [](const auto &at) { return std::get<0>(at).locations[std::get<1>(at)].end; });
-    return !hasEnded(system, place) ? "deadlock" : isAnyAtEnd ? "END" : "idle";
+    return !rest.contains(place) ? "deadlock" : isAnyAtEnd ? "END" : "idle";
   }
 
 private:
@@ -486,6 +486,7 @@ private:
   }
 
   ProgramSystem system;
+  PlacesOfRest rest{system};
   mutable Enabling enabling{*system.terms};
   std::vector<ConcreteState> reached; ///< After each number of steps.
   std::vector<Counterexample::Step> steps;

@@ -188,8 +188,8 @@ static std::set<LabelId> occurringLabels(const Network &network) {
   std::set<LabelId> labels;
   for (const Component &component : network.components)
     for (LabelId label : component.lts->alphabet().labels())
-      if (!network.hiding || !network.hiding->hides(label))
-        labels.insert(label);
+      if (network.visible(label) != LabelTable::Tau)
+        labels.insert(network.visible(label));
   return labels;
 }
 

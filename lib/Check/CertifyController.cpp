@@ -118,7 +118,7 @@ static std::optional<bool> missesGoal(Network loop, const ControlTask &task, con
   for (const PlantFluent &fluent : problem.fluents) {
     model.fluents.push_back({"", fluent.starting, fluent.ending, fluent.initially});
     if (fluent.isInstant)
-      copy_if(visibleAlphabet(loop).labels(), std::back_inserter(model.fluents.back().ending),
+      copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().ending),
               [&](LabelId label) { return !is_contained(fluent.starting, label); });
   }
   AcceptanceSearch search = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, engine, budget).search;
@@ -129,7 +129,7 @@ std::string flawOfController(const ControlTask &task, const Lts &controller, uns
   static constexpr const char *Unsafe = "it lets the plant reach ERROR, or blocks an action that it may not";
   const ControlProblem &problem = task.problem;
   Network loop = gameNetwork(problem);
-  std::vector<LabelId> labels = visibleAlphabet(loop).labels();
+  std::vector<LabelId> labels = loop.visibleAlphabet().labels();
   if (labels != controller.alphabet().labels() || !controller.isDeterministic())
     return "it is not a deterministic process over the actions of the plant";
   loop.components.resize(loop.components.size() - problem.fluents.size());

@@ -143,9 +143,17 @@ bool Checker::compileEverything() {
   if (options.language.ltsa || !lowering.theModel().specs.empty())
     return true;
   unsigned errors = lowering.theDiagnostics().errorCount();
-  for (const DefinitionRef &definition : lowering.theModel().definitions)
-    if (!lowering.theModel().findSystem(lowering.theModel().definitionName(definition)))
-      lowering.network(definition);
+  const Model &model = lowering.theModel();
+  StringSet<> used;
+  for (const CompositeModel &composite : model.composites)
+    collectUses(*composite.body, used);
+  // The outermost composites come first, because they spare us those that are nested in them.
+  for (bool isUsed : {false, true})
+    for (const DefinitionRef &definition : model.definitions)
+      if (StringRef name = model.definitionName(definition);
+          used.contains(name) == isUsed && !model.findSystem(name) &&
+          (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])))
+        lowering.network(definition);
   for (const ComponentModel &component : lowering.theModel().components)
     if (TermContext terms; component.extended.isValid())
       lowering.program(component, terms, {});
@@ -160,13 +168,7 @@ std::optional<Network> Checker::networkOf(const Target &target) {
   if (target.definition->kind == DefinitionKind::Composite && !options.language.ltsa &&
       model.composites[target.definition->index].modifiers.property) {
     LtsRef whole = lowering.lts(*target.definition);
-    if (!whole)
-      return std::nullopt;
-    Network network;
-    network.name = whole->name();
-    network.table = model.labels;
-    network.components.push_back({whole->name(), whole});
-    return network;
+    return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
   }
   return lowering.network(*target.definition);
 }
@@ -193,8 +195,7 @@ std::vector<Counterexample::Step> Checker::describe(const Network &network, Arra
   for (const Step &step : steps) {
     Counterexample::Step &described = result.emplace_back();
     described.action = network.table->text(step.label).str();
-    if (step.label != step.visibleLabel)
-      described.hiddenAction = network.table->text(step.visibleLabel).str();
+    described.hiddenAction = network.hiddenName(step.visibleLabel);
     for (uint32_t mover : step.movers)
       described.movers.push_back(network.components[mover].name);
   }
@@ -247,7 +248,7 @@ CheckResult Checker::searchResult(CheckKind kind, const Network &network, const 
   if (finding) {
     result.verdict = Verdict::Violated;
     result.counterexample = describe(network, *finding);
-    result.property = result.counterexample->culprit;
+    result.property = lowering.unitOf(network, result.counterexample->culprit);
     if (options.certify)
       result.certified = canReplayTo(network, finding->trace,
                                      kind == CheckKind::Deadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error);
@@ -494,7 +495,7 @@ bool Checker::seesOnly(const Network &network, const Alphabet &alphabet) {
   if (network.priority)
     return false;
   for (Action action = 1; network.hiding && action <= alphabet.size(); ++action)
-    if (network.hiding->hides(alphabet.label(action)))
+    if (network.visible(alphabet.label(action)) == LabelTable::Tau)
       return false;
   return true;
 }
@@ -502,13 +503,7 @@ bool Checker::seesOnly(const Network &network, const Alphabet &alphabet) {
 /// The system as one component, its own hiding and priority carried out.
 std::optional<Network> Checker::composedNetwork(StringRef system) {
   LtsRef whole = lowering.lts(*lowering.theModel().findDefinition(system));
-  if (!whole)
-    return std::nullopt;
-  Network network;
-  network.name = whole->name();
-  network.table = lowering.theModel().labels;
-  network.components.push_back({whole->name(), whole});
-  return network;
+  return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
 }
 
 static std::vector<LabelId> absentLabels(const Lts &property, const Network &system) {
@@ -556,8 +551,8 @@ void Checker::checkSatisfies(const Goal &goal, StringRef system) {
   if (network && !isSafety)
     return checkProgress(*network, system, progressTestsOf(property), &goal);
   LtsRef monitor = network && isSafety ? lowering.property(*model.findDefinition(property), *network) : nullptr;
-  if (network && monitor && !seesOnly(*network, monitor->alphabet()))
-    network = composedNetwork(system);
+  if (network && monitor && !seesOnly(*network, monitor->alphabet()) && (network = composedNetwork(system)))
+    monitor = lowering.property(*model.findDefinition(property), *network);
   if (!network || !monitor) {
     if (lowering.limit() != Budget::Limit::None)
       add(unknown(kind, system, property, limitReason()), watch.seconds(), &goal);

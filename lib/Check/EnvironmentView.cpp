@@ -120,7 +120,7 @@ void EnvironmentView::Builder::addLabels() {
   for (const VisibleLabel &next : visible) {
     bool mayFail = any_of(system.components, [&](const Program &component) {
       return any_of(component.transitions, [&](const ProgramTransition &t) {
-        return t.action.kind == ActionKind::Write && t.action.label == next.label && t.action.defined;
+        return t.action.kind == ActionKind::Write && system.visible(t.action.label) == next.label && t.action.defined;
       });
     });
     if (!mayFail)
@@ -137,7 +137,7 @@ uint32_t EnvironmentView::Builder::labelFor(const ProgramAction &action, bool is
   if (action.label == LabelTable::Tau || is_contained(system.hidden, action.label))
     return OpenProgram::Silent;
   for (uint32_t i = 0; i < labelOf.size(); ++i)
-    if (labelOf[i] == action.label && undefinedness[i] == isUndefined)
+    if (labelOf[i] == system.visible(action.label) && undefinedness[i] == isUndefined)
       return i;
   return OpenProgram::Silent;
 }

@@ -36,7 +36,7 @@ bool FiniteSearch::begin(uint64_t &maxSteps) {
 bool FiniteSearch::isDeadlock(const Place &stuck) {
   ArrayRef<Location> components = ArrayRef<Location>(stuck).take_front(system.components.size());
   hasSeenError |= is_contained(components, ErrorLocation);
-  return !is_contained(components, ErrorLocation) && !hasEnded(system, stuck);
+  return !is_contained(components, ErrorLocation) && !rest.contains(stuck);
 }
 
 FiniteSearch::Status FiniteSearch::expand(uint64_t maxSteps) {

@@ -50,6 +50,7 @@ private:
   bool ended() const { return budget.exceeded() != Budget::Limit::None; }
 
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   ReachabilityGoal goal;
   const Budget &budget;
   FiniteStates states;

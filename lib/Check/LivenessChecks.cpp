@@ -107,8 +107,9 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   DenseSet<LabelId> messages;
   if (std::optional<ProgramSystem> system = lowerSystem(*lowering.theModel().findSystem(name), lowering))
     for (const Program &component : system->components)
-      for (LabelId label : lowering.overValues(component.channels, occurring))
-        messages.insert(label);
+      for (LabelId channel : component.channels)
+        for (LabelId label : lowering.overValues(system->visible(channel), occurring))
+          messages.insert(label);
   erase_if(labels, [&](LabelId label) { return messages.contains(label); });
   return labels;
 }
@@ -118,7 +119,7 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
   Stopwatch watch;
   Network network = watched(whole, options.language);
   std::vector<ProgressRequirement> requirements;
-  Alphabet occurring = visibleAlphabet(network);
+  Alphabet occurring = network.visibleAlphabet();
   for (const ProgressTest *test : tests)
     warnOfAbsentLabels(*test, system, occurring);
   for (const ProgressTest *test : tests)
@@ -329,7 +330,7 @@ static void expandOverValues(FormulaOverValues &result, const AssertionModel &as
 void Checker::checkFormula(const Network &whole, StringRef system, const AssertionModel &assertion, const Goal *goal) {
   Stopwatch watch;
   Network network = watched(whole, options.language);
-  Alphabet occurring = visibleAlphabet(network);
+  Alphabet occurring = network.visibleAlphabet();
   FormulaOverValues expanded;
   if (lowering.hasChannels())
     expandOverValues(expanded, assertion, lowering, occurring);

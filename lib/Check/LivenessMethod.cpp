@@ -14,15 +14,6 @@ namespace tenon {
 static constexpr uint64_t QuickStates = uint64_t(1) << 16, PatientStates = uint64_t(1) << 20;
 static constexpr const char *NoticesOthers = "the formula notices steps that it does not name";
 
-Alphabet visibleAlphabet(const Network &network) {
-  std::vector<LabelId> labels;
-  for (const Component &component : network.components)
-    for (LabelId label : component.lts->alphabet().labels())
-      if (!network.hiding || !network.hiding->hides(label))
-        labels.push_back(label);
-  return Alphabet(network.table, std::move(labels));
-}
-
 static bool hasViolation(const ProgressSearch &search) {
   return !search.sets.empty();
 }
@@ -220,7 +211,7 @@ static Expected<AcceptanceSearch> searchBadPrefix(Network network, const Observe
   if (engine.method == SafetyMethod::Direct)
     network.observer = monitor;
   else if (LtsRef property = asProperty(*monitor.lts))
-    network.components.push_back({monitor.name, property});
+    network.components.push_back({monitor.name, network.overRules(property)});
   else
     return createStringError(NoticesOthers);
   SafetySearch search = decideSafety(network, {.wantDeadlock = false, .maxStates = maxStates}, engine, budget).search;
@@ -320,7 +311,7 @@ static Lasso withoutRests(const Lasso &source) {
 
 LivenessAnswer<AcceptanceSearch> decideFormula(const Network &network, const FormulaQuestion &question,
                                                const SafetyEngine &engine, const Budget &budget) {
-  Alphabet occurring = visibleAlphabet(network);
+  Alphabet occurring = network.visibleAlphabet();
   std::optional<Lts> monitor;
   std::optional<BuchiAutomaton> violations;
   if (question.byPrefix)

@@ -52,6 +52,7 @@ private:
   bool isImpossible();
 
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   ReachabilityGoal goal;
   const ProgramInvariant &invariant;
   const Budget &budget;
@@ -138,7 +139,7 @@ bool InvariantChecker::checkStep(const SystemStep &step) {
 bool InvariantChecker::checkSafety(const Place &place, ArrayRef<SystemStep> steps) {
   if (goal == ReachabilityGoal::Violation)
     return !isViolation(system, place) || isImpossible();
-  if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation) || hasEnded(system, place))
+  if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation) || rest.contains(place))
     return true;
   std::vector<Term> enabled;
   for (const SystemStep &step : steps)

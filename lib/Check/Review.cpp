@@ -165,19 +165,18 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
   std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
   if (!network)
     return false;
-  std::vector<LabelId> all;
-  for (const Component &component : network->components)
-    append_range(all, component.lts->alphabet().labels());
-  Alphabet occurring(model.labels, std::move(all));
+  Alphabet occurring = network->alphabet();
   std::vector<LabelId> wanted = lowering.overValues(labels, occurring);
   erase_if(wanted, [&](LabelId label) { return !occurring.contains(label); });
   if (wanted.empty())
     return true;
+  LtsRef never = network->overRules(forbidding(wanted));
+  wanted = never->alphabet().labels();
   for (Component &component : network->components)
     // Without a verdict, ERROR may be reached in other ways, which would end the search.
     if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
       component.lts = withoutErrors(*component.lts);
-  network->components.push_back({"NEVER", forbidding(wanted)});
+  network->components.push_back({"NEVER", never});
   SafetyOptions safety;
   safety.wantDeadlock = false;
   safety.maxStates = std::max(FewStates, result ? result->statistics.states : 0);

@@ -13,8 +13,6 @@ namespace tenon {
 /// The name with every choice of its qualifiers.
 static std::set<std::string> spellingsOf(StringRef name) {
   constexpr unsigned Prefix = 1, Sharing = 2, Composite = 4, Arguments = 8;
-  if (name.contains("||")) // Components that a channel has tied into one.
-    return {name.str()};
   std::vector<std::pair<unsigned, StringRef>> pieces;
   while (!name.empty()) {
     unsigned kind = name.front() == '{' ? Sharing : isUpper(name.front()) ? Composite : Prefix;

@@ -68,13 +68,7 @@ static std::optional<Network> networkOf(const SimulationSide &side) {
   if (!isComposed)
     return lowering.networkNamed(side.name);
   LtsRef whole = lowering.lts(*definition);
-  if (!whole)
-    return std::nullopt;
-  Network network;
-  network.name = whole->name();
-  network.table = model.labels;
-  network.components.push_back({whole->name(), whole});
-  return network;
+  return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
 }
 
 static void certifyResult(const SimulationSide &left, const Lts &right, const SimulationOptions &options,

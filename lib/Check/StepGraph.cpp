@@ -116,7 +116,7 @@ std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step) {
 }
 
 Term StepGraph::violationAt(const Place &place, ArrayRef<Term> enabled) const {
-  if (hasEnded(system, place))
+  if (rest.contains(place))
     return nullptr;
   Term dead = terms().notOf(terms().orOf(enabled));
   return dead == terms().boolean(false) ? nullptr : dead;

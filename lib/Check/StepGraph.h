@@ -79,6 +79,7 @@ private:
   void addUses(const GraphNode &node, llvm::BitVector &live) const;
 
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   ReachabilityGoal goal;
   CellView cells;
   Enabling enabling{terms()};

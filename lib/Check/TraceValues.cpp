@@ -97,6 +97,7 @@ private:
   void describe(ArrayRef<Node> path, ArrayRef<Counterexample::Step *> steps, Counterexample &run) const;
 
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   std::vector<std::string> names;
   std::vector<std::vector<BitVector>> live;
   std::map<Place, std::vector<SystemStep>> stepsAt;
@@ -106,15 +107,9 @@ private:
 
 } // namespace
 
-/// `c#1.3` is `c.3` within what hides it.
-static std::string withoutScope(StringRef label) {
-  auto [name, rest] = label.split('#');
-  return (name + rest.ltrim("0123456789")).str();
-}
-
 bool TraceFollower::looksLike(StringRef label, const SystemStep &step, const Counterexample::Step &wanted) const {
   StringRef action = wanted.hiddenAction.empty() ? wanted.action : wanted.hiddenAction;
-  return withoutScope(label) == withoutScope(action) || (action == "tau" && isHidden(step));
+  return nameOfRule(label) == action || (action == "tau" && isHidden(step));
 }
 
 /// All of them, if `wanted` is null.
@@ -174,7 +169,7 @@ bool TraceFollower::staysIn(const Node &node, const TerminalSetReport &set) {
   for (size_t i = 0; i < std::min(queue.size(), Nearby); ++i)
     for (Node &next : successors(queue[i], nullptr)) {
       StringRef label = labelOf(queue[i].state, *next.step, next.inputs);
-      if (label != "tau" && !isHidden(*next.step) && !is_contained(set.actions, label))
+      if (label != "tau" && !isHidden(*next.step) && !is_contained(set.actions, nameOfRule(label)))
         return false;
       if (seen.insert(keyOf(next)).second)
         queue.push_back(std::move(next));
@@ -205,8 +200,6 @@ void TraceFollower::describe(ArrayRef<Node> path, ArrayRef<Counterexample::Step 
     bool saysLess = move.text.empty() && step->values.empty() && !after.step->message.empty();
     if (move.shown() != step->action && !saysLess)
       step->text = move.shown();
-    else if (StringRef(step->hiddenAction).contains('#'))
-      step->text = "tau (" + withoutScope(step->hiddenAction) + ")";
   }
 }
 
@@ -230,7 +223,7 @@ void TraceFollower::follow(Counterexample &run, bool isDeadlock, const TerminalS
     if (!isDeadlock && !set && run.cycle.empty())
       return blames(last, run.culprit);
     return !is_contained(last.state.place, ErrorLocation) && successors(last, nullptr).empty() &&
-           !(isDeadlock && hasEnded(system, last.state.place));
+           !(isDeadlock && rest.contains(last.state.place));
   };
   std::set<std::tuple<size_t, Key, Key>> seen;
   while (!pending.empty() && effort != 0) {
@@ -248,16 +241,11 @@ void TraceFollower::follow(Counterexample &run, bool isDeadlock, const TerminalS
   }
 }
 
-/// What the network calls each leaf. The leaves of a composite that is one component there all have its name.
+/// What the network calls each leaf. If the system was enumerated as a whole, all have its name.
 static std::vector<std::string> namesOfLeaves(const SystemModel &system, const Network &network) {
   std::vector<std::string> names;
-  size_t count = network.components.size();
-  if (system.isFlat) // Its network has the buffers in another order.
-    for (const SystemLeaf &leaf : system.leaves)
-      names.push_back(leaf.name);
-  else if (count == system.leaves.size() || count == system.leaves.back().operand + size_t(1) || count == 1)
-    for (auto [i, leaf] : enumerate(system.leaves))
-      names.push_back(network.components[count == system.leaves.size() ? i : count == 1 ? 0 : leaf.operand].name);
+  for (size_t i = 0; i < system.leaves.size(); ++i)
+    names.push_back(network.components[network.components.size() == 1 ? 0 : i].name);
   return names;
 }
 

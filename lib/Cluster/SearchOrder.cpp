@@ -23,6 +23,13 @@ struct OrderWriter {
         matched.push_back(label);
     putList(matched);
   }
+  void putProfile(const RestProfile &profile) {
+    const auto &[hasEnd, hasIdle, needsMark, endCounts, labels, awaited, inner, serves] = profile;
+    put(hasEnd, hasIdle, needsMark, endCounts);
+    for (const std::vector<LabelId> *list : {&labels, &awaited, &inner})
+      putList(*list);
+    putList(serves);
+  }
   void putLts(const Lts &lts) {
     putList(lts.alphabet().labels());
     put(lts.stateCount());
@@ -45,6 +52,10 @@ struct OrderReader {
     next += size;
     return List(next - size, next);
   }
+  std::shared_ptr<const RestProfile> getProfile() {
+    return std::make_shared<const RestProfile>(RestProfile{getFlag(), getFlag(), getFlag(), getFlag(), getList(),
+                                                           getList(), getList(), getList<std::vector<bool>>()});
+  }
   LtsRef getLts() {
     LtsBuilder builder(Alphabet(table, getList()));
     builder.reserveStates(get());
@@ -66,14 +77,19 @@ struct OrderReader {
 
 std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options) {
   // A new member of Network is an error here, until it is sent, too.
-  const auto &[name, table, components, priority, hiding, ltsaEndRule, observer] = network;
+  const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
   OrderWriter out;
   out.put(options.wantError, options.wantDeadlock, options.stopAtFirst, options.maxStates, ltsaEndRule, table->size());
   for (LabelId label = 0; label < table->size(); ++label)
     out.putList(table->text(label));
   out.put(components.size());
-  for (const Component &component : components)
+  for (const Component &component : components) {
     out.putLts(*component.lts);
+    out.putProfile(component.rest ? *component.rest : restProfileOf(*component.lts));
+  }
+  out.put(seenAs.size());
+  for (auto [rule, label] : seenAs)
+    out.put(rule, label);
   out.put(priority.has_value());
   if (priority) {
     out.putMatcher(priority->matcher, *table);
@@ -102,7 +118,11 @@ SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words) {
   for (size_t left = in.get(); left > 0; --left)
     in.table->intern(in.getList<std::string>());
   for (size_t left = in.get(); left > 0; --left)
-    network.components.push_back({"", in.getLts()});
+    network.components.push_back({"", in.getLts(), in.getProfile()});
+  for (size_t left = in.get(); left > 0; --left) {
+    LabelId rule = in.get();
+    network.seenAs[rule] = in.get();
+  }
   if (in.getFlag())
     network.priority = Priority{LabelMatcher(in.table, in.getList()), in.getFlag()};
   if (in.getFlag())

@@ -67,8 +67,7 @@ std::optional<ProgramSystem> MayMustCertifier::beside(const LetterAutomaton &int
   for (const LabelUse &use : uses)
     if (use.message && use.message->result)
       giveFailuresResults(both, use);
-  both.components.push_back(
-      environment.build("Environment", both.variables, static_cast<uint32_t>(both.components.size())));
+  both.addOutsider(environment.build("Environment", both.variables, static_cast<uint32_t>(both.components.size())));
   return both;
 }
 
@@ -348,9 +347,9 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
       if (component != environment)
         continue;
       const ProgramAction &action = both.components[component].transitions[position].action;
-      if (none_of(uses, [label = action.label](const LabelUse &use) { return use.label == label; }))
+      if (none_of(uses, [label = system.visible(action.label)](const LabelUse &use) { return use.label == label; }))
         continue;
-      Communication next{action.label, std::nullopt};
+      Communication next{system.visible(action.label), std::nullopt};
       const ConcreteState &before = number == 0 ? run.replay.initial : run.replay.steps[number - 1].after;
       auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
       if (transitionAt(both, move.movers.front()).action.message)

@@ -155,7 +155,8 @@ void DataInterfaceTask::addForeignActions() {
   environment.name = "Environment";
   environment.locations.push_back({"Environment", true, false, {}});
   for (LabelId label : system->monitor->program.events) {
-    if (any_of(system->components, [&](const Program &component) {
+    if (is_contained(make_second_range(system->seenAs), label) ||
+        any_of(system->components, [&](const Program &component) {
           return is_contained(component.events, label) || is_contained(component.channels, label);
         }))
       continue;
@@ -179,11 +180,10 @@ std::vector<LabelId> DataInterfaceTask::allLabels() const {
   std::vector<LabelId> labels;
   for (const Program &component : system->components)
     for (ArrayRef<LabelId> alphabet : {ArrayRef(component.channels), ArrayRef(component.events)})
-      append_range(labels, alphabet);
-  erase_if(labels, [&](LabelId label) {
-    return label == LabelTable::Tau || is_contained(system->hidden, label) ||
-           system->labels->text(label).starts_with("@");
-  });
+      for (LabelId rule : alphabet)
+        labels.push_back(system->visible(rule));
+  erase_if(labels,
+           [&](LabelId label) { return label == LabelTable::Tau || system->labels->text(label).starts_with("@"); });
   llvm::sort(labels,
              [&](LabelId a, LabelId b) { return compareLabels(system->labels->text(a), system->labels->text(b)) < 0; });
   labels.erase(llvm::unique(labels), labels.end());
@@ -219,10 +219,9 @@ bool DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
       return false;
     isPart = true;
     for (const Program &component : whole->components)
-      if (component.name != result.system) {
-        labels.insert(component.channels.begin(), component.channels.end());
-        labels.insert(component.events.begin(), component.events.end());
-      }
+      if (component.name != result.system)
+        for (LabelId rule : concat<const LabelId>(component.channels, component.events))
+          labels.insert(whole->seenAs.contains(rule) ? whole->visible(rule) : rule);
   }
   if (isPart)
     return true;
@@ -243,10 +242,11 @@ std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
   std::optional<VariableId> reader;
   bool isChannel = false, isOne = true;
   for (const Program &component : system->components) {
-    isChannel |= is_contained(component.channels, label);
+    isChannel |= any_of(component.channels, [&](LabelId rule) { return system->visible(rule) == label; });
     for (const ProgramTransition &transition : component.transitions) {
       const ProgramAction &action = transition.action;
-      if (action.label != label || (action.kind != ActionKind::Read && action.kind != ActionKind::Write))
+      if (system->visible(action.label) != label ||
+          (action.kind != ActionKind::Read && action.kind != ActionKind::Write))
         continue;
       bool isRead = action.kind == ActionKind::Read;
       if (!type) {
@@ -274,7 +274,7 @@ std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
 VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
   for (const Program &component : system->components)
     for (const ProgramTransition &transition : component.transitions)
-      if (const ProgramAction &action = transition.action; action.label == label && action.message)
+      if (const ProgramAction &action = transition.action; system->visible(action.label) == label && action.message)
         return {label, std::nullopt, fieldsOf(system->labels->text(label), *action.message), action.message};
   return {label, valueOf(label)};
 }
@@ -329,7 +329,7 @@ void DataInterfaceTask::collectUses(const EnvironmentView &view) {
       use.valueTerm = label.values.front();
     for (const Program &component : system->components)
       for (const ProgramTransition &transition : component.transitions)
-        if (transition.action.label == use.label) {
+        if (system->visible(transition.action.label) == use.label) {
           use.isRead |= transition.action.kind == ActionKind::Read;
           use.isWritten |= transition.action.kind == ActionKind::Write;
         }
@@ -424,8 +424,7 @@ void DataInterfaceTask::showFailure() {
   silence.locations.push_back({"Silence", true, false, {}});
   for (const VisibleLabel &label : visible)
     silence.events.push_back(label.label);
-  llvm::sort(silence.events);
-  alone.components.push_back(std::move(silence));
+  alone.addOutsider(std::move(silence));
   ProgramAnswer answer = checkProgram(alone, {}, budget);
   if (answer.run)
     result.counterexample = describeRun(alone, *answer.run);

@@ -91,7 +91,7 @@ bool Selection::collectFrom(const Network &network) {
     if (!isOwn(part.name) && !isProperty(part.name)) {
       hasOthers = true;
       for (LabelId label : part.lts->alphabet().labels())
-        shared.insert(label);
+        shared.insert(network.labelOf(label));
     }
   return hasOthers;
 }

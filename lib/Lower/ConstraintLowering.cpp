@@ -1,6 +1,6 @@
 //===- ConstraintLowering.cpp - A safety formula as a process -------------===//
 
-#include "CompositeLowering.h"
+#include "tenon/Lower/Lower.h"
 
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/SafetyMonitor.h"
@@ -11,11 +11,11 @@ using namespace llvm;
 namespace tenon {
 
 LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments) {
-  std::string name = instanceName(constraint.name.text, arguments);
+  std::string name = instanceName(constraint.name.text, arguments, *model.labels);
   // An assertion comes here from the `safety` of a spec.
   bool isProperty = constraint.property || !constraint.constraint;
   if (ignoresProperties && isProperty)
-    return bystander(model, name);
+    return bystander(name);
   if (reportDeferred(constraint.deferredErrors))
     return nullptr;
   if (auto cached = processCache.find(name); cached != processCache.end())

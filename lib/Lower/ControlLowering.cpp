@@ -2,7 +2,7 @@
 
 #include "tenon/Lower/ControlTask.h"
 
-#include "CompositeLowering.h"
+#include "tenon/Lower/Lower.h"
 
 #include "tenon/Lts/LabelSpelling.h"
 #include "tenon/Support/LabelSets.h"
@@ -131,11 +131,14 @@ bool SpecLowering::addSafety(const Name &name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name.text);
   std::vector<Component> parts;
   if (definition && definition->kind == DefinitionKind::Composite &&
-      !needsComposition(model.composites[definition->index])) {
+      !isComposedFirst(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
     std::optional<Network> network = lowering.network(*definition);
     if (!network)
       return false;
-    parts = std::move(network->components);
+    if (network->seenAs.empty())
+      parts = std::move(network->components);
+    else
+      parts.push_back({"", lowering.lts(*definition)});
   } else {
     parts.push_back(
         {"", definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {})});
@@ -232,7 +235,7 @@ static Network networkOfOne(Lts lts, const Network &like) {
 }
 
 ControlTask *Lowering::controlTask(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  std::string name = instanceName(composite.name.text, arguments);
+  std::string name = instanceName(composite.name.text, arguments, *model.labels);
   for (const std::shared_ptr<ControlTask> &task : tasks)
     if (task->problem.plant.name == name)
       return task.get();
@@ -241,11 +244,13 @@ ControlTask *Lowering::controlTask(const CompositeModel &composite, ArrayRef<Val
     return nullptr;
   }
   auto leave = make_scope_exit([&] { tasksInProgress.erase(name); });
-  std::optional<Network> plant = bodyNetwork(composite, arguments);
+  std::optional<Network> plant;
+  if (std::optional<DividedNetwork> body = bodyNetwork(&composite, arguments))
+    plant = std::move(body->network);
   auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
   if (spec == model.specs.end() || reportDeferred(spec->deferredErrors) || !plant)
     return nullptr;
-  if (plant->hiding || plant->priority || composite.control == ControlKind::Determinized) {
+  if (plant->hiding || plant->priority || !plant->seenAs.empty() || composite.control == ControlKind::Determinized) {
     Expected<Lts> whole = compose(*plant, budget);
     if (!whole)
       return outOfBudget(whole.takeError());

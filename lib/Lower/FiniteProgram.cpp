@@ -283,8 +283,10 @@ private:
         addEdge(from, open(action.label, base, ChannelMark::Read), *to);
     });
     for (LabelId base : channels[action.label].read)
-      if (!own.contains(base))
+      if (!own.contains(base) && (!action.isChoosy || !defined))
         addEdge(from, open(action.label, base, ChannelMark::Fail), ErrorState);
+    if (!action.isOperation() && (!action.isChoosy || !defined))
+      addEdge(from, undefined(action.label, ChannelMark::Others), ErrorState);
     // What is undefined is the writer's error.
     addEdge(from, undefined(action.label, ChannelMark::Fail), from);
   }

@@ -21,7 +21,7 @@ public:
         if (!llvm::is_contained(system.hidden, event) && llvm::none_of(system.components, [&](const Program &other) {
               return llvm::binary_search(other.channels, event);
             }))
-          builder.addLabel(event);
+          builder.addLabel(system.visible(event));
   }
 
   llvm::Expected<Lts> run() {
@@ -49,7 +49,7 @@ private:
   }
 
   bool isEnd(uint32_t state) {
-    return hasEnded(system, states.place(state)) && stepsFrom(system, states.place(state)).empty();
+    return rest.contains(states.place(state)) && stepsFrom(system, states.place(state)).empty();
   }
 
   /// The state of the LTS, which has one END.
@@ -70,7 +70,7 @@ private:
     }
     if (ends)
       point = endState;
-    else if (hasEnded(system, states.place(state)))
+    else if (rest.contains(states.place(state)))
       builder.setIdle(*point);
     return *point;
   }
@@ -97,16 +97,17 @@ private:
 
   LabelId labelOf(uint32_t state, const FiniteStates::Successor &successor) {
     const ProgramAction &action = successor.action;
-    if (action.label == LabelTable::Tau || llvm::is_contained(system.hidden, action.label))
+    LabelId seen = system.visible(action.label);
+    if (seen == LabelTable::Tau)
       return LabelTable::Tau;
     std::vector<DataValue> message;
     for (Term value : successor.message)
       message.push_back(states.evaluator().evaluate(value, states.row(state)));
-    LabelId label =
-        action.communicates() ? valueLabel(*system.labels, action, message, successor.delivery) : action.label;
-    if (values && label != action.label && occurring.insert(label).second &&
-        !llvm::is_contained((*values)[action.label], label))
-      (*values)[action.label].push_back(label);
+    LabelId label = action.communicates() ? valueLabel(*system.labels, action, message, successor.delivery) : seen;
+    if (seen != action.label)
+      label = system.labels->intern(nameOfRule(system.labels->text(label)));
+    if (values && label != seen && occurring.insert(label).second && !llvm::is_contained((*values)[seen], label))
+      (*values)[seen].push_back(label);
     return label;
   }
 
@@ -121,6 +122,7 @@ private:
   ChannelValues *values;
   llvm::DenseSet<LabelId> occurring;
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   const Budget &budget;
   FiniteStates states;
   LtsBuilder builder;

@@ -1,5 +1,7 @@
 //===- LabelSlips.cpp - Misspelt labels in hiding and relabelling ---------===//
 
+#include "SyncRules.h"
+
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lts/LabelSpelling.h"
 
@@ -123,6 +125,37 @@ void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment
   warn(diagnostics, slipsReported, written, alphabet, whose);
   if (isAlone && model.components.empty()) // Channels have other labels before they are joined.
     warnOfNothing(diagnostics, slipsReported, written, alphabet, whose);
+}
+
+void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actions) {
+  struct Subject {
+    std::string owner;
+    std::vector<LabelId> labels = {};
+  };
+  MapVector<const LabelOperation *, Subject> subjects;
+  for (const SystemLeaf &leaf : system.leaves)
+    for (auto [level, operation] : enumerate(leaf.operations))
+      if (operation->body || operation->scope != 0) {
+        std::string owner =
+            operation->body ? leaf.operandName(*model.labels, level) : operation->composite->name.text.str();
+        if (Subject &subject = subjects.insert({operation.get(), {owner}}).first->second; subject.owner != owner)
+          subject.owner.clear();
+      }
+  for (const LeafAction &action : subjects.empty() ? std::nullopt : actions)
+    followLabel(action.label, system.leaves[action.leaf], *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+      for (auto [operation, label] : zip(system.leaves[action.leaf].operations, way.take_front(hiddenAt + 1)))
+        if (auto *subject = subjects.find(operation.get()); subject != subjects.end())
+          subject->second.labels.push_back(label);
+    });
+  for (auto &[operation, subject] : subjects) {
+    Environment env(ArrayRef(operation->environment));
+    Alphabet alphabet(model.labels, std::move(subject.labels));
+    if (operation->body) // What one copy does not have, another may.
+      warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
+                  !operation->isRepeated && operation->composite->parameters.empty());
+    else
+      warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
+  }
 }
 
 } // namespace tenon

@@ -2,7 +2,6 @@
 
 #include "tenon/Lower/Lower.h"
 
-#include "CompositeLowering.h"
 #include "ProcessLowering.h"
 
 #include "tenon/Lower/ProgramLowering.h"
@@ -10,15 +9,11 @@
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Transform.h"
 
-#include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-/// Instances of composites within each other, or processes that run each other; deeper is taken to be without end.
-static constexpr size_t MaxInstanceDepth = 2000;
 
 Lowering::Lowering(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
                    const LanguageOptions &languageOptions)
@@ -34,7 +29,7 @@ Lowering Lowering::withoutProperties(DiagnosticEngine &ownDiagnostics, const Bud
 }
 
 void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
-  for (auto cache : {&Lowering::processCache, &Lowering::compositeCache, &Lowering::componentCache})
+  for (auto cache : {&Lowering::processCache, &Lowering::compositeCache})
     for (const auto &[instance, lts] : other.*cache)
       // A controller also depends on what its spec names.
       if (!changed.contains(instance.split('(').first) && (model.specs.empty() || cache != &Lowering::compositeCache))
@@ -46,7 +41,7 @@ void Lowering::substitute(StringRef process, const Lts &system, const Lowering &
   channelValues = origin.channelValues;
 }
 
-LtsRef bystander(const Model &model, const std::string &name) {
+LtsRef Lowering::bystander(const std::string &name) const {
   LtsBuilder builder(model.labels);
   builder.addState();
   return std::make_shared<const Lts>(builder.build(name));
@@ -115,17 +110,6 @@ private:
   bool entered;
 };
 
-std::string Lowering::instanceName(StringRef name, ArrayRef<Value> arguments) const {
-  SmallString<64> text(name);
-  for (size_t i = 0; i < arguments.size(); ++i) {
-    text.push_back(i == 0 ? '(' : ',');
-    appendValue(arguments[i], *model.labels, text);
-  }
-  if (!arguments.empty())
-    text.push_back(')');
-  return text.str().str();
-}
-
 Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayRef<Value> arguments, Slot slots) {
   Environment env(std::max<size_t>(slots, parameters.size()));
   for (size_t i = 0; i < parameters.size(); ++i)
@@ -137,20 +121,14 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 // Definitions
 //===----------------------------------------------------------------------===//
 
-const SystemModel *Lowering::flatSystem(const DefinitionRef &definition) const {
-  bool mayHaveData = definition.kind == DefinitionKind::Composite || definition.kind == DefinitionKind::Component;
-  const SystemModel *system = mayHaveData ? model.findSystem(model.definitionName(definition)) : nullptr;
-  return system && system->isFlat ? system : nullptr;
+static LtsRef composedWhole(const std::optional<Network> &network, Lowering &lowering) {
+  if (!network)
+    return nullptr;
+  Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
+  return lts ? std::make_shared<const Lts>(std::move(*lts)) : lowering.outOfBudget(lts.takeError());
 }
 
 LtsRef Lowering::lts(const DefinitionRef &definition) {
-  if (const SystemModel *system = flatSystem(definition)) {
-    const FlatSystem *flat = lowerFlat(*system);
-    if (!flat)
-      return nullptr;
-    Expected<Lts> whole = compose(flat->network, budget, nullptr, jobs);
-    return whole ? std::make_shared<const Lts>(std::move(*whole)) : outOfBudget(whole.takeError());
-  }
   switch (definition.kind) {
   case DefinitionKind::Process:
     return process(model.processes[definition.index], {});
@@ -159,43 +137,11 @@ LtsRef Lowering::lts(const DefinitionRef &definition) {
   case DefinitionKind::Constraint:
     return constraint(model.assertions[definition.index], {});
   case DefinitionKind::Composite:
-    return closed(composite(model.composites[definition.index], {}));
+    return composite(model.composites[definition.index], {});
   case DefinitionKind::Component:
-    return closed(component(model.components[definition.index]));
+    return composedWhole(network(definition), *this);
   }
   llvm_unreachable("all kinds of definition are covered");
-}
-
-LtsRef Lowering::component(const ComponentModel &component) {
-  if (auto cached = componentCache.find(component.name); cached != componentCache.end())
-    return cached->second;
-  TermContext terms;
-  std::optional<Program> lowered = program(component, terms, {});
-  if (!lowered || !checkFinite(component))
-    return nullptr;
-  Expected<Lts> lts = lowerToLts(*lowered, model.labels, budget, maxStates);
-  if (!lts)
-    return outOfBudget(lts.takeError());
-  auto machine = std::make_shared<const Lts>(std::move(*lts));
-  bool wantsRest = component.extended.isValid() && !machine->hasIdle() &&
-                   any_of(lowered->locations, [](const ProgramLocation &l) { return l.end || l.idle; });
-  return componentCache[component.name] = wantsRest ? withEnd(machine) : machine;
-}
-
-bool Lowering::close(std::vector<std::vector<Component>> &groups) {
-  if (model.components.empty() ||
-      none_of(groups, [](const std::vector<Component> &group) { return hasOpenChannels(group); }))
-    return true;
-  if (Error error = closeChannels(groups, model.labels, channelValues, budget))
-    return outOfBudget(std::move(error)) != nullptr;
-  return true;
-}
-
-LtsRef Lowering::closed(LtsRef lts) {
-  if (!lts)
-    return nullptr;
-  std::vector<std::vector<Component>> groups{{{lts->name(), lts}}};
-  return close(groups) ? groups.front().front().lts : nullptr;
 }
 
 LtsRef Lowering::property(const DefinitionRef &definition, const Alphabet &occurring) {
@@ -206,114 +152,34 @@ LtsRef Lowering::property(const DefinitionRef &definition, const Alphabet &occur
 }
 
 LtsRef Lowering::property(const DefinitionRef &definition, const Network &network) {
-  std::vector<LabelId> labels;
-  for (const Component &component : network.components)
-    llvm::append_range(labels, component.lts->alphabet().labels());
-  return property(definition, Alphabet(model.labels, std::move(labels)));
+  LtsRef whole = property(definition, network.alphabet());
+  return whole ? network.overRules(whole) : nullptr;
+}
+
+static std::optional<Network> undivided(auto divided) {
+  return divided ? std::optional(std::move(divided->network)) : std::nullopt;
 }
 
 std::optional<Network> Lowering::network(const DefinitionRef &definition) {
-  if (const SystemModel *system = flatSystem(definition)) {
-    const FlatSystem *flat = lowerFlat(*system);
-    return flat ? std::optional(flat->network) : std::nullopt;
-  }
-  if (definition.kind == DefinitionKind::Composite) {
-    std::optional<Network> network = compositeNetwork(model.composites[definition.index], {});
-    if (!network)
-      return std::nullopt;
-    std::vector<std::vector<Component>> groups{std::move(network->components)};
-    if (!close(groups))
-      return std::nullopt;
-    if (!groups.empty())
-      network->components = std::move(groups.front());
-    return network;
-  }
+  if (definition.kind == DefinitionKind::Composite)
+    return compositeNetwork(model.composites[definition.index], {});
+  if (definition.kind == DefinitionKind::Component)
+    return undivided(dataNetwork(model.systems[definition.index]));
   LtsRef only = lts(definition);
   if (!only)
     return std::nullopt;
-  Network network;
-  network.name = only->name();
-  network.table = model.labels;
-  network.components.push_back({only->name(), only});
+  Network network = networkOfOne(only);
   network.ltsaEndRule = options.ltsa;
   return network;
-}
-
-std::optional<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
-  std::optional<Network> whole = network(definition);
-  if (!whole)
-    return std::nullopt;
-  if (const SystemModel *system = flatSystem(definition)) {
-    if (const std::vector<Operand> &all = lowerFlat(*system)->operands; all.size() > 1)
-      return all;
-  } else if (definition.kind == DefinitionKind::Composite &&
-             model.composites[definition.index].control == ControlKind::None) {
-    const CompositeModel &composite = model.composites[definition.index];
-    CompositeLowering lowering(*this, composite, environmentFor(composite.parameters, {}, composite.slotCount));
-    std::optional<std::vector<Operand>> all = lowering.operands();
-    if (!all)
-      return std::nullopt;
-    if (all->size() > 1)
-      return closedOperands(std::move(*all));
-  }
-  std::vector<Operand> all;
-  for (Component &component : whole->components)
-    all.push_back({component.name, {component}});
-  return all;
-}
-
-std::optional<std::vector<Operand>> Lowering::closedOperands(std::vector<Operand> operands) {
-  std::vector<std::vector<Component>> groups;
-  for (Operand &operand : operands)
-    groups.push_back(operand.components);
-  if (!close(groups))
-    return std::nullopt;
-  if (groups.size() != operands.size()) { // Some had to be composed.
-    operands.assign(groups.size(), {});
-    for (size_t i = 0; i < groups.size(); ++i)
-      operands[i].name = groups[i].front().name;
-  }
-  for (size_t i = 0; i < groups.size(); ++i)
-    operands[i].components = std::move(groups[i]);
-  return operands;
 }
 
 std::optional<Network> Lowering::defaultNetwork() {
-  if (const SystemModel *system = model.findSystem("DEFAULT"); system && system->isFlat) {
-    const FlatSystem *flat = lowerFlat(*system);
-    return flat ? std::optional(flat->network) : std::nullopt;
-  }
-  Network network;
-  network.name = "DEFAULT";
-  network.table = model.labels;
-  network.ltsaEndRule = options.ltsa;
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind == DefinitionKind::Composite || model.library.contains(model.definitionName(definition)))
-      continue;
-    bool isOpen = definition.kind == DefinitionKind::Component;
-    LtsRef part = isOpen ? component(model.components[definition.index]) : lts(definition);
-    if (!part)
-      return std::nullopt;
-    network.components.push_back({part->name(), asPart(part, part->name(), model)});
-  }
-  std::vector<std::vector<Component>> groups{std::move(network.components)};
-  if (!close(groups))
-    return std::nullopt;
-  if (!groups.empty())
-    network.components = std::move(groups.front());
-  return network;
+  return undivided(bodyNetwork(nullptr, {}));
 }
 
 LtsRef Lowering::ltsNamed(StringRef name) {
-  if (std::optional<DefinitionRef> definition = model.findDefinition(name))
-    return lts(*definition);
-  std::optional<Network> network = defaultNetwork();
-  if (!network)
-    return nullptr;
-  Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
-  if (!lts)
-    return outOfBudget(lts.takeError());
-  return std::make_shared<const Lts>(std::move(*lts));
+  std::optional<DefinitionRef> definition = model.findDefinition(name);
+  return definition ? lts(*definition) : composedWhole(defaultNetwork(), *this);
 }
 
 std::optional<Network> Lowering::networkNamed(StringRef name) {
@@ -322,11 +188,11 @@ std::optional<Network> Lowering::networkNamed(StringRef name) {
 }
 
 LtsRef Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
-  std::string name = instanceName(process.name.text, arguments);
+  std::string name = instanceName(process.name.text, arguments, *model.labels);
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;
   if (ignoresProperties && process.modifiers.property)
-    return bystander(model, name);
+    return bystander(name);
   if (reportDeferred(process.deferredErrors))
     return nullptr;
   InProgress guard(processesInProgress, name);
@@ -338,6 +204,23 @@ LtsRef Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments)
   if (lts)
     processCache[name] = lts;
   return lts;
+}
+
+bool isWatcher(const SystemLeaf &leaf, const Model &model) {
+  return leaf.kind == DefinitionKind::Constraint ? model.findAssertion(leaf.definition)->property : leaf.isProperty;
+}
+
+LtsRef Lowering::process(const SystemLeaf &leaf) {
+  assert(!leaf.component && "components are programs");
+  StringRef name = leaf.definition;
+  LtsRef lts = leaf.kind == DefinitionKind::Process      ? process(*model.findProcess(name), leaf.arguments)
+               : leaf.kind == DefinitionKind::Import     ? import(*model.findImport(name))
+               : leaf.kind == DefinitionKind::Constraint ? constraint(*model.findAssertion(name), leaf.arguments)
+                                                         : composite(*model.findComposite(name), leaf.arguments);
+  auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
+  if (!lts || !isWatcher(leaf, model) || (!model.hasIdle && none_of(model.imports, importsIdle)))
+    return lts;
+  return std::make_shared<const Lts>(lts->withIdle(std::vector<bool>(lts->stateCount(), true)));
 }
 
 LtsRef Lowering::import(const ImportModel &import) {
@@ -366,7 +249,7 @@ LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
     return process(*callee, arguments);
   if (const ImportModel *callee = model.findImport(call.name.text))
     return import(*callee);
-  return closed(composite(*model.findComposite(call.name.text), arguments));
+  return composite(*model.findComposite(call.name.text), arguments);
 }
 
 //===----------------------------------------------------------------------===//
@@ -374,54 +257,57 @@ LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
 //===----------------------------------------------------------------------===//
 
 std::optional<Network> Lowering::compositeNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  return composite.control == ControlKind::None ? bodyNetwork(composite, arguments)
+  return composite.control == ControlKind::None ? undivided(bodyNetwork(&composite, arguments))
                                                 : controlledNetwork(composite, arguments);
 }
 
-std::optional<Network> Lowering::bodyNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  std::string name = instanceName(composite.name.text, arguments);
-  if (reportDeferred(composite.deferredErrors))
+std::optional<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite,
+                                                              ArrayRef<Value> arguments) {
+  if (composite && reportDeferred(composite->deferredErrors))
     return std::nullopt;
+  auto data = find_if(model.systems, [&](const SystemModel &system) {
+    return composite ? system.range.Start == composite->name.range.Start : system.name == "DEFAULT";
+  });
+  if (data != model.systems.end() && arguments.empty())
+    return dataNetwork(*data);
+  if (data != model.systems.end()) {
+    std::optional<SystemModel> instance = flatten(composite, arguments, model, evaluator, {});
+    return instance ? dataNetwork(*instance) : std::nullopt;
+  }
+  if (!composite)
+    return processNetwork(nullptr, {}, {});
+  std::string name = instanceName(composite->name.text, arguments, *model.labels);
   InProgress guard(compositesInProgress, name);
   if (guard.isEndless()) {
-    bool inItself = any_of(compositesInProgress, [&](const auto &outer) {
-      StringRef rest = outer.getKey();
-      return rest.consume_front(composite.name.text) && (rest.empty() || rest.front() == '(');
-    });
-    diagnostics
-        .error(composite.name.range, "'" + composite.name.text + "' " +
-                                         (inItself ? Twine("contains itself without end")
-                                                   : "is nested in " + Twine(MaxInstanceDepth) + " other composites"))
-        .note("a recursive composite must end through an 'if' on a parameter; the instance at fault is " + name);
+    reportEndless(*composite, name, compositesInProgress, diagnostics);
     return std::nullopt;
   }
-  CompositeLowering lowering(*this, composite, environmentFor(composite.parameters, arguments, composite.slotCount));
-  std::optional<std::vector<Component>> components = lowering.run();
-  if (!components)
+  std::optional<DividedNetwork> body = processNetwork(composite, arguments, {});
+  if (!body)
     return std::nullopt;
-  Network network;
-  network.name = name;
-  network.table = model.labels;
-  network.components = std::move(*components);
-  network.ltsaEndRule = options.ltsa;
-  if (composite.prioritySet && !(network.priority = lowering.priority()))
+  Network &network = body->network;
+  Environment env = environmentFor(composite->parameters, arguments, composite->slotCount);
+  if (std::vector<LabelId> listed; composite->prioritySet) {
+    if (!evaluator.expandSet(*composite->prioritySet, env, listed))
+      return std::nullopt;
+    network.priority = Priority{LabelMatcher(model.labels, listed), composite->priorityListsLow};
+    warnOfSlips({false, composite->prioritySet}, env, network.alphabet(), composite->name.text);
+  }
+  if (composite->hiding && !(network.hiding = hiding(*composite->hiding, env)))
     return std::nullopt;
-  if (composite.hiding && !(network.hiding = lowering.hiding()))
-    return std::nullopt;
-  lowering.warnOfSlips(network.components);
-  if (needsComposition(composite) && network.components.empty()) {
-    diagnostics.error(composite.name.range, "'" + name + "' is composed of nothing");
+  if ((isComposedFirst(*composite) || composite->hiding) && network.components.empty()) {
+    diagnostics.error(composite->name.range, "'" + name + "' is composed of nothing");
     return std::nullopt;
   }
-  return network;
+  return body;
 }
 
 LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  std::string name = instanceName(composite.name.text, arguments);
+  std::string name = instanceName(composite.name.text, arguments, *model.labels);
   if (auto cached = compositeCache.find(name); cached != compositeCache.end())
     return cached->second;
   if (ignoresProperties && composite.modifiers.property)
-    return bystander(model, name);
+    return bystander(name);
   std::optional<Network> network = compositeNetwork(composite, arguments);
   if (!network)
     return nullptr;
@@ -431,8 +317,7 @@ LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> argu
   }
   const ModifierSet &modifiers = composite.modifiers;
   bool isProduct = !modifiers.deterministic && !modifiers.property && !modifiers.minimal;
-  auto parts = isProduct ? std::make_shared<const Network>(*network) : nullptr;
-  Expected<Lts> lts = composeOpen(std::move(*network), budget, jobs);
+  Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
   if (!lts)
     return outOfBudget(lts.takeError());
   if (composite.modifiers.deterministic || composite.modifiers.property)
@@ -444,15 +329,9 @@ LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> argu
   if (composite.modifiers.property)
     lts = completedProperty(*lts);
   LtsRef composed = compositeCache[name] = std::make_shared<const Lts>(lts->renamed(name));
-  rememberParts(composed, std::move(parts));
+  if (isProduct)
+    composedOf[composed.get()] = {composed, std::make_shared<const Network>(std::move(*network))};
   return composed;
-}
-
-void Lowering::rememberParts(LtsRef lts, std::shared_ptr<const Network> parts) {
-  if (!parts || !model.components.empty()) // Channels are closed later, which may renumber.
-    return;
-  const Lts *key = lts.get();
-  composedOf[key] = {std::move(lts), std::move(parts)};
 }
 
 //===----------------------------------------------------------------------===//

@@ -16,7 +16,7 @@ enum class ChannelMark : char {
   Write = '!',
   Read = '?',
   Fail = '%',   ///< A read that only another component can cause, not the environment: the value is out of range.
-  Joined = '=', ///< A writer and a reader within the component have met; other users are outside.
+  Others = '*', ///< A read that fails with every value that the component has no label for.
 };
 
 /// `ch.v.!1` taken apart. A label with several parts for the value (an array) counts them.
@@ -33,7 +33,7 @@ inline std::string openLabel(llvm::StringRef base, ChannelMark mark, unsigned va
 inline std::optional<OpenLabel> parseOpenLabel(llvm::StringRef text) {
   auto [base, mark] = text.rsplit('.');
   unsigned parts;
-  if (mark.size() < 2 || !llvm::StringRef("!?%=").contains(mark[0]) || mark.substr(1).getAsInteger(10, parts))
+  if (mark.size() < 2 || !llvm::StringRef("!?%*").contains(mark[0]) || mark.substr(1).getAsInteger(10, parts))
     return std::nullopt;
   llvm::StringRef channel = base;
   for (unsigned i = 0; i < parts; ++i)

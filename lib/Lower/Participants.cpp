@@ -2,7 +2,7 @@
 
 #include "tenon/Lower/Participants.h"
 
-#include "SystemLeaves.h"
+#include "SystemChannels.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -53,7 +53,13 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
           channel ? model.channels[*channel].isOperation() : component.isBuffer)
         part.role = channel && binary_search(component.writes, *channel) ? Participant::Part::Role::Call
                                                                          : Participant::Part::Role::Offer;
-  } else if (LtsRef lts = lowerProcess(participant.leaf, lowering)) {
+    for (LabelId channel : program.channels)
+      for (const LongerLabel &longer : longerLabels(channel, participant.leaf, *model.labels))
+        if (model.channels[*model.findChannel(channel)].valuesNamed(longer.rest)) {
+          LabelId value = model.labels->intern((model.labels->text(channel) + "." + longer.rest).str());
+          parts.push_back({value, value, done.contains(channel), /*isChannel=*/true});
+        }
+  } else if (LtsRef lts = lowering.process(participant.leaf)) {
     done = labelsDoneBy(*lts, participant.isProperty);
     add(lts->alphabet().labels(), false);
   } else {
@@ -70,7 +76,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   if (!system)
     return {};
   std::vector<Participant> participants;
-  LabelOperations operations;
+  SystemChannels known(*system, model);
   DenseSet<LabelId> channels;
   for (SystemLeaf &leaf : system->leaves) {
     bool isProperty = leaf.isProperty;
@@ -78,11 +84,12 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
     std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);
     if (!written)
       return {};
-    LeafLabels labels(participant.leaf, model.labels, operations);
     for (Participant::Part part : *written)
-      for (LabelId image : labels.imagesOf(part.written)) {
+      for (LabelId image : labelsInSystem(part.written, participant.leaf, *model.labels)) {
         if (!lowering.withinBudget(participants.size()))
           return {};
+        if (part.isChannel)
+          image = known.channelOf(image);
         part.label = image;
         if (image != LabelTable::Tau)
           participant.parts.push_back(part);

@@ -3,13 +3,11 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "ComponentBuilder.h"
-#include "SystemLeaves.h"
 
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Program/Clean.h"
 #include "tenon/Program/Printer.h"
 
-#include "OpenLabels.h"
 #include "SystemChannels.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -90,7 +88,7 @@ std::optional<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering
     std::optional<Program> program;
     if (leaf.component)
       program = lowering.program(*leaf.component, *result.terms, options);
-    else if (LtsRef lts = lowerProcess(leaf, lowering))
+    else if (LtsRef lts = lowering.process(leaf))
       program = programOf(*lts, leaf.name);
     if (!program || !lowering.withinBudget(result.programs.size()))
       return std::nullopt;
@@ -101,7 +99,13 @@ std::optional<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering
 
 bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model) {
   const SystemModel *around = model.findSystem(name);
+  auto encloses = [&](const auto &level) {
+    return level.value()->kind == LabelOperation::Kind::Enclose
+               ? level.value()->composite->name.text == name
+               : leaf.operandName(*model.labels, level.index() + 1) == name;
+  };
   return name == leaf.name || name == leaf.definition || name == leaf.prefix + ":" + leaf.definition ||
+         llvm::any_of(llvm::enumerate(leaf.operations), encloses) ||
          (around &&
           llvm::any_of(around->leaves, [&](const SystemLeaf &inner) { return inner.range.Start == leaf.range.Start; }));
 }
@@ -118,30 +122,6 @@ std::string tenon::printPart(Program part, const Model &model) {
   return printProgram(part, part.variables, 0, *model.labels);
 }
 
-/// The parts with the labels of the system, but still with their own variables.
-static std::optional<ProgramSystem> lowerLeaves(const SystemModel &system, std::optional<SystemParts> parts,
-                                                const SystemChannels &channels, const Model &model,
-                                                const ProgramOptions &options) {
-  if (!parts)
-    return std::nullopt;
-  ProgramSystem result;
-  result.terms = parts->terms;
-  result.labels = model.labels;
-  result.components = std::move(parts->programs);
-  LabelOperations operations;
-  for (auto [leaf, program] : llvm::zip(system.leaves, result.components)) {
-    program.name = leaf.name;
-    for (ProgramLocation &location : program.locations)
-      location.idle |= leaf.isProperty && model.hasIdle;
-    LeafLabels(leaf, model.labels, operations).apply(program);
-  }
-  if (system.isFlat)
-    channels.settleCalls(result.components, system.isAlone || options.isOpen, *result.terms);
-  result.hidden.assign(operations.hidden.begin(), operations.hidden.end());
-  llvm::sort(result.hidden);
-  return result;
-}
-
 std::optional<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
                                                 const ProgramOptions &options) {
   std::optional<SystemParts> parts = lowerParts(system, lowering, options);
@@ -151,16 +131,16 @@ std::optional<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lower
 std::optional<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                               const ProgramOptions &options) {
   SystemChannels channels(system, lowering.theModel());
-  std::optional<ProgramSystem> result = lowerLeaves(system, std::move(parts), channels, lowering.theModel(), options);
+  std::optional<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
+  if (!result)
+    return std::nullopt;
   for (auto [number, leaf, program] : llvm::enumerate(system.leaves, result->components)) {
-    if (!leaf.component) {
-      if (!channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
-        return std::nullopt;
-      channels.followValues(program, *result->terms);
-    } else if (auto offset = static_cast<VariableId>(result->variables.size())) {
+    if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
+      return std::nullopt;
+    channels.followValues(program, *result->terms);
+    if (auto offset = static_cast<VariableId>(result->variables.size()); offset != 0 && leaf.component)
       for (ProgramTransition &transition : program.transitions)
         transition.action.renumber(*result->terms, [&](VariableId id) { return id + offset; });
-    }
     for (ProgramVariable &variable : std::exchange(program.variables, {})) {
       variable.name = leaf.name + "." + variable.name;
       variable.component = static_cast<uint32_t>(number);
@@ -168,124 +148,6 @@ std::optional<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemP
     }
   }
   return result;
-}
-
-/// Spells the values that a process names as the components do, which matters for hidden channels. It cannot do those
-/// that no component has.
-static void keepKnownValues(Program &process, const SystemChannels &channels, const llvm::StringSet<> &known,
-                            LabelTable &labels) {
-  auto isUnknown = [&](LabelId &label) {
-    std::optional<SystemChannels::Suffix> suffix = channels.suffixOf(label);
-    if (!suffix || !suffix->values)
-      return false;
-    label = labels.intern((labels.text(suffix->name) + "." + suffix->text).str());
-    return !known.contains(labels.text(label));
-  };
-  for (LabelId label : std::exchange(process.events, {}))
-    if (!isUnknown(label))
-      process.events.push_back(label);
-  for (ProgramTransition &transition : std::exchange(process.transitions, {}))
-    if (!isUnknown(transition.action.label))
-      process.transitions.push_back(std::move(transition));
-}
-
-/// Whether hasEnded() could let the program wait because the others have ended. A transition system cannot tell, since
-/// it lacks the places and values that its data keeps it from.
-static bool canBeExcused(const Program &program, llvm::ArrayRef<Program> all) {
-  auto ends = [](const Program &other) {
-    return llvm::any_of(other.locations, [](const ProgramLocation &l) { return l.end; });
-  };
-  return !ends(program) && llvm::none_of(program.locations, [](const ProgramLocation &l) { return l.idle; }) &&
-         llvm::all_of(program.transitions, [&](const ProgramTransition &t) {
-           if (t.action.isOperation())
-             return false;
-           return !t.action.communicates() || llvm::any_of(all, [&](const Program &other) {
-             return (llvm::binary_search(other.channels, t.action.label) ||
-                     llvm::binary_search(other.events, t.action.label)) &&
-                    ends(other);
-           });
-         });
-}
-
-const Lowering::FlatSystem *Lowering::lowerFlat(const SystemModel &system) {
-  if (auto cached = flatCache.find(system.name); cached != flatCache.end())
-    return &cached->second;
-  if (llvm::any_of(system.leaves,
-                   [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
-    return nullptr;
-  // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
-  // the parts and the whole are tried in turn, with a limit of transitions that grows.
-  for (uint64_t most = 500'000; budget.exceeded() == Budget::Limit::None; most *= 16)
-    for (bool inParts : {true, false}) {
-      Budget limits;
-      limits.inherit(budget);
-      limits.onProgress = [&](const SearchProgress &progress) {
-        budget.progress(progress);
-        if (progress.transitions > most || budget.exceeded() != Budget::Limit::None)
-          limits.cancel();
-      };
-      if (inParts) {
-        const FlatSystem *flat = lowerApart(system, limits);
-        if (limits.exceeded() != Budget::Limit::Cancelled || flat)
-          return flat;
-        setLimit(Budget::Limit::None);
-      } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
-        std::optional<Lts> lts = llvm::expectedToStdOptional(lowerToLts(*whole, limits, &channelValues));
-        if (!lts)
-          continue;
-        Component only{system.name, std::make_shared<const Lts>(lts->renamed(system.name))};
-        return &(flatCache[system.name] = {{{system.name, {only}}}, {system.name, model.labels, {only}, {}, {}}});
-      }
-    }
-  setLimit(budget.exceeded());
-  return nullptr;
-}
-
-const Lowering::FlatSystem *Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
-  SystemChannels channels(system, model);
-  std::optional<ProgramSystem> programs = lowerLeaves(system, lowerParts(system, *this), channels, model, {});
-  if (!programs)
-    return nullptr;
-  std::vector<LtsRef> machines(system.leaves.size());
-  std::vector<LabelId> operations;
-  llvm::StringSet<> known;
-  for (bool isComponent : {true, false})
-    for (auto [leaf, program, machine] : llvm::zip(system.leaves, programs->components, machines)) {
-      if (isComponent != (leaf.component != nullptr))
-        continue;
-      if (!isComponent)
-        keepKnownValues(program, channels, known, *model.labels);
-      llvm::Expected<Lts> lts = lowerToLts(program, model.labels, limits, isComponent ? maxStates : UINT64_MAX);
-      if (!lts)
-        return outOfBudget(lts.takeError());
-      machine = std::make_shared<const Lts>(std::move(*lts));
-      if (!machine->hasIdle() && !canBeExcused(program, programs->components))
-        machine = withEnd(machine);
-      for (LabelId label : machine->alphabet().labels())
-        if (std::optional<OpenLabel> open = parseOpenLabel(model.labels->text(label)))
-          known.insert(open->base);
-      for (const ProgramTransition &transition : program.transitions)
-        if (transition.action.isOperation())
-          operations.push_back(transition.action.label);
-    }
-  llvm::sort(operations);
-  std::vector<std::vector<Component>> groups;
-  for (auto [leaf, machine] : llvm::zip(system.leaves, machines)) {
-    groups.resize(std::max<size_t>(groups.size(), leaf.operand + size_t(1)));
-    groups[leaf.operand].push_back({leaf.name, machine});
-  }
-  if (llvm::Error error = closeChannels(groups, model.labels, channelValues, limits, operations))
-    return outOfBudget(std::move(error));
-  FlatSystem &flat = flatCache[system.name];
-  flat.network.name = system.name;
-  flat.network.table = model.labels;
-  if (!programs->hidden.empty())
-    flat.network.hiding = Hiding{LabelMatcher(model.labels, programs->hidden), false};
-  for (const std::vector<Component> &group : groups) {
-    llvm::append_range(flat.network.components, group);
-    flat.operands.push_back({group.front().name, group});
-  }
-  return &flat;
 }
 
 bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property) {
@@ -296,18 +158,13 @@ bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const D
   auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
   LtsRef watcher = property && whyNotExplicit(system).empty() ? lowering.lts(*property) : nullptr;
   bool namesValues = watcher && llvm::any_of(watcher->alphabet().labels(), isValue);
-  LabelOperations operations;
   for (const SystemLeaf &leaf : system.leaves)
-    if (LtsRef lts = leaf.component ? nullptr : lowerProcess(leaf, lowering)) {
-      LeafLabels names(leaf, model.labels, operations);
+    if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf))
       for (LabelId label : lts->alphabet().labels())
-        namesValues |= llvm::any_of(names.imagesOf(label), isValue);
-    }
+        namesValues |= llvm::any_of(labelsInSystem(label, leaf, *model.labels), isValue);
   if (!namesValues)
     return false;
-  if (llvm::all_of(system.leaves,
-                   [&](const SystemLeaf &leaf) { return !leaf.component || lowering.component(*leaf.component); }) ||
-      lowering.limit() != Budget::Limit::States)
+  if (lowering.networkNamed(system.name) || lowering.limit() != Budget::Limit::States)
     return true;
   lowering.setLimit(Budget::Limit::None);
   return false;

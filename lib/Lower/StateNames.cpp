@@ -3,7 +3,6 @@
 #include "tenon/Lower/StateNames.h"
 
 #include "ProcessLowering.h"
-#include "SystemLeaves.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/SmallString.h"
@@ -52,16 +51,6 @@ std::vector<std::string> ProcessLowering::writtenNames() {
   return names;
 }
 
-static bool isPrefixedCopy(const Lts &copy, const Lts &original) {
-  for (StateId s = 0; s < copy.stateCount(); ++s)
-    for (const Transition &t : copy.successors(s))
-      if (none_of(original.successors(s), [&](const Transition &o) {
-            return o.target == t.target && copy.alphabet().text(t.action).ends_with(original.alphabet().text(o.action));
-          }))
-        return false;
-  return true;
-}
-
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   const Model &model = lowering.theModel();
   // Operations on labels keep the name of the instance and the numbers of its states.
@@ -77,9 +66,7 @@ std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   if (!arguments.empty() && arguments.size() != process->parameters.size())
     return {};
   LtsRef original = lowering.process(*process, arguments);
-  // The closing of channels may have given the states other numbers.
-  if (!original || original->stateCount() != lts.stateCount() ||
-      (!model.components.empty() && !isPrefixedCopy(lts, *original)))
+  if (!original || original->stateCount() != lts.stateCount())
     return {};
   return ProcessLowering(lowering, *process, arguments, lts.name()).writtenNames();
 }
@@ -89,7 +76,7 @@ std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t nu
   const Program &program = programAt(system, number);
   LtsRef lts;
   if (number < model.leaves.size())
-    lts = model.leaves[number].component ? nullptr : lowerProcess(model.leaves[number], lowering);
+    lts = model.leaves[number].component ? nullptr : lowering.process(model.leaves[number]);
   else if (const ProcessModel *watcher = lowering.theModel().findProcess(program.name))
     lts = lowering.process(*watcher, {});
   if (!lts || lts->stateCount() != program.locations.size())

@@ -3,7 +3,6 @@
 #include "SystemChannels.h"
 
 #include "DataTerms.h"
-#include "SystemLeaves.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/FiniteValues.h"
@@ -12,23 +11,29 @@ using namespace llvm;
 
 namespace tenon {
 
-SystemChannels::SystemChannels(const SystemModel &system, const Model &model) : system(system), labels(*model.labels) {
-  LabelOperations operations;
-  for (auto [position, leaf] : enumerate(system.leaves)) {
+SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
+    : singleValues(system.leaves.size()), system(system), labels(*model.labels) {
+  using Role = LeafAction::Role;
+  for (uint32_t position = 0; position < system.leaves.size(); ++position) {
+    const SystemLeaf &leaf = system.leaves[position];
     if (!leaf.component)
       continue;
-    LeafLabels names(leaf, model.labels, operations);
-    for (bool reads : {true, false})
-      for (uint32_t number : reads ? leaf.component->reads : leaf.component->writes)
-        for (LabelId label : names.imagesOf(model.channels[number].label)) {
+    for (Role role : {Role::Reads, Role::Writes})
+      for (uint32_t number : role == Role::Reads ? leaf.component->reads : leaf.component->writes) {
+        const ChannelModel &channel = model.channels[number];
+        connected.push_back({position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
+        for (LabelId label : labelsInSystem(channel.label, leaf, labels)) {
           Users &users = channels[label];
-          users.channel = &model.channels[number];
-          (reads ? users.readers : users.writers).push_back(position);
+          users.channel = &channel;
+          (role == Role::Reads ? users.readers : users.writers).push_back(position);
         }
+      }
     for (LabelId action : leaf.component->alphabet)
-      for (LabelId label : names.imagesOf(action))
+      for (LabelId label : labelsInSystem(action, leaf, labels))
         actions.insert(label);
   }
+  for (LeafAction action : system.isFlat ? std::vector<LeafAction>() : connected)
+    findSingleValues(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
 }
 
 //===----------------------------------------------------------------------===//
@@ -121,7 +126,7 @@ void SystemChannels::followValues(Program &program, TermContext &terms) const {
   picks.insert(others.begin(), others.end());
   for (ProgramTransition &transition : program.transitions)
     if (auto pick = picks.find(transition.action.label); pick != picks.end()) {
-      transition.text = labels.text(transition.action.label);
+      transition.text = nameOfRule(labels.text(transition.action.label));
       transition.action.label = pick->second.label;
       transition.action.guardAfter = pick->second.guardAfter;
       transition.action.takesUndefined = pick->second.takesUndefined;
@@ -140,6 +145,237 @@ void SystemChannels::followValues(Program &program, TermContext &terms) const {
 
 void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms) {
   SystemChannels(system, model).followValues(program, terms);
+}
+
+LabelId SystemChannels::channelOf(LabelId label) const {
+  std::optional<Suffix> suffix = suffixOf(label);
+  return suffix && (suffix->values || namesFailure(suffix->text)) ? suffix->name : label;
+}
+
+void SystemChannels::spellValues(Program &program, DenseSet<LabelId> &values) const {
+  DenseMap<LabelId, LabelId> spelled;
+  for (LabelId &label : program.events)
+    if (LabelId channel = channelOf(label), old = label; channel != label) {
+      label = spelled[old] = labels.intern((labels.text(channel) + "." + suffixOf(old)->text).str());
+      values.insert(label);
+    }
+  llvm::sort(program.events);
+  for (ProgramTransition &transition : program.transitions)
+    if (auto other = spelled.find(transition.action.label); other != spelled.end())
+      transition.action.label = other->second;
+}
+
+//===----------------------------------------------------------------------===//
+// Values that are renamed or hidden one by one
+//===----------------------------------------------------------------------===//
+
+/// A value that gets a name without a value in it, `/{yes/c[1]}`, passes on a channel that carries nothing.
+static const ChannelModel &signalChannel() {
+  static const ChannelModel Signal{
+      {}, {}, {}, {}, std::make_shared<const MessageType>(false, std::vector<DataType>(), std::nullopt)};
+  return Signal;
+}
+
+void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
+  for (const LongerLabel &longer : longerLabels(channel.label, system.leaves[leaf], labels)) {
+    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.rest);
+    if (!values)
+      continue;
+    LabelId own = labels.intern((labels.text(channel.label) + "." + longer.rest).str());
+    namedValues.insert({longer.operation, longer.label});
+    singleValues[leaf][own] = {&channel, *values};
+    connected.push_back({leaf, own, role});
+    for (LabelId image : labelsInSystem(own, system.leaves[leaf], labels)) {
+      if (channels.contains(channelOf(image)))
+        continue;
+      StringRef text = labels.text(image).split('#').first, scope = labels.text(image).substr(text.size()), name = text;
+      for (size_t i = 0; i < values->size(); ++i)
+        name = name.rsplit('.').first;
+      if (channel.valuesNamed(text.substr(name.size() + 1)))
+        channels[labels.intern((name + scope).str())].channel = &channel;
+      else
+        channels[image].channel = &signalChannel();
+    }
+  }
+}
+
+/// An event with the name of a channel stands for all its values, so it follows those that go their own way.
+void SystemChannels::splitEvents(uint32_t leaf, Program &program) const {
+  for (LabelId event : std::vector(program.events))
+    for (const LongerLabel &longer : longerLabels(event, system.leaves[leaf], labels)) {
+      LabelId own = labels.intern((labels.text(event) + "." + longer.rest).str());
+      if (!namedValues.contains({longer.operation, longer.label}) || is_contained(program.events, own))
+        continue;
+      program.events.push_back(own);
+      for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
+        program.transitions.push_back(transition);
+        if (transition.action.label == event)
+          program.transitions.emplace_back(transition).action.label = own;
+      }
+    }
+}
+
+/// The message with these single values, as constants.
+static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms) {
+  std::vector<Term> message;
+  for (const StepInput &field : messageOf(channel, terms)) {
+    DataValue value = leastValue(field.type());
+    for (Rational &element : value.elements)
+      element = DynamicAPInt(std::exchange(values, values.drop_front()).front());
+    message.push_back(constantOf(terms, value));
+  }
+  return message;
+}
+
+/// Lets a communication pass only the messages that meet the condition.
+static void restrictMessages(ProgramAction &action, Term condition, TermContext &terms) {
+  auto orTrue = [&](Term term) { return withInputs(terms, term, {}); };
+  if (action.kind == ActionKind::Write) {
+    action.guard = terms.andOf({orTrue(action.guard), withInputs(terms, condition, action.sent)});
+    return;
+  }
+  action.guardAfter = terms.andOf({condition, orTrue(action.guardAfter)});
+  action.definedAfter = terms.implies(condition, orTrue(action.definedAfter));
+  for (const StepInput &input : action.isChoosy ? std::vector<StepInput>() : action.inputs)
+    action.definedAfter = terms.andOf({input.admits(terms, input.name), action.definedAfter});
+  action.isCompound = true;
+}
+
+/// Makes a communication of one message, which its leaf calls `own`, pass the message `values` of another channel. A
+/// reader that cannot store it fails, but the environment does not send it.
+static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const ChannelModel &channel,
+                             ArrayRef<int64_t> values, bool hasPartner, TermContext &terms) {
+  action.message = channel.message;
+  action.isCompound = true;
+  if (action.kind == ActionKind::Write) {
+    action.guard = terms.andOf({withInputs(terms, std::exchange(action.defined, nullptr), {}), action.guard});
+    action.sent = constantMessage(channel, values, terms);
+    return;
+  }
+  for (auto [input, value] : zip(action.inputs, own))
+    if (!hasPartner && input.admits(terms, value) == terms.boolean(false))
+      action.guard = terms.boolean(false);
+  for (Term *term : {&action.guardAfter, &action.definedAfter})
+    *term = withInputs(terms, *term, own);
+  for (ProgramAction::Store &store : action.stores)
+    store.value = withInputs(terms, store.value, own);
+  action.inputs = messageOf(channel, terms);
+  for (StepInput &input : action.inputs)
+    if (Sort sort = input.name->sort();
+        !input.low && (sort.length > 0 ? sort.elementSort() : sort).kind == SortKind::Int) {
+      input.low = DynamicAPInt(*min_element(values));
+      input.high = DynamicAPInt(*max_element(values));
+    }
+  action.isChoosy = true;
+  restrictMessages(action, isMessage(channel, values, terms), terms);
+}
+
+//===----------------------------------------------------------------------===//
+// Rules
+//===----------------------------------------------------------------------===//
+
+void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
+  append_range(program.channels, make_first_range(singleValues[leaf]));
+  for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
+    std::set<LabelId> all;
+    for (LabelId own : *alphabet)
+      for (LabelId label : images.lookup(own))
+        all.insert(alphabet == &program.channels ? channelOf(label) : label);
+    alphabet->assign(all.begin(), all.end());
+  }
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
+    ProgramTransition others = transition;
+    for (const auto &[own, single] : singleValues[leaf]) {
+      if (!transition.action.communicates() || single.channel->label != transition.action.label)
+        continue;
+      Term isMeant = isMessage(*single.channel, single.values, terms);
+      restrictMessages(others.action, terms.notOf(isMeant), terms);
+      for (LabelId label : images.lookup(own)) {
+        ProgramAction &action = program.transitions.emplace_back(transition).action;
+        restrictMessages(action, isMeant, terms);
+        action.label = channelOf(label);
+        const Users &users = channels.at(action.label);
+        translateMessage(action, constantMessage(*single.channel, single.values, terms), *users.channel,
+                         label == action.label ? std::vector<int64_t>() : *suffixOf(label)->values, users.isShared,
+                         terms);
+      }
+    }
+    if (transition.action.label == LabelTable::Tau)
+      program.transitions.push_back(others);
+    for (LabelId label : images.lookup(transition.action.label))
+      program.transitions.emplace_back(others).action.label = label;
+  }
+}
+
+/// False after an error.
+bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics) {
+  if (rule.scope != 0)
+    result.hidden.push_back(rule.label);
+  else if (rule.label != rule.name)
+    result.seenAs[rule.label] = rule.name;
+  Users users = channels.lookup(rule.name);
+  if (!users.channel)
+    return true;
+  SmallDenseSet<uint32_t> leaves;
+  for (const SyncRule::Part &part : rule.parts)
+    if (part.action.role != LeafAction::Role::Joins)
+      leaves.insert(part.action.leaf);
+  users.isShared = leaves.size() > 1;
+  channels[rule.label] = users;
+  if (users.channel->buffer)
+    result.buffered.insert(rule.label);
+  for (auto [action, label] : rule.parts)
+    if (singleValues[action.leaf].contains(action.label) &&
+        (label == rule.label ? users.channel != &signalChannel() : !suffixOf(label)->values)) {
+      diagnostics.error(system.leaves[action.leaf].range,
+                        "'" + labels.text(action.label) + "' is one value, and cannot become the channel '" +
+                            nameOfRule(labels.text(rule.name)) + "'; name one of its values");
+      return false;
+    }
+  return true;
+}
+
+std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen) {
+  ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
+  std::vector<LtsRef> processes;
+  DenseSet<std::pair<uint32_t, LabelId>> used;
+  for (const LeafAction &action : connected)
+    used.insert({action.leaf, action.label});
+  for (uint32_t number = 0; number < system.leaves.size(); ++number) {
+    const SystemLeaf &leaf = system.leaves[number];
+    Program &program = result.components[number];
+    program.name = leaf.name;
+    processes.push_back(leaf.component ? nullptr : lowering.process(leaf));
+    if (!namedValues.empty())
+      splitEvents(number, program);
+    bool isBuffer = leaf.component && leaf.component->isBuffer;
+    for (LabelId event : program.events)
+      connected.push_back({number, event, isBuffer ? LeafAction::Role::ByName : LeafAction::Role::Joins});
+    for (LabelId channel : program.channels)
+      if (!used.contains({number, channel})) // Only an extension of the alphabet has it.
+        connected.push_back({number, channel, LeafAction::Role::Reads});
+  }
+  std::optional<SyncRules> rules = resolveRules(
+      system, connected, labels, [&](LabelId label) { return channelOf(label); }, lowering.theBudget());
+  if (!rules)
+    lowering.setLimit(lowering.theBudget().causeOfFailure());
+  else if (rules->tooManyWays)
+    lowering.theDiagnostics()
+        .error(system.range, "in '" + system.name + "' the merged action '" +
+                                 nameOfRule(labels.text(*rules->tooManyWays)) + "' can happen in more than " +
+                                 Twine(SyncRules::MaxWays) + " ways")
+        .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
+  if (!rules || rules->tooManyWays ||
+      !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
+    return std::nullopt;
+  llvm::sort(result.hidden);
+  std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
+  result.servers = rules->servers(system, processes, images, lowering.theModel());
+  for (uint32_t number = 0; number < system.leaves.size(); ++number)
+    applyRules(number, result.components[number], images[number], *result.terms);
+  if (system.isFlat)
+    settleCalls(result.components, system.isAlone || isOpen, *result.terms);
+  return result;
 }
 
 //===----------------------------------------------------------------------===//

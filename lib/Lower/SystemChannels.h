@@ -3,8 +3,9 @@
 #ifndef TENON_LIB_LOWER_SYSTEMCHANNELS_H
 #define TENON_LIB_LOWER_SYSTEMCHANNELS_H
 
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Sema/Model.h"
+#include "SyncRules.h"
+
+#include "tenon/Lower/SystemParts.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -15,6 +16,12 @@ class SystemChannels {
 public:
   SystemChannels(const SystemModel &system, const Model &model);
 
+  /// Gives the parts the labels of the system's rules. They keep their own variables, and events still name values.
+  /// There is nothing after an error or at a limit. With `isOpen`, the environment calls what nobody else does.
+  std::optional<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen);
+  /// The actions that connect() has found rules for.
+  llvm::ArrayRef<LeafAction> leafActions() const { return connected; }
+
   /// A label below the name of a channel, such as `enc.3`.
   struct Suffix {
     LabelId name = 0;
@@ -23,6 +30,8 @@ public:
     std::optional<std::vector<int64_t>> values; ///< Nothing unless it names a whole message.
   };
   std::optional<Suffix> suffixOf(LabelId label) const;
+  /// The channel of which the label is a value, or else the label itself.
+  LabelId channelOf(LabelId label) const;
 
   /// False, with an error at `where`, if a process or property names a value of a channel that has too many, or a
   /// property names a part of a message.
@@ -32,18 +41,35 @@ public:
   /// the other values; otherwise these pass it by.
   void followValues(Program &program, TermContext &terms) const;
 
+  /// Spells the events that name values as the LTS of a component does, `c#1.3` for `c.3#1`, and adds them to `values`.
+  void spellValues(Program &program, llvm::DenseSet<LabelId> &values) const;
+
+private:
   /// Decides what depends on who else is there, given a program for each leaf. An operation that nobody calls does not
   /// happen, unless the system `isOpen`. A call of a provider that is not there, `p[i].f()`, goes to ERROR. A buffer is
   /// cleared by any one of those who can.
   void settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
 
-private:
   struct Users {
     const ChannelModel *channel = nullptr;
     llvm::SmallVector<size_t, 2> readers, writers; ///< Numbers of leaves.
+    bool isShared = false;                         ///< Several leaves have its rule, so the environment does not.
   };
   void settleClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
 
+  /// One value of a leaf's channel that a relabelling or hiding names, and that is therefore an action of its own.
+  struct SingleValue {
+    const ChannelModel *channel = nullptr;
+    std::vector<int64_t> values;
+  };
+  void findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role);
+  void splitEvents(uint32_t leaf, Program &program) const;
+  bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
+  void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
+
+  std::vector<LeafAction> connected;
+  std::vector<llvm::MapVector<LabelId, SingleValue>> singleValues; ///< For each leaf, by labels such as `c.3`.
+  llvm::DenseSet<std::pair<const LabelOperation *, LabelId>> namedValues;
   const SystemModel &system;
   LabelTable &labels;
   llvm::DenseMap<LabelId, Users> channels;

@@ -77,10 +77,9 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   std::string reason = "Too large to be composed by the way: " + whyNot(lowering, snapshot.options.lookSeconds) + ".";
   if (!network)
     return reason;
-  std::vector<LabelId> labels;
+  std::vector<LabelId> labels = network->alphabet().labels();
   std::string text = reason + "\n\n" + counted(network->components.size(), "component") + ":";
   for (const Component &component : network->components) {
-    append_range(labels, component.lts->alphabet().labels());
     if (text.size() < 400)
       text += " `" + component.name + "` (" + counted(component.lts->stateCount(), "state") + ")";
   }

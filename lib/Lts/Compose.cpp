@@ -92,12 +92,8 @@ Lts RowCollector::finish(LtsBuilder::Keep keep) {
   const Network &network = product.network();
   Alphabet alphabet = product.alphabet();
   bool isRenumbered = false;
-  if (network.hiding) {
-    std::vector<LabelId> kept;
-    for (Action a = 1; a <= alphabet.size(); ++a)
-      if (LabelId label = product.visible(a); label != LabelTable::Tau)
-        kept.push_back(label);
-    alphabet = Alphabet(network.table, std::move(kept));
+  if (network.hiding || !network.seenAs.empty()) {
+    alphabet = network.visibleAlphabet();
     std::vector<Action> newAction(product.alphabet().size() + size_t(1));
     for (Action a = 1; a < newAction.size(); ++a)
       newAction[a] = *alphabet.find(product.visible(a));

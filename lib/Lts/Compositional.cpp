@@ -265,8 +265,7 @@ SafetySearch::Finding findingOf(const CommonAlphabet &common, const std::vector<
       step.movers.push_back(event.component);
     } else {
       step.visibleLabel = common.label(event.action);
-      bool isHidden = network.hiding && network.hiding->hides(step.visibleLabel);
-      step.label = isHidden ? LabelTable::Tau : step.visibleLabel;
+      step.label = network.visible(step.visibleLabel);
       llvm::append_range(step.movers, common.componentsWith(event.action));
     }
     finding.trace.steps.push_back(std::move(step));
@@ -332,7 +331,7 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, const Group &root, 
     RunGoal goal{{}, RunGoal::Ending::InState, {}, run.entry.front()};
     for (const Step &step : seen)
       if (step.label != LabelTable::Tau)
-        goal.labels.push_back(*common.action(step.label));
+        goal.labels.push_back(*common.action(step.visibleLabel));
     return goal;
   };
   if (!follow(along(run.prefix.steps)))
@@ -360,10 +359,9 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
   auto common = std::make_shared<const CommonAlphabet>(network);
   ReductionGoals goals;
   goals.seen.resize(common->markCount());
-  for (LabelId label : seen)
-    if (std::optional<Action> action = common->action(label);
-        action && !(network.hiding && network.hiding->hides(label)))
-      goals.seen.set(*action);
+  llvm::DenseSet<LabelId> wanted(seen.begin(), seen.end());
+  for (Action action = 1; action < common->endMark(); ++action)
+    goals.seen[action] = wanted.contains(network.visible(common->label(action)));
   CompositionalReducer reducer(*common, goals, budget);
   reducer.stateLimit = maxStates;
   std::shared_ptr<const Group> root = reducer.run();
@@ -377,6 +375,7 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
       if (t.action != common->endMark())
         builder.add(s, t.action == common->divergenceMark() ? LabelTable::Tau : common->label(t.action), t.target);
   result.network.table = network.table;
+  result.network.seenAs = network.seenAs;
   result.network.components.push_back(
       {network.name, std::make_shared<const Lts>(builder.build(network.name, LtsBuilder::Keep::All))});
   result.lift = [common, root, &budget](const Lasso &run) { return liftLasso(*common, *root, run, budget); };
@@ -389,7 +388,7 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
                                  const Budget &budget, CompositionalStatistics *statistics) {
   SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, budget, statistics);
   // The end mark tells of one condition for a rest, so each further one takes a search of its own.
-  RestRule rule(network);
+  RestRule rule = network.restRule();
   goals.error = false;
   for (const RestRule::Cover &cover : rule.covers()) {
     if (!goals.deadlock || !rule.isPossible() || result.deadlock || result.limit != Budget::Limit::None)

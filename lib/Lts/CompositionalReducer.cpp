@@ -21,11 +21,8 @@ namespace tenon::detail {
 
 /// The labels are replaced by their numbers, so that the table of the network does not get new ones.
 CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
-    : net(source), rule(source), cover(std::move(cover)) {
-  std::vector<LabelId> labels;
-  for (const Component &c : net.components)
-    llvm::append_range(labels, c.lts->alphabet().labels());
-  names = Alphabet(net.table, std::move(labels));
+    : net(source), rule(source.restRule()), cover(std::move(cover)) {
+  names = net.rules();
   labelCount = names.size();
   auto numbers = std::make_shared<LabelTable>();
   std::vector<LabelId> all;
@@ -45,7 +42,9 @@ Lts CommonAlphabet::component(uint32_t index) const {
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s))
       transitions.push_back({global[t.action], t.target});
-    if (sharesEndMark(index) ? rule.allows(index, s) : lts.end() == s && llvm::is_contained(cover, index))
+    RestRule::Standing standing = rule.standing(index, lts, s);
+    if (sharesEndMark(index) ? (rule.allowed(index) & standing) != 0
+                             : llvm::is_contained(cover, std::pair(index, standing)))
       transitions.push_back({endMark(), s});
     rowStart.push_back(transitions.size());
   }

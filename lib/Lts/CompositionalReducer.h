@@ -10,7 +10,7 @@
 #ifndef TENON_LIB_LTS_COMPOSITIONALREDUCER_H
 #define TENON_LIB_LTS_COMPOSITIONALREDUCER_H
 
-#include "RestRule.h"
+#include "tenon/Lts/Compose.h"
 
 #include "tenon/Lts/Compositional.h"
 #include "tenon/Lts/Minimize.h"
@@ -52,8 +52,8 @@ struct Group {
 /// The labels and components of a network as the reduction sees them.
 class CommonAlphabet {
 public:
-  /// With a cover, the end mark is a loop of the END of its members that nobody shares, so that a group offers it when
-  /// one of them has ended.
+  /// With a cover, the end mark is a loop that nobody shares, so that a group offers it when one of the members stands
+  /// as the cover asks.
   explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
 
   const Network &network() const { return net; }

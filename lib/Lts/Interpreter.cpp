@@ -10,7 +10,7 @@ bool isInError(const Configuration &c) {
   return llvm::is_contained(c, ErrorState);
 }
 
-Interpreter::Interpreter(const Network &network) : network(network) {
+Interpreter::Interpreter(const Network &network) : network(network), rest(network.restRule()) {
   for (auto [i, component] : llvm::enumerate(network.components))
     for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
@@ -46,8 +46,7 @@ std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const 
     addSynchronized(c, label, result);
   applyPriority(result);
   for (Move &move : result)
-    if (move.label != LabelTable::Tau && network.hiding && network.hiding->hides(move.label))
-      move.label = LabelTable::Tau;
+    move.label = network.visible(move.label);
   return result;
 }
 
@@ -71,9 +70,7 @@ void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::ve
 void Interpreter::applyPriority(std::vector<Move> &moves) const {
   if (!network.priority)
     return;
-  auto isLow = [&](const Move &move) {
-    return network.priority->isLow(move.visibleLabel, network.table->text(move.visibleLabel));
-  };
+  auto isLow = [&](const Move &move) { return network.isLow(move.visibleLabel); };
   if (!llvm::all_of(moves, isLow))
     llvm::erase_if(moves, isLow);
 }
@@ -83,26 +80,8 @@ ReplayOutcome Interpreter::outcome(const Configuration &c) const {
     return ReplayOutcome::Error;
   if (!moves(c).empty())
     return ReplayOutcome::Running;
-  return isTermination(c) ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;
-}
-
-/// Each component is at its END, is idle, or has neither kind of state and only labels of those at their END.
-bool Interpreter::isTermination(const Configuration &c) const {
-  std::set<LabelId> terminating, others;
-  bool some = false, allIdle = !c.empty();
-  for (size_t i = 0; i < c.size(); ++i) {
-    const Lts &lts = *network.components[i].lts;
-    if (lts.isIdle(c[i]))
-      continue;
-    allIdle = false;
-    if ((lts.end() || lts.hasIdle()) && lts.end() != c[i])
-      return false;
-    bool counts = lts.end() && !(network.ltsaEndRule && *lts.end() == Lts::initial());
-    some |= counts;
-    for (LabelId label : lts.alphabet().labels())
-      (counts ? terminating : others).insert(label);
-  }
-  return (some || allIdle) && llvm::all_of(others, [&](LabelId label) { return terminating.count(label) != 0; });
+  bool rests = rest.mayRest([&](size_t i) { return rest.standing(i, *network.components[i].lts, c[i]); });
+  return rests ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;
 }
 
 } // namespace tenon

@@ -17,31 +17,39 @@ namespace {
 class Requirement {
 public:
   Requirement(const Product &product, const ProgressRequirement &source)
-      : conditional(source.conditional), every(source.every), mayStop(source.mayStop), lacksSome(false),
+      : conditional(source.conditional), every(source.every), mayStop(source.mayStop),
         condition(product.alphabet().size() + 1), wanted(product.alphabet().size() + 1) {
     llvm::DenseSet<LabelId> conditions(source.condition.begin(), source.condition.end());
     llvm::DenseSet<LabelId> labels(source.labels.begin(), source.labels.end());
+    llvm::DenseMap<LabelId, Rules> rulesWith;
     for (Action a = 1; a <= product.alphabet().size(); ++a) {
       LabelId label = product.visible(a);
       if (label == LabelTable::Tau)
         continue;
       condition[a] = conditions.contains(label);
       wanted[a] = labels.contains(label);
+      rulesWith[label].push_back(a);
     }
-    lacksSome = wanted.count() != labels.size();
+    for (LabelId label : every ? llvm::ArrayRef(source.labels) : std::nullopt)
+      if (rulesWith[label].size() != 1)
+        for (Action a : choices.emplace_back(rulesWith[label]))
+          wanted.reset(a);
   }
 
   /// Whether no further action can violate it.
   bool isSatisfiedBy(const llvm::BitVector &actions) const {
-    return every ? !lacksSome && !wanted.test(actions) : wanted.anyCommon(actions);
+    auto occurs = [&](const Rules &rules) { return llvm::any_of(rules, [&](Action a) { return actions[a]; }); };
+    return every ? !wanted.test(actions) && llvm::all_of(choices, occurs) : wanted.anyCommon(actions);
   }
   bool isViolatedBy(const llvm::BitVector &actions) const {
     return !isSatisfiedBy(actions) && !(mayStop && actions.none()) && (!conditional || condition.anyCommon(actions));
   }
 
 private:
-  bool conditional, every, mayStop, lacksSome;
+  using Rules = llvm::SmallVector<Action, 1>;
+  bool conditional, every, mayStop;
   llvm::BitVector condition, wanted;
+  std::vector<Rules> choices; ///< Where every label is wanted, these are the labels that have not exactly one rule.
 };
 
 /// Finds the terminal sets that violate a requirement; their tags are their numbers plus 1.
@@ -190,14 +198,11 @@ template <unsigned Words> bool TerminalLister<Words>::list(StateId s, size_t pos
 template <unsigned Words> Budget::Limit TerminalLister<Words>::describe(const Listed &listed, TerminalSet &set) {
   const auto &source = found.sets[listed.set];
   set.states = source.states;
-  bool isSilent = false;
-  for (unsigned action : source.actions.set_bits()) {
-    LabelId label = product.visible(action);
-    if (label != LabelTable::Tau)
-      set.actions.push_back(label);
-    isSilent |= label == LabelTable::Tau;
-  }
-  if (isSilent)
+  std::vector<LabelId> labels;
+  for (unsigned action : source.actions.set_bits())
+    labels.push_back(product.visible(action));
+  set.actions = Alphabet(product.network().table, labels).labels();
+  if (llvm::is_contained(labels, LabelTable::Tau))
     set.actions.insert(set.actions.begin(), LabelTable::Tau);
   set.run.prefix.steps = paths.pathTo(listed.position);
   set.run.entry = states.componentStates(listed.entry);

@@ -42,13 +42,7 @@ void Product::layOutFields() {
 }
 
 void Product::buildActions() {
-  std::vector<LabelId> labels;
-  for (const Component &c : net.components) {
-    assert(c.lts->alphabet().empty() || c.lts->alphabet().table() == net.table);
-    std::vector<LabelId> own = c.lts->alphabet().labels();
-    labels.insert(labels.end(), own.begin(), own.end());
-  }
-  actions = Alphabet(net.table, std::move(labels));
+  actions = net.rules();
   setWords = actions.size() / 64 + 1;
 
   participantStart.assign(actions.size() + size_t(2), 0);
@@ -202,9 +196,9 @@ void Product::buildPriority() {
     return;
   lowSet.assign(setWords, 0);
   for (Action a = 1; a <= actions.size(); ++a)
-    if (net.priority->isLow(actions.label(a), actions.text(a)))
+    if (net.isLow(actions.label(a)))
       lowSet[a / 64] |= uint64_t(1) << (a % 64);
-  tauIsLow = net.priority->isLow(LabelTable::Tau, "tau");
+  tauIsLow = net.isLow(LabelTable::Tau);
 }
 
 void Product::buildWatcher() {
@@ -226,7 +220,6 @@ void Product::buildWatcher() {
 }
 
 void Product::analyze() {
-  llvm::DenseSet<LabelId> terminating;
   for (auto [c, component] : llvm::enumerate(net.components)) {
     const Lts &lts = *component.lts;
     error |= lts.hasError();
@@ -237,42 +230,17 @@ void Product::analyze() {
       for (size_t i = 1; i < row.size(); ++i)
         deterministic &= row[i - 1].action != row[i].action;
     }
-    if (lts.end() && !(net.ltsaEndRule && lts.end() == Lts::initial())) {
-      canTerminate = true;
-      for (LabelId label : lts.alphabet().labels())
-        terminating.insert(label);
-    }
   }
   deterministic &= withTau.size() <= 1 && (!watcher || watcher->isDeterministic);
   error |= watcher && watcher->lts->hasError();
-  for (const Component &component : net.components)
-    for (LabelId label : component.lts->alphabet().labels())
-      canTerminate &= terminating.contains(label);
 }
 
 bool Product::isEnd(const uint64_t *vector) const {
-  if (!canTerminate)
-    return false;
-  for (auto [c, component] : llvm::enumerate(net.components))
-    if (component.lts->end() && component.lts->end() != componentState(vector, c))
-      return false;
-  return !restRule.hasIdle() || mayRest(vector);
+  return restRule.isEnd([&](size_t c) { return standing(c, componentState(vector, c)); });
 }
 
 bool Product::mayRest(const uint64_t *vector) const {
-  if (!restRule.isPossible())
-    return false;
-  for (size_t c = 0; c < net.components.size(); ++c)
-    if (!restRule.allows(c, componentState(vector, c)))
-      return false;
-  return llvm::all_of(restRule.covers(), [&](const RestRule::Cover &cover) {
-    return llvm::any_of(cover, [&](uint32_t c) { return net.components[c].lts->end() == componentState(vector, c); });
-  });
-}
-
-LabelId Product::visible(Action action) const {
-  LabelId label = actions.label(action);
-  return action != TauAction && net.hiding && net.hiding->hides(label) ? LabelTable::Tau : label;
+  return restRule.mayRest([&](size_t c) { return standing(c, componentState(vector, c)); });
 }
 
 llvm::SmallVector<uint32_t, 2> Product::movers(const uint64_t *from, Action action, const uint64_t *to) const {

@@ -13,8 +13,6 @@
 #ifndef TENON_LIB_LTS_PRODUCT_H
 #define TENON_LIB_LTS_PRODUCT_H
 
-#include "RestRule.h"
-
 #include "tenon/Lts/Compose.h"
 
 #include "llvm/ADT/bit.h"
@@ -95,12 +93,16 @@ public:
   bool isIdle(const uint64_t *vector) const { return restRule.hasIdle() && mayRest(vector); }
   /// Whether a state without successors is no deadlock.
   bool mayRest(const uint64_t *vector) const;
+  const RestRule &rest() const { return restRule; }
+  RestRule::Standing standing(size_t component, StateId s) const {
+    return restRule.standing(component, *net.components[component].lts, s);
+  }
   /// Whether a trace (tau counted as a label) leads to at most one state.
   bool isDeterministic() const { return deterministic; }
   /// Whether some component or the observer has a transition to ERROR.
   bool hasError() const { return error; }
   /// The label of an action after hiding.
-  LabelId visible(Action action) const;
+  LabelId visible(Action action) const { return net.visible(actions.label(action)); }
 
   /// The components that move when `action` leads from one state to another (`to` null: to ERROR).
   llvm::SmallVector<uint32_t, 2> movers(const uint64_t *from, Action action, const uint64_t *to) const;
@@ -181,8 +183,7 @@ private:
   std::optional<Watcher> watcher;
   bool deterministic = true;
   bool error = false;
-  bool canTerminate = false;
-  RestRule restRule{net};
+  RestRule restRule = net.restRule();
   bool gathers = false; ///< Enabled actions are gathered from rows; there are no bit sets but lowSet.
 };
 
@@ -326,7 +327,7 @@ void Expander<Words>::emitChoices(const uint64_t *state, Action action, Successo
 /// An action is enabled if every component that takes part offers it.
 template <unsigned Words> void Expander<Words>::gatherEnabled(const uint64_t *state) {
   gathered.clear();
-  for (uint32_t c = 0; c < product.fields.size(); ++c) {
+  for (uint32_t c = 0; c < product.globalAction.size(); ++c) {
     const std::vector<Action> &global = product.globalAction[c];
     Action last = TauAction; // Silent steps come first in a row and are not gathered.
     for (const Transition &t : product.net.components[c].lts->successors(read(state, product.fields[c]))) {

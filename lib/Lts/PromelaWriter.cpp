@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "RestRule.h"
+#include "tenon/Lts/Compose.h"
 
 #include "tenon/Lts/Formats.h"
 
@@ -211,23 +211,30 @@ void PromelaWriter::addTau() {
 
 /// The states without steps that are no deadlock.
 std::optional<std::string> PromelaWriter::terminationGuard() const {
-  detail::RestRule rule(net);
+  RestRule rule = net.restRule();
   if (!rule.isPossible())
     return std::nullopt;
   std::vector<std::string> guard;
-  if (rule.hasIdle()) // Idle components go on as long as they can.
+  // Idle components and servers go on as long as they can.
+  if (rule.hasIdle() || any_of(net.components, [](const Component &c) { return c.rest != nullptr; }))
     guard.emplace_back("timeout");
-  for (const detail::RestRule::Cover &cover : rule.covers()) {
-    std::vector<std::string> ended;
-    for (uint32_t c : cover)
-      ended.push_back(isIn(c, *net.components[c].lts->end()));
-    guard.push_back("(" + join(ended, " || ") + ")");
+  for (const RestRule::Cover &cover : rule.covers()) {
+    std::vector<std::string> members;
+    for (auto [c, standing] : cover) {
+      std::vector<StateId> states;
+      for (StateId s = 0; s < net.components[c].lts->stateCount(); ++s)
+        if (rule.standing(c, *net.components[c].lts, s) == standing)
+          states.push_back(s);
+      members.push_back(isIn(c, states));
+    }
+    if (!is_contained(members, ""))
+      guard.push_back("(" + join(members, " || ") + ")");
   }
   for (auto [c, component] : enumerate(net.components)) {
     const Lts &lts = *component.lts;
     std::vector<StateId> quiet;
     for (StateId s = 0; s < lts.stateCount(); ++s)
-      if (rule.constrains(c) ? rule.allows(c, s) : lts.successors(s, TauAction).empty())
+      if (rule.constrains(c) ? (rule.allowed(c) & rule.standing(c, lts, s)) != 0 : lts.successors(s, TauAction).empty())
         quiet.push_back(s);
     std::string condition = isIn(c, quiet);
     if (!condition.empty())
@@ -254,10 +261,7 @@ Error PromelaWriter::write() {
   if (net.priority)
     return createStringError(std::errc::not_supported, "'%s' has priority, which the Promela output does not express",
                              net.name.c_str());
-  std::vector<LabelId> labels;
-  for (const Component &component : net.components)
-    append_range(labels, component.lts->alphabet().labels());
-  for (LabelId label : Alphabet(net.table, labels).labels())
+  for (LabelId label : net.rules().labels())
     if (Error error = addAction(label))
       return error;
   addTau();

@@ -30,8 +30,9 @@ public:
 private:
   static constexpr size_t MaxWork = size_t(1) << 25;
   std::optional<ComponentMove> isomorphism(uint32_t from, uint32_t to, const ActionMap &images);
-  bool matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map);
+  bool matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map);
   bool keepsPriority(const ActionMap &images) const;
+  bool keepsRest(const Automorphism &moves);
 
   const Product &product;
   const Network &network;
@@ -56,14 +57,34 @@ Verifier::Verifier(const Product &source, bool looksAtShared)
 
 bool Verifier::keepsPriority(const ActionMap &images) const {
   const Alphabet &actions = product.alphabet();
-  auto isLow = [&](Action a) { return network.priority->isLow(actions.label(a), actions.text(a)); };
+  auto isLow = [&](Action a) { return network.isLow(actions.label(a)); };
   return !network.priority ||
          llvm::all_of(images, [&](const auto &entry) { return isLow(entry.first) == isLow(entry.second); });
 }
 
+bool Verifier::keepsRest(const Automorphism &moves) {
+  const RestRule &rule = product.rest();
+  if (!rule.isPossible())
+    return true;
+  llvm::DenseMap<uint32_t, uint32_t> images;
+  for (const ComponentMove &move : moves) {
+    if (rule.allowed(move.from) != rule.allowed(move.to))
+      return false;
+    images[move.from] = move.to;
+  }
+  return llvm::all_of(rule.covers(), [&](RestRule::Cover cover) {
+    work += cover.size();
+    for (uint32_t &member : llvm::make_first_range(cover))
+      member = images.try_emplace(member, member).first->second;
+    llvm::sort(cover);
+    return rule.covers().contains(cover);
+  });
+}
+
 /// Walks both from their initial states. Where there are several transitions with one action, they are matched in
 /// order: another matching might do, but whatever is found is checked.
-bool Verifier::matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map) {
+bool Verifier::matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map) {
+  const Lts &a = *network.components[from].lts, &b = *network.components[to].lts;
   map.assign(a.stateCount(), ErrorState);
   std::vector<bool> isTaken(b.stateCount());
   std::vector<StateId> queue{Lts::initial()};
@@ -72,7 +93,7 @@ bool Verifier::matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> lo
   std::vector<Transition> row;
   for (size_t i = 0; i < queue.size(); ++i) {
     StateId s = queue[i];
-    if ((a.end() == s) != (b.end() == map[s]) || a.isIdle(s) != b.isIdle(map[s]))
+    if (product.standing(from, s) != product.standing(to, map[s]))
       return false;
     row.assign(a.successors(s).begin(), a.successors(s).end());
     llvm::ArrayRef<Transition> other = b.successors(map[s]);
@@ -103,8 +124,7 @@ bool Verifier::matchStates(const Lts &a, const Lts &b, llvm::ArrayRef<Action> lo
 std::optional<ComponentMove> Verifier::isomorphism(uint32_t from, uint32_t to, const ActionMap &images) {
   const Lts &a = *network.components[from].lts, &b = *network.components[to].lts;
   if (a.stateCount() != b.stateCount() || a.transitionCount() != b.transitionCount() ||
-      a.alphabet().size() != b.alphabet().size() || a.end().has_value() != b.end().has_value() ||
-      a.hasIdle() != b.hasIdle())
+      a.alphabet().size() != b.alphabet().size())
     return std::nullopt;
   std::vector<Action> localImage(a.alphabet().size() + size_t(1), TauAction);
   work += localImage.size();
@@ -119,7 +139,7 @@ std::optional<ComponentMove> Verifier::isomorphism(uint32_t from, uint32_t to, c
   ComponentMove move{from, to, {}};
   if (from == to && !verifyShared)
     return move;
-  if (!matchStates(a, b, localImage, move.map))
+  if (!matchStates(from, to, localImage, move.map))
     return std::nullopt;
   bool isIdentity = true;
   for (StateId s = 0; s < move.map.size(); ++s)
@@ -176,7 +196,7 @@ std::optional<Automorphism> Verifier::verify(const ActionMap &images, bool isInv
     }
     assign(std::move(*move));
   }
-  if (result.empty())
+  if (result.empty() || !keepsRest(result))
     return std::nullopt;
   llvm::sort(result, [](const ComponentMove &a, const ComponentMove &b) { return a.from < b.from; });
   return result;

@@ -11,74 +11,6 @@
 
 namespace tenon {
 
-//===----------------------------------------------------------------------===//
-// Matching by dot-prefix
-//===----------------------------------------------------------------------===//
-
-/// Calls `visit` with each proper dot-prefix of `text` that `table` knows, the longest first, until it answers true.
-template <typename Visitor> static bool anyKnownPrefix(const LabelTable &table, llvm::StringRef text, Visitor visit) {
-  for (size_t dot = text.rfind('.'); dot != llvm::StringRef::npos; dot = text.substr(0, dot).rfind('.')) {
-    LabelId prefix;
-    if (table.lookup(text.substr(0, dot), prefix) && visit(prefix, text.substr(dot)))
-      return true;
-  }
-  return false;
-}
-
-Relabelling::Relabelling(std::shared_ptr<LabelTable> labels, const std::vector<std::pair<LabelId, LabelId>> &oldToNew)
-    : table(std::move(labels)) {
-  for (auto [oldLabel, newLabel] : oldToNew) {
-    auto &images = map[oldLabel];
-    if (!llvm::is_contained(images, newLabel))
-      images.push_back(newLabel);
-  }
-}
-
-void Relabelling::apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) const {
-  images.clear();
-  auto exact = map.find(label);
-  if (label != LabelTable::Tau && exact != map.end()) {
-    images.append(exact->second.begin(), exact->second.end());
-    return;
-  }
-  if (label != LabelTable::Tau && !map.empty()) {
-    bool found = anyKnownPrefix(*table, table->text(label), [&](LabelId prefix, llvm::StringRef rest) {
-      auto entry = map.find(prefix);
-      if (entry == map.end())
-        return false;
-      for (LabelId image : entry->second)
-        images.push_back(table->intern((table->text(image) + rest).str()));
-      return true;
-    });
-    if (found)
-      return;
-  }
-  images.push_back(label);
-}
-
-bool Relabelling::mergesLabels(const Alphabet &alphabet) const {
-  llvm::DenseSet<LabelId> seen;
-  llvm::SmallVector<LabelId, 2> images;
-  for (LabelId label : alphabet.labels()) {
-    apply(label, images);
-    for (LabelId image : images)
-      if (!seen.insert(image).second)
-        return true;
-  }
-  return false;
-}
-
-LabelMatcher::LabelMatcher(std::shared_ptr<LabelTable> labels, const std::vector<LabelId> &memberLabels)
-    : table(std::move(labels)), members(memberLabels.begin(), memberLabels.end()) {}
-
-bool LabelMatcher::matches(LabelId label) const {
-  if (members.empty() || label == LabelTable::Tau)
-    return false;
-  return members.contains(label) || anyKnownPrefix(*table, table->text(label), [&](LabelId prefix, llvm::StringRef) {
-           return members.contains(prefix);
-         });
-}
-
 bool Priority::isLow(LabelId label, llvm::StringRef text) const {
   if (label != LabelTable::Tau && text.starts_with("@"))
     return true;
@@ -89,17 +21,16 @@ bool Priority::isLow(LabelId label, llvm::StringRef text) const {
 // Renaming
 //===----------------------------------------------------------------------===//
 
-/// The LTS with every action replaced by its images (labels; tau stays), the states unchanged.
-template <typename Images>
-static Lts mapActions(const Lts &lts, const std::shared_ptr<LabelTable> &table, Images images) {
+Lts mapLabels(const Lts &lts, llvm::function_ref<void(LabelId, llvm::SmallVectorImpl<LabelId> &)> images,
+              llvm::ArrayRef<LabelId> blocked) {
   std::vector<llvm::SmallVector<LabelId, 1>> imagesOf(lts.alphabet().size() + size_t(1));
   imagesOf[TauAction].push_back(LabelTable::Tau);
-  std::vector<LabelId> newLabels;
+  std::vector<LabelId> newLabels = blocked;
   for (Action a = 1; a <= lts.alphabet().size(); ++a) {
-    images(a, imagesOf[a]);
+    images(lts.alphabet().label(a), imagesOf[a]);
     newLabels.insert(newLabels.end(), imagesOf[a].begin(), imagesOf[a].end());
   }
-  Alphabet alphabet(table, newLabels);
+  Alphabet alphabet(lts.alphabet().table(), newLabels);
   std::vector<llvm::SmallVector<Action, 1>> actionsOf(imagesOf.size());
   for (size_t a = 0; a < imagesOf.size(); ++a)
     for (LabelId label : imagesOf[a])
@@ -117,30 +48,28 @@ static Lts mapActions(const Lts &lts, const std::shared_ptr<LabelTable> &table, 
 
 Lts prefixed(const Lts &lts, llvm::StringRef prefix) {
   const std::shared_ptr<LabelTable> &table = lts.alphabet().table();
-  return mapActions(lts, table, [&](Action a, llvm::SmallVectorImpl<LabelId> &images) {
-    images.push_back(table->intern((prefix + "." + lts.alphabet().text(a)).str()));
+  return mapLabels(lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
+    images.push_back(table->intern((prefix + "." + table->text(label)).str()));
   });
 }
 
 Lts shared(const Lts &lts, llvm::ArrayRef<std::string> prefixes) {
   const std::shared_ptr<LabelTable> &table = lts.alphabet().table();
-  return mapActions(lts, table, [&](Action a, llvm::SmallVectorImpl<LabelId> &images) {
+  return mapLabels(lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
     for (const std::string &prefix : prefixes)
-      images.push_back(table->intern((llvm::Twine(prefix) + "." + lts.alphabet().text(a)).str()));
+      images.push_back(table->intern((llvm::Twine(prefix) + "." + table->text(label)).str()));
   });
 }
 
 Lts relabelled(const Lts &lts, const Relabelling &relabelling) {
   if (relabelling.empty())
     return lts;
-  return mapActions(lts, lts.alphabet().table(), [&](Action a, llvm::SmallVectorImpl<LabelId> &images) {
-    relabelling.apply(lts.alphabet().label(a), images);
-  });
+  return mapLabels(lts,
+                   [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) { relabelling.apply(label, images); });
 }
 
 Lts hidden(const Lts &lts, const Hiding &hiding) {
-  return mapActions(lts, lts.alphabet().table(), [&](Action a, llvm::SmallVectorImpl<LabelId> &images) {
-    LabelId label = lts.alphabet().label(a);
+  return mapLabels(lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
     images.push_back(hiding.hides(label) ? LabelTable::Tau : label);
   });
 }

@@ -219,14 +219,18 @@ void FiniteStates::findLeaders() {
         ofLabel.push_back({component, BitVector(static_cast<unsigned>(program(component).locations.size()))});
       ofLabel.back().isReady.set(transition.from);
     }
+  bool isEverUrgent = false;
+  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
+    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
   for (uint32_t component = 0; component < locations.size(); ++component) {
     leaders.emplace_back(program(component).locations.size());
     for (const ProgramTransition &transition : program(component).transitions) {
       if (!leadsSteps(system, component, transition.action))
         continue;
       LabelId label = transition.action.label;
-      bool isWatched = system.monitor && (binary_search(system.monitor->program.events, label) ||
-                                          binary_search(system.monitor->program.channels, label));
+      bool isWatched =
+          system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, system.visible(label)) ||
+                             binary_search(system.monitor->program.channels, system.visible(label)));
       leaders.back()[transition.from].push_back(
           {&transition, partners[label], isWatched, static_cast<uint32_t>(moves.size())});
       moves.emplace_back();
@@ -327,8 +331,8 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, Visitor visit)
   auto count = static_cast<uint32_t>(system.components.size());
   if (is_contained(ArrayRef<Location>(from).take_front(count), ErrorLocation))
     return true;
-  uint32_t position = 0, component = system.monitor && isMonitorUrgent(system, from.back()) ? count : 0;
-  for (; component < from.size() && from[component] != ErrorLocation; ++component)
+  uint32_t position = 0;
+  for (uint32_t component = 0; component < from.size() && from[component] != ErrorLocation; ++component)
     for (const Leader &leader : leaders[component][from[component]])
       for (const Move &move : movesOf(component, leader)) {
         if (terms.holds(move.guard, before) &&

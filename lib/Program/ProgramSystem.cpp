@@ -5,9 +5,11 @@
 #include "StepParts.h"
 
 #include "tenon/Program/Clean.h"
+#include "tenon/Support/LabelMaps.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include <map>
 
 using namespace tenon;
 
@@ -37,33 +39,58 @@ Place tenon::initialPlace(const ProgramSystem &system) {
   return place;
 }
 
-bool tenon::hasEnded(const ProgramSystem &system, const Place &place) {
-  llvm::DenseSet<LabelId> ofEnding;
-  std::vector<const Program *> others;
-  bool isAnyAtEnd = false;
-  for (auto [component, location] : llvm::zip(system.components, place)) {
-    if (llvm::none_of(component.locations, [](const ProgramLocation &l) { return l.end || l.idle; })) {
-      others.push_back(&component);
-      continue;
-    }
-    if (location == ErrorLocation)
-      return false;
-    if (!component.locations[location].end) {
-      if (!component.locations[location].idle)
-        return false;
-      continue;
-    }
-    isAnyAtEnd = true;
-    ofEnding.insert(component.channels.begin(), component.channels.end());
-    ofEnding.insert(component.events.begin(), component.events.end());
+LabelId ProgramSystem::visible(LabelId rule) const {
+  auto other = seenAs.find(rule);
+  return other != seenAs.end() ? other->second : has(hidden, rule) ? LabelTable::Tau : rule;
+}
+
+void ProgramSystem::addOutsider(Program program) {
+  std::map<LabelId, std::set<LabelId>> rulesWith;
+  for (auto [rule, label] : seenAs)
+    rulesWith[label].insert(rule);
+  auto rulesOf = [&](LabelId label) { return rulesWith.try_emplace(label, std::set{label}).first->second; };
+  for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
+    for (LabelId label : std::exchange(*alphabet, {}))
+      llvm::append_range(*alphabet, rulesOf(label));
+    llvm::sort(*alphabet);
   }
-  auto isShared = [&](LabelId label) { return ofEnding.contains(label); };
-  return (others.empty() || isAnyAtEnd) && llvm::all_of(others, [&](const Program *component) {
-           return llvm::all_of(component->events, isShared) &&
-                  llvm::all_of(component->transitions, [&](const ProgramTransition &t) {
-                    return !t.action.communicates() || (!t.action.isOperation() && isShared(t.action.label));
-                  });
-         });
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {}))
+    for (LabelId rule : rulesOf(transition.action.label))
+      program.transitions.emplace_back(transition).action.label = rule;
+  components.push_back(std::move(program));
+}
+
+RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component) {
+  const Program &program = system.components[component];
+  RestProfile profile = system.servers.lookup(component);
+  profile.hasEnd = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.end; });
+  profile.hasIdle = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.idle; });
+  profile.labels = profile.awaited = program.events;
+  llvm::append_range(profile.labels, program.channels);
+  for (const ProgramTransition &transition : program.transitions)
+    if (const ProgramAction &action = transition.action; action.communicates()) {
+      profile.awaited.push_back(action.label);
+      profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
+    }
+  return profile;
+}
+
+static std::vector<RestProfile> restProfilesOf(const ProgramSystem &system) {
+  std::vector<RestProfile> profiles;
+  for (uint32_t i = 0; i < system.components.size(); ++i)
+    profiles.push_back(restProfileOf(system, i));
+  return profiles;
+}
+
+PlacesOfRest::PlacesOfRest(const ProgramSystem &system) : system(system), rule(restProfilesOf(system)) {}
+
+bool PlacesOfRest::contains(const Place &place) const {
+  return rule.mayRest([&](size_t i) {
+    if (place[i] == ErrorLocation)
+      return RestRule::Busy;
+    const ProgramLocation &location = system.components[i].locations[place[i]];
+    return rule.standing(i, place[i], location.end, location.idle);
+  });
 }
 
 //===----------------------------------------------------------------------===//
@@ -74,11 +101,21 @@ static bool isSharedChannel(const ProgramSystem &system, LabelId channel) {
   return llvm::count_if(system.components, [&](const Program &p) { return has(p.channels, channel); }) > 1;
 }
 
-bool tenon::isMonitorUrgent(const ProgramSystem &system, Location location) {
+Term tenon::monitorWaits(const ProgramSystem &system, Location location) {
+  TermContext &terms = *system.terms;
   const Program &monitor = system.monitor->program;
-  return system.reading == ConstraintReading::Urgent && location != ErrorLocation && location != monitor.initial &&
-         llvm::any_of(monitor.from(location),
-                      [](const ProgramTransition &t) { return t.action.kind == ActionKind::Constraint; });
+  if (system.reading != ConstraintReading::Urgent || location == ErrorLocation || location == monitor.initial)
+    return terms.boolean(true);
+  std::vector<Term> fails;
+  for (const ProgramTransition &transition : monitor.from(location))
+    if (const ProgramAction &action = transition.action; action.kind == ActionKind::Constraint) {
+      if (!system.monitor->partial) // The constraints of a property cover all values.
+        return terms.boolean(false);
+      fails.push_back(terms.notOf(action.guard));
+      if (action.defined)
+        fails.push_back(action.defined);
+    }
+  return terms.andOf(fails);
 }
 
 bool tenon::leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAction &action) {
@@ -106,13 +143,13 @@ struct Part {
 class StepCollector {
 public:
   StepCollector(const ProgramSystem &system, const Place &place)
-      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)) {}
+      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)),
+        mayMove(system.monitor ? monitorWaits(system, place.back()) : truth) {}
 
   std::vector<SystemStep> run() {
-    if (!system.monitor || !isMonitorUrgent(system, monitorLocation()))
-      for (uint32_t i = 0; i < system.components.size(); ++i)
-        for (const ProgramTransition &transition : system.components[i].from(place[i]))
-          addSteps({i, &transition});
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+        addSteps({i, &transition});
     for (const ProgramTransition &transition : monitorTransitions())
       addSteps({monitorPosition(), &transition});
     return std::move(steps);
@@ -138,7 +175,7 @@ private:
   }
 
   bool isWatched(LabelId label) const {
-    return system.monitor && !has(system.hidden, label) &&
+    return system.monitor &&
            (has(system.monitor->program.events, label) || has(system.monitor->program.channels, label));
   }
 
@@ -225,6 +262,8 @@ private:
   }
 
   void add(SystemStep step) {
+    if (step.movers.front().first != monitorPosition())
+      step.guard = both(mayMove, step.guard);
     if (step.guard != never)
       steps.push_back(std::move(step));
   }
@@ -268,7 +307,7 @@ private:
 
   void addSteps(const Part &part) {
     const ProgramAction &action = part.transition->action;
-    if (!leadsSteps(system, part.component, action))
+    if ((mayMove == never && part.component != monitorPosition()) || !leadsSteps(system, part.component, action))
       return;
     if (action.kind == ActionKind::Read)
       return communicate(nullptr, &part);
@@ -365,14 +404,15 @@ private:
         }
       joint = std::move(next);
     }
+    LabelId seen = system.visible(label);
     for (SystemStep &complete : joint)
-      addWatched(label, std::move(complete));
+      addWatched(seen, std::move(complete));
     for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
       for (uint32_t i = 0; i < system.components.size(); ++i)
         if (follows(i, label, failure))
           failure.guard = both(failure.guard, anyJoins(system.components[i].from(place[i]), label, failure));
-      if (isWatched(label) && system.monitor->partial)
-        failure.guard = both(failure.guard, anyJoins(monitorTransitions(), label, failure));
+      if (isWatched(seen) && system.monitor->partial)
+        failure.guard = both(failure.guard, anyJoins(monitorTransitions(), seen, failure));
       add(std::move(failure));
     }
   }
@@ -390,6 +430,7 @@ private:
   const Place &place;
   TermContext &terms;
   Term truth, never;
+  Term mayMove; ///< Where the monitor lets the components move.
   std::vector<SystemStep> steps;
   std::vector<SystemStep> failures; ///< Of the step that is being made.
 };
@@ -414,9 +455,10 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
   bool isMonitor = component == system.components.size();
   const Program &program = isMonitor ? system.monitor->program : system.components[component];
   const ProgramTransition &transition = program.transitions[position];
-  const ProgramAction &action = transition.action;
-  if (action.label != LabelTable::Tau && has(system.hidden, action.label))
+  ProgramAction action = transition.action;
+  if (has(system.hidden, action.label))
     return "tau";
+  action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
   return describeAction(action, transition.text, *system.labels, [&](VariableId id) {
     llvm::StringRef name = system.variables[id].name;
@@ -455,7 +497,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
       values.push_back(takeValue(type, message));
   else if (!message.empty())
     values.push_back(printValue(message.front()));
-  std::string text = system.labels->text(action.label).split('#').first.str();
+  std::string text = nameOfRule(system.labels->text(action.label));
   if (action.isOperation())
     text += "(" + llvm::join(values, ", ") + ")" +
             (message.empty() ? "" : " = " + takeValue(*action.message->result, message));

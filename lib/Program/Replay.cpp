@@ -94,21 +94,25 @@ private:
 
   bool isReady(const ProgramAction &action) const { return !holds(action.defined) || holds(action.guard); }
 
+  LabelId labelFor(uint32_t number) const { return number == monitorNumber() ? system.visible(label) : label; }
+
   /// Whether this is an event that goes with the label and the message of the move.
-  bool joins(const ProgramAction &action) const {
-    return action.kind == ActionKind::Event && action.label == label && isReady(action) &&
+  bool joins(uint32_t number, const ProgramAction &action) const {
+    return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
            (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
   }
   bool canJoin(uint32_t number) const {
-    return llvm::any_of(programOf(number).transitions,
-                        [&](const ProgramTransition &t) { return t.from == state.place[number] && joins(t.action); });
+    return llvm::any_of(programOf(number).transitions, [&](const ProgramTransition &t) {
+      return t.from == state.place[number] && joins(number, t.action);
+    });
   }
 
   bool isMonitorFirst() const {
     return system.monitor && system.reading == ConstraintReading::Urgent &&
            state.place.back() != system.monitor->program.initial &&
            llvm::any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
-             return t.from == state.place.back() && t.action.kind == ActionKind::Constraint;
+             return t.from == state.place.back() && t.action.kind == ActionKind::Constraint &&
+                    (!system.monitor->partial || isReady(t.action));
            });
   }
 
@@ -224,7 +228,7 @@ private:
     for (const Mover &mover : parts.drop_front(count)) {
       if (!hasEvent(mover.first))
         return programOf(mover.first).name + " does not know this label";
-      if (!joins(actionOf(mover)))
+      if (!joins(mover.first, actionOf(mover)))
         return programOf(mover.first).name + " waits for something else";
       bool hadFailed = failed;
       if (!hadFailed)
@@ -249,10 +253,8 @@ private:
 
   bool hasEvent(uint32_t number) const {
     const Program &program = programOf(number);
-    if (number != monitorNumber())
-      return llvm::is_contained(program.events, label);
-    return !llvm::is_contained(system.hidden, label) &&
-           (llvm::is_contained(program.events, label) || llvm::is_contained(program.channels, label));
+    return llvm::is_contained(program.events, labelFor(number)) ||
+           (number == monitorNumber() && llvm::is_contained(program.channels, labelFor(number)));
   }
 
   const ProgramSystem &system;

@@ -11,14 +11,14 @@
 
 namespace tenon {
 
-/// Whether the components wait while the monitor is at this location.
-bool isMonitorUrgent(const ProgramSystem &system, Location location);
+/// The condition under which the monitor has no urgent constraint to take at this location, so that components move.
+Term monitorWaits(const ProgramSystem &system, Location location);
 
 /// Whether steps count as those of this action. If not, it only takes part in the steps of others.
 bool leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAction &action);
 
 /// The steps of stepsFrom() that count as those of this transition. Of the other components, only those matter whose
-/// location has a read or an event with its label, and the monitor if the label is in its alphabet.
+/// location has a read or an event with its label, and the monitor if it has constraints or the label.
 std::vector<SystemStep> stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
                                    const ProgramTransition &transition);
 

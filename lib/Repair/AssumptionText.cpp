@@ -48,8 +48,7 @@ static std::string propertyText(Program program, const std::shared_ptr<LabelTabl
 /// those between the two sides.
 static void dropPrivateActions(Program &program, const ProgramSystem &system, uint32_t position) {
   auto isShared = [&](LabelId label) {
-    bool isWatched =
-        system.monitor && binary_search(system.monitor->program.events, label) && !binary_search(system.hidden, label);
+    bool isWatched = system.monitor && binary_search(system.monitor->program.events, system.visible(label));
     return isWatched || any_of(enumerate(system.components), [&](const auto &other) {
              return other.index() != position && binary_search(other.value().events, label);
            });

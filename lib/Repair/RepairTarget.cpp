@@ -178,8 +178,10 @@ Error TargetFinder::addNetwork() {
   for (auto [position, component] : enumerate(network->components)) {
     system.components.push_back(programOf(*component.lts, component.name));
     for (LabelId label : component.lts->alphabet().labels())
-      if (network->hiding && network->hiding->hides(label))
+      if (LabelId seen = network->visible(label); seen == LabelTable::Tau)
         hidden.insert(label);
+      else if (seen != label)
+        system.seenAs[label] = seen;
     StringRef name = definitionName(component.name);
     LtsRef own;
     if (const ProcessModel *process = model.findProcess(name))

@@ -31,6 +31,7 @@ bool isTrivial(const ProgramSystem &system, const Program &component, const Prog
   for (ProgramVariable &variable : alone.variables)
     variable.component = 0;
   alone.hidden.clear();
+  alone.seenAs.clear();
   Monitor monitor;
   monitor.partial = true;
   monitor.program.locations.emplace_back().accepting = false;

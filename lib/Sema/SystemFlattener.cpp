@@ -1,9 +1,10 @@
-//===- SystemFlattener.cpp - Composites with components to lists of leaves ===//
+//===- SystemFlattener.cpp - Compositions to lists of leaves --------------===//
 
 #include "SystemFlattener.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 #include <map>
 #include <set>
@@ -12,8 +13,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A system may have this many components and processes, and composites may contain each other this deep.
-static constexpr size_t MaxLeaves = 10000, MaxDepth = 1000;
+/// A system with data may have this many components and processes.
+static constexpr size_t MaxLeaves = 10000;
 
 std::string sourceName(StringRef label) {
   std::string text;
@@ -29,11 +30,12 @@ std::string sourceName(StringRef label) {
   return text;
 }
 
-bool SystemFlattener::run(const CompositeModel &definition) {
-  system.name = definition.name.text.str();
+bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> arguments) {
+  system.name = instanceName(definition.name.text, arguments, *model.labels);
   system.range = definition.name.range;
-  if (!composite(definition, {}))
+  if (!composite(definition, arguments))
     return false;
+  system.ownScope = definition.hiding ? system.scopes : 0;
   nameLeaves();
   return true;
 }
@@ -76,13 +78,31 @@ void SystemFlattener::runDefault(StringRef only) {
   nameLeaves();
 }
 
-std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model, Evaluator &evaluator) {
+std::optional<SystemModel> flatten(const CompositeModel *composite, ArrayRef<Value> arguments, const Model &model,
+                                   Evaluator &evaluator, const FlatteningOptions &options) {
   SystemModel system;
-  SystemFlattener flattener(model, evaluator, system);
+  SystemFlattener flattener(model, evaluator, system, options);
+  if (!composite)
+    flattener.runDefault();
+  else if (!flattener.run(*composite, arguments))
+    return std::nullopt;
+  return system;
+}
+
+std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model, Evaluator &evaluator) {
+  bool isOpaque = false;
+  auto cannotOpen = [&](const CompositeModel &composite) {
+    return isOpaque |= composite.control != ControlKind::None || !composite.deferredErrors.empty();
+  };
+  SystemModel system;
+  SystemFlattener flattener(model, evaluator, system, {[&](const CompositeModel &composite) {
+                              return composite.modifiers.property || cannotOpen(composite);
+                            }});
   std::optional<DefinitionRef> definition = model.findDefinition(name);
   if (!definition || definition->kind != DefinitionKind::Composite)
     flattener.runDefault(definition ? name : "");
-  else if (!flattener.run(model.composites[definition->index]))
+  else if (const CompositeModel &composite = model.composites[definition->index];
+           cannotOpen(composite) || !flattener.run(composite) || isOpaque)
     return std::nullopt;
   system.name = name.str();
   return system;
@@ -160,8 +180,11 @@ void SystemFlattener::addBuffers() {
           if (all_of(names, [&](LabelId name) { return known.contains(name); }))
             continue;
           known.insert(names.begin(), names.end());
-          StringRef name = model.labels->text(names.front());
-          leaf.prefix = name.split('#').first;
+          leaf.prefix.clear();
+          followLabel(input, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+            if (leaf.prefix.empty())
+              leaf.prefix = model.labels->text(way[hiddenAt]);
+          });
           leaf.name = sourceName(leaf.prefix);
           if (any_of(concat<SystemLeaf>(system.leaves, buffers),
                      [&](const SystemLeaf &other) { return other.name == leaf.name; }))
@@ -175,44 +198,62 @@ void SystemFlattener::addBuffers() {
   append_range(system.leaves, buffers);
 }
 
-std::string SystemModel::variableName(const VariableRef &variable) const {
-  const SystemLeaf &leaf = leaves[variable.component];
-  return leaf.name + "." + leaf.component->variables[variable.variable].name;
-}
-
 //===----------------------------------------------------------------------===//
 // Composites
 //===----------------------------------------------------------------------===//
 
-bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value> arguments) {
-  if (depth > MaxDepth) {
-    diagnostics.error(definition.name.range, "'" + definition.name.text + "' contains itself without end")
-        .note("a recursive composite must end through an 'if' on a parameter");
-    return false;
-  }
+bool isComposedFirst(const CompositeModel &composite) {
+  const ModifierSet &m = composite.modifiers;
+  return composite.prioritySet || m.minimal || m.deterministic || m.property || m.compose ||
+         composite.control != ControlKind::None || !composite.deferredErrors.empty();
+}
+
+void reportEndless(const CompositeModel &composite, StringRef instance, const StringSet<> &around,
+                   DiagnosticEngine &diagnostics) {
+  bool inItself = any_of(around.keys(), [&](StringRef outer) { return outer.split('(').first == composite.name.text; });
+  diagnostics
+      .error(composite.name.range, "'" + composite.name.text + "' " +
+                                       (inItself ? Twine("contains itself without end")
+                                                 : "is nested in " + Twine(MaxInstanceDepth) + " other composites"))
+      .note("a recursive composite must end through an 'if' on a parameter; the instance at fault is " + instance);
+}
+
+bool SystemFlattener::admitsComponents(const CompositeModel &definition) {
   const ModifierSet &m = definition.modifiers;
   StringRef modifier = m.minimal         ? "minimal"
                        : m.deterministic ? "deterministic"
                        : m.compose       ? "compose"
                        : m.property      ? "property"
                                          : "";
-  if (analyzer && (!modifier.empty() || definition.prioritySet)) {
+  if (!modifier.empty() || definition.prioritySet) {
     diagnostics.error(definition.name.range,
                       definition.prioritySet ? Twine("a composition of components with data cannot give priorities")
                                              : "a composition of components with data cannot be '" + modifier + "'");
     return false;
   }
-  if (analyzer && definition.control != ControlKind::None)
+  if (definition.control != ControlKind::None)
     diagnostics.error(definition.name.range, "a plant cannot have components with data");
-  if (definition.control != ControlKind::None || (!analyzer && !definition.deferredErrors.empty()))
+  return definition.control == ControlKind::None;
+}
+
+bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value> arguments) {
+  std::string instance = instanceName(definition.name.text, arguments, *model.labels);
+  if (around.size() >= MaxInstanceDepth || !around.insert(instance).second) {
+    reportEndless(definition, instance, around, diagnostics);
+    return false;
+  }
+  if (analyzer && !admitsComponents(definition))
     return false;
   Environment env(std::max<size_t>(definition.slotCount, definition.parameters.size()));
   for (size_t i = 0; i < definition.parameters.size(); ++i)
     env[i] = arguments.empty() ? definition.parameters[i].defaultValue : arguments[i];
-  ++depth;
+  SaveAndRestore inside(current, &definition);
+  SaveAndRestore once(isRepeated, false);
   size_t first = system.leaves.size();
   bool good = body(*definition.body, env) && hide(definition, env, first);
-  --depth;
+  around.erase(instance);
+  if (good && !around.empty())
+    apply(first, {.kind = LabelOperation::Kind::Enclose, .instance = instance});
   return good;
 }
 
@@ -223,13 +264,17 @@ bool SystemFlattener::hide(const CompositeModel &definition, const Environment &
   operation.kind = definition.hiding->expose ? LabelOperation::Kind::Expose : LabelOperation::Kind::Hide;
   if (!evaluator.expandSet(*definition.hiding->set, env, operation.labels))
     return false;
-  operation.scope = ++hidingCount;
-  apply(first, operation);
+  operation.scope = ++system.scopes;
+  operation.listed = LabelMatcher(model.labels, operation.labels);
+  operation.environment.assign(env.begin(), env.end());
+  apply(first, std::move(operation));
   return true;
 }
 
-void SystemFlattener::apply(size_t first, const LabelOperation &operation) {
-  auto shared = std::make_shared<const LabelOperation>(operation);
+void SystemFlattener::apply(size_t first, LabelOperation operation) {
+  operation.composite = current;
+  operation.isRepeated = isRepeated;
+  auto shared = std::make_shared<const LabelOperation>(std::move(operation));
   for (size_t i = first; i < system.leaves.size(); ++i)
     system.leaves[i].operations.push_back(shared);
 }
@@ -246,7 +291,10 @@ bool SystemFlattener::body(const CompositeBodyModel &content, Environment &env) 
     }
     return !content.otherwise || body(*content.otherwise, env);
   case CompositeBodyModel::Kind::Forall:
-    return evaluator.forEachIndex(content.indices, env, [&](ArrayRef<Value>) { return body(*content.body, env); });
+    return evaluator.forEachIndex(content.indices, env, [&](ArrayRef<Value>) {
+      SaveAndRestore repeated(isRepeated, true);
+      return body(*content.body, env);
+    });
   case CompositeBodyModel::Kind::Parallel:
   case CompositeBodyModel::Kind::Instance:
     return decorated(content, env);
@@ -282,14 +330,17 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
     operation.kind = LabelOperation::Kind::Share;
     if (!evaluator.expandAll(*content.share, env, operation.labels))
       return false;
-    apply(first, operation);
+    apply(first, std::move(operation));
   }
   if (!content.relabels.empty()) {
     LabelOperation operation;
     operation.kind = LabelOperation::Kind::Relabel;
     if (!evaluator.expandRelabels(content.relabels, env, operation.oldToNew))
       return false;
-    apply(first, operation);
+    operation.relabelling = Relabelling(model.labels, operation.oldToNew);
+    operation.body = &content;
+    operation.environment.assign(env.begin(), env.end());
+    apply(first, std::move(operation));
   }
   return true;
 }
@@ -308,15 +359,17 @@ bool SystemFlattener::reference(const CompositeBodyModel &content, const Environ
       return false;
     arguments.push_back(*value);
   }
-  if (system.leaves.size() >= MaxLeaves) {
+  if (options.goesOn && !options.goesOn(system.leaves.size()))
+    return false;
+  if (!options.goesOn && system.leaves.size() >= MaxLeaves) {
     diagnostics.error(system.range, "'" + system.name + "' has more than " + Twine(MaxLeaves) + " components");
     return false;
   }
-  if (depth == 1)
+  if (around.size() == 1)
     ++operandCount;
   if (content.target == DefinitionKind::Composite) {
     const CompositeModel &inner = *model.findComposite(content.name.text);
-    if (analyzer ? analyzer->hasComponents(content.name.text) : !inner.modifiers.property)
+    if ((analyzer && analyzer->hasComponents(content.name.text)) || !options.staysWhole(inner))
       return composite(inner, arguments);
   }
   const ComponentModel *component = nullptr;
@@ -337,52 +390,6 @@ bool SystemFlattener::reference(const CompositeBodyModel &content, const Environ
 //===----------------------------------------------------------------------===//
 // Channels
 //===----------------------------------------------------------------------===//
-
-std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels) {
-  std::vector<LabelId> current{label};
-  for (const LabelOperation &operation : llvm::make_pointee_range(leaf.operations)) {
-    std::vector<LabelId> next;
-    for (LabelId old : current) {
-      std::string text = labels.text(old).str();
-      if (StringRef(text).contains('#')) {
-        next.push_back(old);
-        continue;
-      }
-      auto covers = [&](LabelId prefix) { return isLabelPrefix(labels.text(prefix), text); };
-      switch (operation.kind) {
-      case LabelOperation::Kind::Prefix:
-      case LabelOperation::Kind::Share:
-        for (LabelId prefix : operation.labels)
-          next.push_back(labels.intern(labels.text(prefix).str() + "." + text));
-        break;
-      case LabelOperation::Kind::Hide:
-      case LabelOperation::Kind::Expose:
-        next.push_back(any_of(operation.labels, covers) == (operation.kind == LabelOperation::Kind::Expose)
-                           ? old
-                           : labels.intern(text + "#" + std::to_string(operation.scope)));
-        break;
-      case LabelOperation::Kind::Relabel: {
-        // The longest prefix decides.
-        size_t longest = 0;
-        for (const auto &[from, to] : operation.oldToNew)
-          if (covers(from))
-            longest = std::max(longest, labels.text(from).size());
-        bool changed = false;
-        for (const auto &[from, to] : operation.oldToNew)
-          if (covers(from) && labels.text(from).size() == longest) {
-            next.push_back(labels.intern(labels.text(to).str() + text.substr(longest)));
-            changed = true;
-          }
-        if (!changed)
-          next.push_back(old);
-        break;
-      }
-      }
-    }
-    current = std::move(next);
-  }
-  return current;
-}
 
 namespace {
 /// One channel of a system: who uses it, and how.
@@ -447,24 +454,16 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
          join(parameters, ", ") + ")";
 }
 
-/// Engines for data rename and hide whole channels only. A flat system has no other engine.
+/// A buffer or an operation is one thing for all values.
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
                           DiagnosticEngine &diagnostics) {
-  SystemLeaf inner;
-  for (const std::shared_ptr<const LabelOperation> &operation : leaf.operations) {
-    std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
-    append_range(listed, make_first_range(operation->oldToNew));
-    for (LabelId name : labelsInSystem(channel.label, inner, labels))
-      for (LabelId label : listed)
-        if (StringRef rest = labels.text(label);
-            rest.consume_front(labels.text(name)) && rest.consume_front(".") && channel.valuesNamed(rest)) {
-          diagnostics.error(
-              leaf.range, "'" + sourceName(labels.text(label)) + "' is one value of '" + sourceName(labels.text(name)) +
-                              "'; a system with operations or buffers renames and hides only all of them");
-          return;
-        }
-    inner.operations.push_back(operation);
-  }
+  for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
+    if (StringRef text = labels.text(longer.label); channel.valuesNamed(longer.rest)) {
+      diagnostics.error(leaf.range, "'" + sourceName(text) + "' is one value of '" +
+                                        sourceName(text.drop_back(longer.rest.size() + 1)) +
+                                        "'; a system with operations or buffers renames and hides only all of them");
+      return;
+    }
 }
 
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {

@@ -1,4 +1,4 @@
-//===- SystemFlattener.h - Composites with components to lists of leaves --===//
+//===- SystemFlattener.h - Compositions to lists of leaves ----------------===//
 
 #ifndef TENON_LIB_SEMA_SYSTEMFLATTENER_H
 #define TENON_LIB_SEMA_SYSTEMFLATTENER_H
@@ -11,12 +11,12 @@ class SystemFlattener {
 public:
   SystemFlattener(Analyzer &analyzer, SystemModel &system)
       : analyzer(&analyzer), model(*analyzer.model), evaluator(analyzer.evaluator), system(system) {}
-  /// For a finished model, in which composites without components are taken apart, too.
-  SystemFlattener(const Model &model, Evaluator &evaluator, SystemModel &system)
-      : model(model), evaluator(evaluator), system(system) {}
+  /// For a finished model.
+  SystemFlattener(const Model &model, Evaluator &evaluator, SystemModel &system, FlatteningOptions options)
+      : model(model), evaluator(evaluator), system(system), options(std::move(options)) {}
 
-  /// With default parameters. False after an error.
-  bool run(const CompositeModel &composite);
+  /// False after an error.
+  bool run(const CompositeModel &composite, llvm::ArrayRef<Value> arguments = {});
   /// A component by itself.
   void run(const ComponentModel &component);
   /// All components and processes of a file without composites, or the one that is named.
@@ -29,7 +29,8 @@ private:
   bool operands(const CompositeBodyModel &body, Environment &env);
   bool reference(const CompositeBodyModel &body, const Environment &env);
   bool hide(const CompositeModel &composite, const Environment &env, size_t first);
-  void apply(size_t first, const LabelOperation &operation);
+  void apply(size_t first, LabelOperation operation);
+  bool admitsComponents(const CompositeModel &composite);
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
   void addBuffers();
@@ -40,9 +41,11 @@ private:
   Evaluator &evaluator;
   DiagnosticEngine &diagnostics = evaluator.diagnosticEngine();
   SystemModel &system;
-  size_t depth = 0;
+  FlatteningOptions options;
+  llvm::StringSet<> around; ///< The instances of composites that are being taken apart.
+  const CompositeModel *current = nullptr;
+  bool isRepeated = false;
   uint32_t operandCount = 0;
-  uint32_t hidingCount = 0;
 };
 
 /// Problems of a system that only the whole shows: channels that become one and differ in type, and warnings about

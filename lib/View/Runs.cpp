@@ -35,7 +35,10 @@ Runs::Stage Runs::stageOf(Network network, StringRef property) {
     std::optional<size_t> automaton = isSmall ? systems.add(*component.lts) : std::nullopt;
     stage.parts.push_back({component.name, automaton, !property.empty() && component.name == property});
   }
-  stage.stepping = [network] { return steppingOf(network); };
+  Network own = network;
+  if (!property.empty() && own.components.front().name == property)
+    own.components.erase(own.components.begin());
+  stage.stepping = [own] { return steppingOf(own); };
   stage.animation = animate(std::move(network));
   return stage;
 }
@@ -50,7 +53,7 @@ std::optional<Runs::Stage> Runs::networkStage(const CheckResult &result, bool is
   LtsRef property = systems.property(result.property, *network);
   bool isHidden = network->priority.has_value();
   for (LabelId label : property ? property->alphabet().labels() : std::vector<LabelId>())
-    isHidden |= network->hiding && network->hiding->hides(label);
+    isHidden |= network->visible(label) == LabelTable::Tau;
   if (!property || isHidden)
     return std::nullopt;
   network->components.insert(network->components.begin(), {result.property, property});
@@ -72,10 +75,7 @@ std::optional<Runs::Stage> Runs::wholeStage(const CheckResult &result) {
   LtsRef whole = *composed && definition ? systems.theLowering().lts(*definition) : nullptr;
   if (!whole)
     return std::nullopt;
-  Network network;
-  network.name = whole->name();
-  network.table = parts->table;
-  network.components.push_back({whole->name(), whole});
+  Network network = networkOfOne(whole);
   if (LtsRef property = systems.property(result.property, network))
     network.components.insert(network.components.begin(), {result.property, property});
   return stageOf(std::move(network), result.property);

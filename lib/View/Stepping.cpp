@@ -16,18 +16,41 @@ using namespace llvm;
 
 namespace tenon {
 
+/// The rule of rest, as conditions of which each lists components with the states that meet it.
+static json::Array restConditionsOf(const Network &network) {
+  RestRule rule = network.restRule();
+  auto statesOf = [&](size_t number, unsigned standings) -> json::Value {
+    const Lts &lts = *network.components[number].lts;
+    std::vector<uint32_t> states;
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      if (rule.standing(number, lts, s) & standings)
+        states.push_back(s);
+    return json::Object{{"part", number}, {"states", Automata::packed(states)}};
+  };
+  json::Array conditions;
+  if (!rule.isPossible()) {
+    conditions.push_back(json::Array());
+    return conditions;
+  }
+  for (size_t number = 0; number < network.components.size(); ++number)
+    if (rule.constrains(number))
+      conditions.push_back(json::Array({statesOf(number, rule.allowed(number))}));
+  for (const RestRule::Cover &cover : rule.covers())
+    conditions.push_back(
+        json::Array(map_range(cover, [&](auto member) { return statesOf(member.first, member.second); })));
+  return conditions;
+}
+
 json::Value steppingOf(const Network &network) {
   std::set<std::string> hidden, low;
-  for (const Component &component : network.components)
-    for (Action action = 0; action <= component.lts->alphabet().size(); ++action) {
-      LabelId label = component.lts->alphabet().label(action);
-      StringRef text = network.table->text(label);
-      if (action != TauAction && network.hiding && network.hiding->hides(label))
-        hidden.insert(utf8(text));
-      if (network.priority && network.priority->isLow(label, text))
-        low.insert(utf8(text));
-    }
-  return json::Object{{"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"ltsa_end", network.ltsaEndRule}};
+  Alphabet rules = network.rules();
+  for (Action action = 0; action <= rules.size(); ++action) {
+    if (!network.hiddenName(rules.label(action)).empty())
+      hidden.insert(utf8(rules.text(action)));
+    if (network.isLow(rules.label(action)))
+      low.insert(utf8(rules.text(action)));
+  }
+  return json::Object{{"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"rest", restConditionsOf(network)}};
 }
 
 namespace {
@@ -53,7 +76,7 @@ public:
         open.push_back(state);
         actions.resize(before);
         targets.resize(before);
-      } else if (actions.size() == before && hasEnded(system, states.place(state))) {
+      } else if (actions.size() == before && rest.contains(states.place(state))) {
         ends.push_back(state);
       }
       rows.push_back(static_cast<uint32_t>(actions.size() - before));
@@ -117,6 +140,7 @@ private:
   }
 
   const ProgramSystem &system;
+  PlacesOfRest rest{system};
   FiniteStates states;
   RowLayout layout;
   std::map<Place, std::vector<SystemStep>> stepsAt;

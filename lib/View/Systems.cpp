@@ -147,7 +147,7 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
     for (const Component &component : network.components) {
       std::vector<LabelId> labels = component.lts->alphabet().labels();
       for (LabelId label : labels)
-        if (network.hiding && network.hiding->hides(label))
+        if (network.visible(label) == LabelTable::Tau)
           hidden.insert(label);
       json.object([&] {
         json.attribute("name", utf8(component.name));

@@ -72,6 +72,7 @@ private:
   std::string commandOf(size_t step) const;
   bool isOnPlan(size_t steps) const;
   void forgetPlan();
+  bool composeAsSaved(size_t number, llvm::StringRef wanted);
   void showMoves();
   void showStep(size_t number);
   void showState();
@@ -81,6 +82,7 @@ private:
   const Frontend &frontend;
   Lowering &lowering;
   std::string system;
+  std::optional<Lowering> composedFirst; ///< It is there once a saved run has asked for it.
   std::unique_ptr<Animation> animation;
   llvm::raw_ostream &os;
   const Menu *menu = nullptr;
@@ -218,7 +220,7 @@ Error Console::takeNumbered(size_t number, StringRef rest) {
   auto [value, wanted] = rest.starts_with("is ") ? std::pair(StringRef(), rest.drop_front(3)) : rest.split(" is ");
   std::vector<Animation::Move> moves = animation->moves();
   std::string found = number > 0 && number <= moves.size() ? describeWithMovers(moves[number - 1]) : "";
-  if (!wanted.empty() && found != wanted.trim())
+  if (!wanted.empty() && found != wanted.trim() && !composeAsSaved(number, wanted.trim()))
     return problem("action " + Twine(static_cast<uint64_t>(number)) + " is " +
                    (found.empty() ? "not there" : "'" + found + "' here") + ", it should be '" + wanted.trim() +
                    "': the steps are those of another model, or begin elsewhere");
@@ -473,9 +475,9 @@ static std::string chosenSystem(const Options &options, const Model &model) {
   return last.empty() ? "DEFAULT" : last;
 }
 
-static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name) {
+static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name, bool wantsData = false) {
   const Model &model = lowering.theModel();
-  if (const SystemModel *data = model.findSystem(name); data && !prefersLabels(*data, lowering)) {
+  if (const SystemModel *data = model.findSystem(name); data && (wantsData || !prefersLabels(*data, lowering))) {
     std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
     if (!system)
       return nullptr;
@@ -552,14 +554,18 @@ Error Console::loadViolation(StringRef text) {
   os << checkKindName(result.kind) << (result.property.empty() ? "" : " " + result.property) << ", "
      << static_cast<uint64_t>(*number) << " of " << static_cast<uint64_t>(results.size()) << '\n';
   const Counterexample &run = result.counterexample ? *result.counterexample : result.terminalSets.front().run;
-  if (bool isLiveness = result.kind == CheckKind::Progress || result.kind == CheckKind::Ltl;
-      isLiveness && lowering.theModel().findSystem(system)) {
-    os << "  found on transition systems, which are animated from now on\n";
-    std::optional<Network> network = lowering.networkNamed(system);
-    if (!network)
-      return problem("the system has no transition system");
-    animation = animate(std::move(*network), &lowering);
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  std::unique_ptr<Animation> fitting;
+  if (!data || !result.engine.empty()) {
+    fitting = animationOf(lowering, system, /*wantsData=*/true);
+  } else if (std::optional<Network> network = lowering.networkNamed(system)) {
+    if (!prefersLabels(*data, lowering))
+      os << "  found on transition systems, which are animated from now on\n";
+    fitting = animate(std::move(*network), &lowering);
   }
+  if (!fitting)
+    return problem("the system has no transition system");
+  animation = std::move(fitting);
   std::vector<std::string> own, watchers;
   for (const auto &[component, state] : animation->states())
     own.push_back(component);
@@ -612,6 +618,37 @@ std::string Console::commandOf(size_t step) const {
   const Animation::Choice &choice = animation->choices()[step];
   return std::to_string(choice.move + 1) + (choice.value.empty() ? "" : " ") + choice.value + " is " +
          describeWithMovers(animation->trace()[step]);
+}
+
+/// Runs that the first two releases saved have a nested composition of processes as one component. If the steps so far
+/// and the wanted one fit the system in that form, the animation goes on with it.
+bool Console::composeAsSaved(size_t number, StringRef wanted) {
+  const Model &model = lowering.theModel();
+  if (!composedFirst)
+    composedFirst.emplace(model, lowering.theDiagnostics(), session.budget(), session.language()).composeLikeLtsa();
+  std::unique_ptr<Animation> other;
+  if (!model.findSystem(system)) {
+    other = animationOf(*composedFirst, system);
+  } else if (const CompositeModel *composite = model.findComposite(system)) {
+    auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
+    std::optional<SystemModel> leaves = flatten(composite, {}, model, composedFirst->theEvaluator(), {isPlain});
+    if (std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt)
+      other = animate(std::move(*programs));
+  }
+  auto offers = [&](size_t move, StringRef text) {
+    std::vector<Animation::Move> moves = other->moves();
+    return move < moves.size() && describeWithMovers(moves[move]) == text;
+  };
+  bool fits = other != nullptr;
+  for (const Valuation &value : animation->initialChoices())
+    fits = fits && !errorToBool(other->setInitial(value.variable, value.text()));
+  for (auto [step, choice] : zip(animation->trace(), animation->choices()))
+    fits =
+        fits && offers(choice.move, describeWithMovers(step)) && !errorToBool(other->take(choice.move, choice.value));
+  if (!fits || !offers(number - 1, wanted))
+    return false;
+  animation = std::move(other);
+  return true;
 }
 
 Error Console::save(StringRef file) {

@@ -21,9 +21,6 @@ template <typename Search> struct LivenessAnswer {
   std::vector<std::string> notes = {};        ///< For the user: why the engine's method does not apply.
 };
 
-/// The labels that steps of a network can have, after hiding.
-Alphabet visibleAlphabet(const Network &network);
-
 /// Decides as searchProgress() does. Methods other than the direct one find one terminal set for each requirement that
 /// is violated. With `mayGiveUp`, a search that would take more than a few seconds ends with Budget::Limit::States.
 LivenessAnswer<ProgressSearch> decideProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,

@@ -11,7 +11,7 @@ namespace tenon {
 /// What is asked about a system.
 enum class ReachabilityGoal {
   Violation, ///< Is an execution possible that violates (isViolation())?
-  Deadlock,  ///< Is a state possible without a step, that is no successful termination (hasEnded())?
+  Deadlock,  ///< Is a state possible without a step, that is no successful termination (PlacesOfRest)?
 };
 
 /// A proof that the goal is unreachable. For each place it lists conditions over the system's variables, all of which

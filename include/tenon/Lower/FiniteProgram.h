@@ -3,10 +3,9 @@
 // A component whose data is finite, as a transition system: a state is a location with values for the variables that
 // matter there, a communication of value v on channel ch is the label `ch.v`, everything else is silent.
 //
-// Until a system is complete it is open which communications belong together: a label carries behind it how its
-// component uses the channel, `ch.v.!1` (the number counts the parts of the value). closeChannels() then pairs
-// writers with readers, so that one of each takes part in a communication, and gives channels that one component has
-// alone to the environment (docs/data.md, Steps).
+// In the LTS of one component, a label carries behind it how the component uses the channel, `ch.v.!1` (the number
+// counts the parts of the value). lowerToNetwork() then pairs writers with readers, so that one of each takes part in a
+// communication, and gives channels that one component has alone to the environment (docs/data.md, Steps).
 //
 //===----------------------------------------------------------------------===//
 
@@ -48,25 +47,14 @@ using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
 /// values that occur.
 llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr);
 
-/// Adds an unreachable END to an LTS that has none. This is used for a component that cannot reach its END or idle
-/// states, so that it still counts as deadlocked when the others have ended.
-LtsRef withEnd(LtsRef lts);
-
-/// Whether any component still has open labels such as `ch.v.!1`, which closeChannels() has to pair.
-bool hasOpenChannels(llvm::ArrayRef<Component> components);
-
-/// Gives the components of a complete system labels `ch.v`. Components in different groups stay apart, but for those
-/// that more than one writer or reader of a channel tie together: they are composed, in the group of the first of them.
-/// A label that is the name of a channel, without a value, stands for all its values: its component takes part in each
-/// communication. `values` gets the channels that were found. `operations`, sorted, are those that are calls.
+/// Builds a network with a component for each program, which still has its own variables. The monitor is left out. The
+/// rule of a channel becomes a rule for each value and each pair of a writer and a reader. An event with the name of a
+/// channel joins all of these; one of `namedValues`, `ch.v`, joins those of its value and never happens alone.
 ///
-/// Fails with the budget's sentence. Linear in the sizes of the components where nothing is tied.
-llvm::Error closeChannels(std::vector<std::vector<Component>> &groups, const std::shared_ptr<LabelTable> &table,
-                          ChannelValues &values, const Budget &budget, llvm::ArrayRef<LabelId> operations = {});
-
-/// The composition of a network that others can still communicate with: as compose(), but labels of channels stay open,
-/// apart from those that the network hides.
-llvm::Expected<Lts> composeOpen(Network network, const Budget &budget, unsigned jobs = 1);
+/// `values` gets the values of the visible channels. It fails as lowerToLts() does, and is linear in its result.
+llvm::Expected<Network> lowerToNetwork(const ProgramSystem &system, ChannelValues &values, const Budget &budget,
+                                       uint64_t maxStates = DefaultMaxStates,
+                                       const llvm::DenseSet<LabelId> &namedValues = {});
 
 /// A set of labels in which the name of a channel is replaced by those of its values that are among `occurring`; other
 /// labels stay, and so does a name without such values.

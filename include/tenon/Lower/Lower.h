@@ -26,6 +26,7 @@
 namespace tenon {
 
 struct ControlTask;
+struct LeafAction;
 struct ProgramOptions;
 
 /// One operand of a composite, with the components of the network that it consists of.
@@ -43,13 +44,16 @@ public:
   /// A definition as one LTS: a process as compiled, a composite composed (hiding, priority and modifiers applied),
   /// with default parameters.
   LtsRef lts(const DefinitionRef &definition);
-  /// A definition as a network to explore: nested composites without hiding, priority and modifiers are spliced in
-  /// (docs/processes.md, Compositions). `property`, `minimal` and `deterministic` of the definition itself are not
-  /// applied.
+  /// A definition as a network to explore, with a component for each leaf (docs/processes.md, Compositions).
+  /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
   std::optional<Network> network(const DefinitionRef &definition);
   /// The components of network(), grouped by the operands of the composite that they come from. Where that is a single
-  /// one, each component is an operand.
+  /// one, they are grouped by their units. Components that compete for a channel stay together. The groups are finer
+  /// where there would be only one.
   std::optional<std::vector<Operand>> operands(const DefinitionRef &definition);
+  /// The unit of a component of a network is the outermost nested composite around it that hides or whose labels are
+  /// merged, or else the component itself. The result of a default check is named after it.
+  std::string unitOf(const Network &network, llvm::StringRef component) const;
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
   std::optional<Network> defaultNetwork();
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
@@ -62,19 +66,21 @@ public:
   LtsRef import(const ImportModel &import);
   /// Runs lowerComponent() and reports its problem, if any. Returns nullopt after an error.
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
-  /// Builds the LTS of a component, and reports an error if its data is not finite. Labels of channels are open
-  /// (FiniteProgram.h): lts() and network() close them.
-  LtsRef component(const ComponentModel &component);
+  /// The LTS of a leaf that is no component. A property only watches, so it is idle everywhere in a model with idle
+  /// states.
+  LtsRef process(const SystemLeaf &leaf);
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
   LtsRef constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments);
-  /// Builds the LTS of a composite for use within other composites, so the labels of its channels stay open.
+  /// Builds the LTS of a composite with actual parameters (empty: the defaults).
   LtsRef composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
-  /// Records for partsOf() that `lts` was composed from `parts`, unless that is null or the model has components.
-  void rememberParts(LtsRef lts, std::shared_ptr<const Network> parts);
-  std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  /// Whether the composite has been lowered without errors and with its default parameters, as a part of another.
+  bool hasLowered(const CompositeModel &composite) const { return nestedComposites.contains(&composite); }
+  /// From now on, nested composites of processes are composed first if they hide or if their labels are merged, as
+  /// LTSA does. That can mask a deadlock.
+  void composeLikeLtsa() { composesLikeLtsa = true; }
   /// Returns the control problem of a composite with a `controllerSpec` (ControlTask.h), without solving it.
   ControlTask *controlTask(const CompositeModel &composite, llvm::ArrayRef<Value> arguments = {});
   /// Returns the tasks that have been requested so far, in the order of the requests.
@@ -89,7 +95,7 @@ public:
   LtsRef callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
   /// Lowers a definition that watches a system. The result is that of lts(), with each label that names a channel
-  /// replaced by those of its values that the system has.
+  /// replaced by those of its values that the system has. For a network, it has the rules of these labels.
   LtsRef property(const DefinitionRef &definition, const Network &network);
   LtsRef property(const DefinitionRef &definition, const Alphabet &occurring);
   /// Replaces each label that names a channel by those of its values that are in `occurring`.
@@ -132,8 +138,6 @@ public:
   /// The variables of a definition with its parameters set; without arguments, to their defaults.
   static Environment environmentFor(llvm::ArrayRef<ParameterModel> parameters, llvm::ArrayRef<Value> arguments,
                                     Slot slots);
-  /// `P` or `P(1,red)`: the name of an instance.
-  std::string instanceName(llvm::StringRef name, llvm::ArrayRef<Value> arguments) const;
   std::optional<Hiding> hiding(const HidingPattern &pattern, const Environment &env);
   /// Warns of labels to be hidden or renamed that are not in `alphabet` but closely resemble one that is. With
   /// `isAlone`, the clauses apply to no other process, so it also warns of those that rename nothing. `owner` names the
@@ -150,22 +154,26 @@ public:
 private:
   /// Marks an instance as being lowered and finds cycles.
   class InProgress;
-  std::optional<Network> bodyNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  /// A process without actions.
+  LtsRef bystander(const std::string &name) const;
   std::optional<Network> controlledNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
 
-  /// Decides who communicates with whom; false with limit() set if that fails.
-  bool close(std::vector<std::vector<Component>> &groups);
-  LtsRef closed(LtsRef lts);
-  bool checkFinite(const ComponentModel &component);
-  /// The operands of a flat system, and what it hides. Their channels are closed.
-  struct FlatSystem {
-    std::vector<Operand> operands;
+  struct DividedNetwork {
     Network network;
+    std::vector<Operand> operands;
   };
-  const SystemModel *flatSystem(const DefinitionRef &definition) const;
-  const FlatSystem *lowerFlat(const SystemModel &system);
-  const FlatSystem *lowerApart(const SystemModel &system, const Budget &limits);
-  std::optional<std::vector<Operand>> closedOperands(std::vector<Operand> operands);
+  /// The body of a composite with its priority and hiding, or DEFAULT if it is null.
+  std::optional<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments);
+  std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  /// The composites in `whole` are composed first, beside those that always are.
+  std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
+                                               llvm::DenseSet<const CompositeModel *> whole);
+  std::optional<DividedNetwork> dataNetwork(const SystemModel &system);
+  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits);
+  void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
+  bool checkFinite(const ComponentModel &component);
+  /// Warns of slips in all relabellings and hidings of a system.
+  void warnOfSlips(const SystemModel &system, llvm::ArrayRef<LeafAction> actions);
 
   const Model &model;
   DiagnosticEngine &diagnostics;
@@ -176,18 +184,23 @@ private:
   std::string statesLimit; ///< Which component has too many states.
   uint64_t maxStates = DefaultMaxStates;
   unsigned jobs = 1;
-  bool ignoresProperties = false, toleratesMissing = false;
+  bool ignoresProperties = false, toleratesMissing = false, composesLikeLtsa = options.ltsa;
   uint64_t budgetCalls = 0;
   llvm::DenseSet<const void *> deferredReported;
   llvm::DenseSet<const char *> slipsReported; ///< Places in the source.
-  llvm::StringMap<LtsRef> processCache, compositeCache, componentCache;
+  llvm::StringMap<LtsRef> processCache, compositeCache;
+  llvm::DenseSet<const CompositeModel *> nestedComposites;
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
   std::vector<std::shared_ptr<ControlTask>> tasks;
   llvm::StringSet<> tasksInProgress;
-  llvm::StringMap<FlatSystem> flatCache;
-  ChannelValues channelValues;                                 ///< The channel values of all networks that were closed.
+  llvm::StringMap<DividedNetwork> dataCache;
+  llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
+  ChannelValues channelValues;                                 ///< The channel values of all networks so far.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
 };
+
+/// Whether a leaf is a property, which only watches the others.
+bool isWatcher(const SystemLeaf &leaf, const Model &model);
 
 } // namespace tenon
 

@@ -9,6 +9,7 @@
 #define TENON_LTS_COMPOSE_H
 
 #include "tenon/Lts/Lts.h"
+#include "tenon/Lts/RestRule.h"
 #include "tenon/Lts/Transform.h"
 #include "tenon/Support/Budget.h"
 
@@ -19,6 +20,7 @@ namespace tenon {
 struct Component {
   std::string name; ///< As LTSA names machines: `x:S.P(2)`.
   LtsRef lts;
+  std::shared_ptr<const RestProfile> rest = {}; ///< It is null if the LTS tells all that the rule of rest needs.
 };
 
 /// An automaton that watches a network and takes part in every step, silent ones too; it is not a component. Action 0
@@ -35,6 +37,8 @@ struct Observer {
 
 /// Components in parallel: an action happens when every component that has it in its alphabet can do it; tau
 /// interleaves. A component that moves to ERROR takes the whole to ERROR.
+///
+/// Each label of the alphabets thus stands for one rule of synchronization. Several rules may look alike from outside.
 struct Network {
   std::string name;
   std::shared_ptr<LabelTable> table;
@@ -45,7 +49,36 @@ struct Network {
   /// (a quirk: `P = END.` alone is then a deadlock there).
   bool ltsaEndRule = false;
   std::optional<Observer> observer = {};
+  /// The labels of those rules that do not show their own. It is tau for one that a nested composition hides.
+  llvm::DenseMap<LabelId, LabelId> seenAs{};
+
+  /// The label of a rule before the network's own hiding.
+  LabelId labelOf(LabelId rule) const {
+    auto other = seenAs.find(rule);
+    return other == seenAs.end() ? rule : other->second;
+  }
+  /// The label of a rule that the world sees, which is tau if it is hidden.
+  LabelId visible(LabelId rule) const {
+    LabelId label = labelOf(rule);
+    return label != LabelTable::Tau && hiding && hiding->hides(label) ? LabelTable::Tau : label;
+  }
+  /// What a hidden rule was called. It is empty for other rules and for tau.
+  std::string hiddenName(LabelId rule) const;
+  /// Whether the network has priority, and the rule yields to others.
+  bool isLow(LabelId rule) const { return priority && priority->isLow(labelOf(rule), table->text(labelOf(rule))); }
+  /// The labels of all components.
+  Alphabet rules() const;
+  /// Their labelOf(), without tau.
+  Alphabet alphabet() const;
+  /// Those that the network does not hide.
+  Alphabet visibleAlphabet() const;
+  RestRule restRule() const;
+  /// Prepares an LTS to run beside the components: each label is replaced by the rules that have it, if there are any.
+  LtsRef overRules(LtsRef lts) const;
 };
+
+/// The network that has only this component.
+Network networkOfOne(LtsRef lts);
 
 /// How much a search did.
 struct SearchStatistics {
@@ -59,7 +92,7 @@ struct SearchStatistics {
 /// One step of a trace.
 struct Step {
   LabelId label = LabelTable::Tau;        ///< After hiding: tau if hidden.
-  LabelId visibleLabel = LabelTable::Tau; ///< Before hiding.
+  LabelId visibleLabel = LabelTable::Tau; ///< The rule, as the components call it.
   llvm::SmallVector<uint32_t, 2> movers;  ///< Components that took part, by index.
 };
 

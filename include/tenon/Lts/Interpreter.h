@@ -1,8 +1,8 @@
 //===- tenon/Lts/Interpreter.h - The rules of composition, plainly --------===//
 //
 // The interpreter computes the moves of a network as directly as the definitions allow (Compositions in
-// docs/language.md and docs/processes.md). It shares no code with the searches, so that what they find can be checked
-// with it.
+// docs/language.md and docs/processes.md). It shares only the rule of rest with the searches, so that what they find
+// can be checked with it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,9 +41,9 @@ public:
 private:
   void addSynchronized(const Configuration &c, LabelId label, std::vector<Move> &moves) const;
   void applyPriority(std::vector<Move> &moves) const;
-  bool isTermination(const Configuration &c) const;
 
   const Network &network;
+  RestRule rest;
   /// For each label, who has it in the alphabet, and as which action.
   llvm::DenseMap<LabelId, llvm::SmallVector<std::pair<uint32_t, Action>, 2>> owners;
 };

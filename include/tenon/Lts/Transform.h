@@ -10,6 +10,7 @@
 
 #include "tenon/Lts/Lts.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallVector.h"
@@ -19,38 +20,6 @@
 #include <utility>
 
 namespace tenon {
-
-/// A relabelling: pairs (old, new). It is applied as one simultaneous substitution: a label maps to the new labels of
-/// its exact match, else of its longest mapped proper dot-prefix (with the rest appended), else to itself. One old with
-/// several new labels duplicates transitions; several old with one new merge.
-class Relabelling {
-public:
-  Relabelling() = default;
-  Relabelling(std::shared_ptr<LabelTable> table, const std::vector<std::pair<LabelId, LabelId>> &oldToNew);
-  bool empty() const { return map.empty(); }
-  /// The images of a label: {label} if nothing matches.
-  void apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) const;
-  /// Whether two different labels of `alphabet` get a common image.
-  bool mergesLabels(const Alphabet &alphabet) const;
-
-private:
-  std::shared_ptr<LabelTable> table;
-  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> map;
-};
-
-/// A set of label prefixes, as hiding, exposing and priority use them: a member matches itself and everything it is a
-/// dot-prefix of.
-class LabelMatcher {
-public:
-  LabelMatcher() = default;
-  LabelMatcher(std::shared_ptr<LabelTable> table, const std::vector<LabelId> &members);
-  bool empty() const { return members.empty(); }
-  bool matches(LabelId label) const;
-
-private:
-  std::shared_ptr<LabelTable> table;
-  llvm::DenseSet<LabelId> members;
-};
 
 /// `\ set` or `@ set`.
 struct Hiding {
@@ -68,6 +37,11 @@ struct Priority {
   bool isLow(LabelId label, llvm::StringRef text) const;
 };
 
+/// Replaces each visible action by the labels that `images` appends for it. An action without an image loses its
+/// transitions. The alphabet also gets `blocked`. The states keep their numbers, and the time is linear in the size of
+/// the result.
+Lts mapLabels(const Lts &lts, llvm::function_ref<void(LabelId, llvm::SmallVectorImpl<LabelId> &)> images,
+              llvm::ArrayRef<LabelId> blocked = {});
 /// Every label gets `prefix.` in front.
 Lts prefixed(const Lts &lts, llvm::StringRef prefix);
 /// Every transition is offered under each prefix.

@@ -84,7 +84,8 @@ struct ProgramAction {
   /// Whether the action is more than one read, write, assignment, constraint or event of the paper. Then its conditions
   /// check the ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
   bool isCompound = false;
-  bool takesUndefined = true;                 ///< Event: it also goes with a message that cannot be computed.
+  bool takesUndefined = true; ///< Event: it also goes with a message that cannot be computed.
+  bool isChoosy = false;      ///< Read: a value beyond the bounds of the inputs has to wait, and does not fail.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
 
   // The actions of the paper. `type` is the channel's.

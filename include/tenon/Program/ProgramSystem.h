@@ -9,8 +9,10 @@
 #ifndef TENON_PROGRAM_PROGRAMSYSTEM_H
 #define TENON_PROGRAM_PROGRAMSYSTEM_H
 
+#include "tenon/Lts/RestRule.h"
 #include "tenon/Program/Program.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallVector.h"
 
 #include <memory>
@@ -28,7 +30,7 @@ enum class ConstraintReading {
 /// A channel that several components have in their alphabets passes values between them only: one that writes and one
 /// that reads, at a time. A channel that one component has alone belongs to the environment. An event happens when all
 /// components that have it in their alphabets can do it; one named like a channel happens with every communication on
-/// that channel, and only with those.
+/// that channel, and only with those. Each label thus stands for one rule of synchronization.
 struct ProgramSystem {
   std::shared_ptr<TermContext> terms;
   std::shared_ptr<LabelTable> labels;
@@ -37,6 +39,16 @@ struct ProgramSystem {
   std::vector<LabelId> hidden;            ///< Sorted. They do not synchronize with the monitor, and print as tau.
   std::optional<Monitor> monitor;
   ConstraintReading reading = ConstraintReading::Urgent;
+  /// The label that the world sees, for each visible rule that shares it with others.
+  llvm::DenseMap<LabelId, LabelId> seenAs{};
+  llvm::DenseSet<LabelId> buffered{}; ///< The channels into and out of buffers.
+  /// The profiles of the processes that are parts of servers, by their numbers.
+  llvm::DenseMap<uint32_t, RestProfile> servers{};
+
+  /// The label of a rule that the monitor and the world see, which is tau if it is hidden.
+  LabelId visible(LabelId rule) const;
+  /// Adds a component that has the labels that the world sees. It takes part in all their rules.
+  void addOutsider(Program program);
 };
 
 /// A place of the whole: one location for each component, then the monitor's.
@@ -80,10 +92,20 @@ inline const ProgramTransition &transitionAt(const ProgramSystem &system, std::p
   return programAt(system, mover.first).transitions[mover.second];
 }
 
-/// Whether the system may stop at this place without being deadlocked. Every component that has an END or idle
-/// locations must be at one of them. The other components must have no operations, and only labels and channels that
-/// the components at their END have too. The time is O(size of the system).
-bool hasEnded(const ProgramSystem &system, const Place &place);
+/// What the rule of rest has to know of a component.
+RestProfile restProfileOf(const ProgramSystem &system, uint32_t component);
+
+/// Applies the rule of rest to the places of a system, which must outlive it. Making it takes O(size of the system).
+class PlacesOfRest {
+public:
+  explicit PlacesOfRest(const ProgramSystem &system);
+  /// Whether the system may stop at this place without being deadlocked.
+  bool contains(const Place &place) const;
+
+private:
+  const ProgramSystem &system;
+  RestRule rule;
+};
 
 /// The steps from a place where no component is in ERROR, in a fixed order: by component, then as written; a
 /// synchronization counts as the writer's, an event as that of the first component that has it. Steps that leave a

@@ -15,7 +15,8 @@ class Automaton {
     this.states = json.states;
     this.error = json.states;
     this.transitions = json.transitions;
-    this.labels = json.labels;
+    this.rules = json.labels;
+    this.labels = json.labels.map((label) => (typeof label === "string" ? nameOfRule(label) : label));
     this.names = json.locals || json.names || null;
     this.runNames = json.names;
     this.partNames = json.part_locals;

@@ -281,7 +281,8 @@ function automatonLegend(automaton) {
 }
 
 /** Labels of one arrow: few, short lines. */
-function labelLines(labels, limit, length = 34) {
+function labelLines(rules, limit, length = 34) {
+  const labels = namesOfRules(rules);
   const shown = labels.length > limit ? labels.slice(0, limit - 1) : labels;
   const lines = shown.map((label) => shorten(label, length));
   if (shown.length < labels.length) lines.push(`… ${labels.length - shown.length} more`);

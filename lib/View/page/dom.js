@@ -76,3 +76,12 @@ function nameList(names, shown = 12) {
     make("summary", {}, list(names.slice(0, shown)), ` and ${names.length - shown} more`),
     make("p", {}, list(names.slice(shown))));
 }
+
+/** Rules of synchronization that have one name are told apart by numbers (Support/LabelMaps.h), which nobody need see. */
+function nameOfRule(label) {
+  return label.replace(/\.?#\d+/g, "");
+}
+
+function namesOfRules(labels) {
+  return [...new Set(labels.map(nameOfRule))];
+}

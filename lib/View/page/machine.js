@@ -11,11 +11,11 @@ class NetworkMachine {
     this.parts = components.map(({ name, monitor, automaton }, i) => ({ i, name, monitor, automaton: page.automaton(automaton) }));
     this.hidden = new Set(stepping.hidden);
     this.low = new Set(stepping.low);
-    this.hasLtsaEnd = stepping.ltsa_end;
+    this.rest = stepping.rest;
     this.start = this.parts.map(() => 0);
     this.owners = new Map();
     for (const part of this.parts)
-      for (const label of part.automaton.labels.slice(1))
+      for (const label of part.automaton.rules.slice(1))
         if (!part.monitor || !this.hidden.has(label)) this.owners.set(label, [...(this.owners.get(label) || []), part]);
   }
 
@@ -24,13 +24,13 @@ class NetworkMachine {
     const offers = this.parts.map(({ automaton, i }) => {
       const targets = new Map();
       for (const { action, to } of automaton.outgoing(state[i]))
-        targets.set(automaton.labels[action], [...(targets.get(automaton.labels[action]) || []), to]);
+        targets.set(automaton.rules[action], [...(targets.get(automaton.rules[action]) || []), to]);
       return targets;
     });
     const together = (label, parts) => {
       if (!parts.every(({ i }) => offers[i].has(label))) return [];
       const targets = parts.reduce((some, { i }) => some.flatMap((one) => offers[i].get(label).map((to) => one.with(i, to))), [state]);
-      const shown = this.hidden.has(label) ? { action: "tau", hidden: label } : { action: label };
+      const shown = this.hidden.has(label) ? { action: "tau", hidden: nameOfRule(label) } : { action: nameOfRule(label) };
       return targets.map((target) => ({ label, ...shown, movers: parts.map(({ name }) => name), target }));
     };
     const moves = [...this.parts.flatMap((part) => together("tau", [part])), ...[...this.owners].flatMap(([label, parts]) => together(label, parts))];
@@ -51,12 +51,9 @@ class NetworkMachine {
   }
 
   whyStuck(state) {
-    const awake = this.parts.filter(({ automaton, monitor, i }) => !monitor && !automaton.idle.has(state[i]));
-    const ended = awake.filter(({ automaton, i }) => automaton.ends.has(state[i]) && !(this.hasLtsaEnd && state[i] === 0));
-    const labels = new Set(ended.flatMap(({ automaton }) => automaton.labels));
-    const isExcused = ({ automaton, i }) => (automaton.ends.has(state[i]) || !(automaton.ends.size || automaton.idle.size)) &&
-      automaton.labels.every((label) => labels.has(label));
-    return awake.every(isExcused) ? endedText : deadlockText;
+    const own = this.parts.filter(({ monitor }) => !monitor);
+    const isMet = ({ part, states }) => unpack(states).includes(state[own[part].i]);
+    return this.rest.every((condition) => condition.some(isMet)) ? endedText : deadlockText;
   }
 }
 

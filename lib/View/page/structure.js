@@ -61,14 +61,14 @@ function structureGraph(system, isCollapsed, page) {
   const edge = (from, to, labels, more) => {
     const lines = labelLines(labels, 5);
     edges.push({ from, to, lines, width: Math.max(0, ...lines.map((line) => measureText(line, edgeFont))),
-      title: labels.slice(0, 60).join(", "), ...more });
+      title: namesOfRules(labels).slice(0, 60).join(", "), ...more });
   };
   const components = groups.filter((group) => !group.isProperty); // They come first: their numbers are the same.
   sharedActions(components).forEach(({ members, labels }, number) => {
     if (members.length < 2) return;
     if (members.length === 2) return joinTwo(groups, members, labels, edge);
     const lines = labelLines(labels, 6), id = `j${number}`;
-    nodes.push({ id, lines, kind: "joint", isRound: false, title: labels.join(", "), height: 10 + lineHeight * lines.length,
+    nodes.push({ id, lines, kind: "joint", isRound: false, title: namesOfRules(labels).join(", "), height: 10 + lineHeight * lines.length,
       width: Math.max(...lines.map((line) => measureText(line, nodeFont))) + 14 });
     members.forEach((i, position) => {
       const isBefore = position < members.length / 2;
@@ -190,8 +190,8 @@ class StructureView {
       first.automaton !== undefined && page.data.automata[first.automaton].components
         ? make("p", {}, "Composed of ", nameList(page.data.automata[first.automaton].components), ", which nobody else sees one by one: what it hides between them is tau.") : null,
       first.variables && first.variables.length ? make("p", {}, "Variables: ", nameList(first.variables)) : null,
-      partners.map(({ other, labels }) => make("p", {}, `With ${shorten(other.name, 40)}: `, nameList(labels, 8))),
-      own.length ? make("p", {}, "Alone: ", nameList(own, 8)) : null,
+      partners.map(({ other, labels }) => make("p", {}, `With ${shorten(other.name, 40)}: `, nameList(namesOfRules(labels), 8))),
+      own.length ? make("p", {}, "Alone: ", nameList(namesOfRules(own), 8)) : null,
       about);
   }
 }

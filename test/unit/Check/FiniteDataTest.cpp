@@ -65,24 +65,13 @@ SafetySearch searchWhole(const ProgramSystem &system, bool &begins) {
   return searchSafety(network, {}, budget);
 }
 
-/// Without a monitor: each component an LTS of its own. Nothing if one has an END that only its data keeps it from:
-/// that LTS has none, and termination would be another.
-std::optional<SafetySearch> searchComponents(const ProgramSystem &system) {
-  Budget budget;
-  std::vector<std::vector<Component>> groups(1);
-  for (Program program : system.components) {
+/// Without a monitor: each component an LTS of its own.
+SafetySearch searchComponents(ProgramSystem system) {
+  for (Program &program : system.components)
     program.variables = system.variables;
-    auto lts = std::make_shared<const Lts>(cantFail(lowerToLts(program, system.labels, budget)));
-    if (any_of(program.locations, [](const ProgramLocation &l) { return l.end; }) != lts->end().has_value())
-      return std::nullopt;
-    groups.front().push_back({program.name, std::move(lts)});
-  }
+  Budget budget;
   ChannelValues values;
-  cantFail(closeChannels(groups, system.labels, values, budget));
-  Network network;
-  network.table = system.labels;
-  network.components = std::move(groups.front());
-  return searchSafety(network, {}, budget);
+  return searchSafety(cantFail(lowerToNetwork(system, values, budget)), {}, budget);
 }
 
 void compareViolation(const ProgramSystem &system, const std::string &context, Tally &tally) {
@@ -97,32 +86,15 @@ void compareViolation(const ProgramSystem &system, const std::string &context, T
   EXPECT_GE(answer.run->steps.size() + begins, search.error->trace.size()) << context;
 }
 
-/// Whether a channel has more than two users, and not all of them have an END: labels of pairs are then theirs alone,
-/// so that termination is stricter than that of the programs.
-bool isTerminationStricter(const ProgramSystem &system) {
-  auto ends = [](const Program &p) { return any_of(p.locations, [](const ProgramLocation &l) { return l.end; }); };
-  if (none_of(system.components, ends) || all_of(system.components, ends))
-    return false;
-  return any_of(system.components, [&](const Program &component) {
-    return any_of(component.channels, [&](LabelId channel) {
-      return count_if(system.components, [&](const Program &p) { return is_contained(p.channels, channel); }) > 2;
-    });
-  });
-}
-
 /// Deadlock, and ERROR in a component.
 void compareUnwatched(ProgramSystem system, const std::string &context, Tally &tally) {
   system.monitor.reset();
-  std::optional<SafetySearch> search = searchComponents(system);
-  if (!search)
-    return;
+  SafetySearch search = searchComponents(system);
   ProgramAnswer deadlock = certifiedAnswer(system, ReachabilityGoal::Deadlock, context);
   ProgramAnswer error = certifiedAnswer(system, ReachabilityGoal::Violation, context);
-  ASSERT_EQ(error.verdict == Verdict::Violated, search->error.has_value()) << context;
-  if (isTerminationStricter(system))
-    return;
-  ASSERT_EQ(deadlock.verdict == Verdict::Violated, search->deadlock.has_value()) << context;
-  ++(search->deadlock ? tally.deadlocked : tally.free);
+  ASSERT_EQ(error.verdict == Verdict::Violated, search.error.has_value()) << context;
+  ASSERT_EQ(deadlock.verdict == Verdict::Violated, search.deadlock.has_value()) << context;
+  ++(search.deadlock ? tally.deadlocked : tally.free);
 }
 
 void compareRandomSystems(ConstraintReading reading, unsigned runs, uint64_t firstSeed) {

@@ -43,7 +43,7 @@ TEST(LivenessMethods, AgreeOnProgress) {
     std::vector<ProgressRequirement> requirements{
         {false, {}, {label(), label()}},
         {true, {label()}, {label()}},
-        {false, {}, visibleAlphabet(network).labels(), true, random.chance(0.5)}};
+        {false, {}, network.visibleAlphabet().labels(), true, random.chance(0.5)}};
     Budget budget;
     ProgressSearch direct = searchProgress(network, requirements, budget);
     for (SafetyMethod method : {SafetyMethod::Compositional, SafetyMethod::Reduced}) {
@@ -69,7 +69,7 @@ TEST(LivenessMethods, AgreeOnFormulas) {
     SCOPED_TRACE(seed);
     RandomSystems random(seed);
     Network network = networkFor(random);
-    Alphabet occurring = visibleAlphabet(network);
+    Alphabet occurring = network.visibleAlphabet();
     Model model;
     model.labels = random.table();
     addRandomFluents(random, model);

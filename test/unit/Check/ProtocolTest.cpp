@@ -2,6 +2,7 @@
 
 #include "Lower/LoweredText.h"
 #include "RandomPrograms.h"
+#include "TextGrammar.h"
 
 #include "tenon/Check/Checker.h"
 #include "tenon/Check/ProgramChecker.h"
@@ -21,8 +22,7 @@ using namespace tenon::test;
 
 namespace {
 
-/// A grammar: `$` and a letter stand for one of the letter's texts. The first of each ends the recursion.
-const std::map<char, std::vector<std::string>> ProtocolGrammar = {
+const TextGrammar ProtocolGrammar = {
     {'n', {"x", "0", "1", "2", "p.id", "(x+1)%3", "q[$i].id", "m[$i][$i]", "($b ? $n : $n)", "int($K)"}},
     {'i', {"0", "1", "x%2", "p.id", "0", "1", "1-p.id", "x/2", "x%2", "p.id", "x"}},
     {'K', {"k", "p.kind", "q[$i].kind"}},
@@ -68,19 +68,6 @@ const std::map<char, std::vector<std::string>> ProtocolGrammar = {
       "(t[1..2]:A || t[1..2]::M)/{go/t[1..2].go, put/t[1].put}", "(Inner || B)"}},
 };
 
-std::string derived(llvm::StringRef text, RandomSystems &random, unsigned depth = 0) {
-  std::string result;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '$') {
-      result += text[i];
-      continue;
-    }
-    const std::vector<std::string> &texts = ProtocolGrammar.at(text[++i]);
-    result += derived(depth > 4 ? texts.front() : random.pick(texts), random, depth + 1);
-  }
-  return result;
-}
-
 const std::string ProtocolTypes = "set Kind = {data, ack} struct Packet { 0..1 id; Kind kind; }\n";
 
 std::string formatted(LoweredText &text) {
@@ -93,7 +80,8 @@ std::string formatted(LoweredText &text) {
 TEST(Protocols, AnAtomicBlockComputesWhatItsStepsDo) {
   for (uint64_t seed = 0; seed < systemsToTry(100) && !HasFailure(); ++seed) {
     RandomSystems random(seed);
-    std::string head = derived("$V in?x; r?p; ", random), body = derived("{ $l }", random),
+    std::string head = derived(ProtocolGrammar, "$V in?x; r?p; ", random),
+                body = derived(ProtocolGrammar, "{ $l }", random),
                 tail = " in!x; r!p; r!q[0]; r!q[1]; r!{0, k}; all!m; }\n";
     std::string source =
         llvm::join_items("", ProtocolTypes, "channel in : 0..2; channel r : Packet; channel all : 0..1[2][2];\n",
@@ -142,7 +130,8 @@ TEST(Protocols, AllEnginesAgree) {
     RandomSystems random(seed);
     std::string source =
         ProtocolTypes +
-        derived(R"(channel c : 0..2 $B; channel r : Packet $B; channel e : Kind buffer 1; channel v[0..1] : Kind;
+        derived(ProtocolGrammar,
+                R"(channel c : 0..2 $B; channel r : Packet $B; channel e : Kind buffer 1; channel v[0..1] : Kind;
       component A $C
       component B $C
       component M { $V

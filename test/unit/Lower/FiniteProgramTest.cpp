@@ -16,18 +16,6 @@ using namespace tenon::test;
 
 namespace {
 
-/// The components of a system as LTSs with open labels.
-std::vector<Component> openComponents(const ProgramSystem &system) {
-  std::vector<Component> components;
-  Budget budget;
-  for (Program program : system.components) {
-    program.variables = system.variables;
-    components.push_back(
-        {program.name, std::make_shared<const Lts>(llvm::cantFail(lowerToLts(program, system.labels, budget)))});
-  }
-  return components;
-}
-
 /// A monitor without constraints as an LTS over the names of channels; rejecting states are ERROR. Nothing for one that
 /// rejects at once.
 std::optional<Lts> monitorLts(const ProgramSystem &system, const ChannelValues &values, const Alphabet &occurring) {
@@ -56,23 +44,10 @@ std::optional<Lts> monitorLts(const ProgramSystem &system, const ChannelValues &
   return monitor.partial ? lts : completedProperty(lts);
 }
 
-Alphabet alphabetOf(const Network &network) {
-  std::vector<LabelId> labels;
-  for (const Component &component : network.components)
-    llvm::append_range(labels, component.lts->alphabet().labels());
-  return Alphabet(network.table, std::move(labels));
-}
-
-Network closedNetwork(std::vector<Component> components, const std::shared_ptr<LabelTable> &table,
-                      ChannelValues &values) {
-  Budget budget;
-  std::vector<std::vector<Component>> groups{std::move(components)};
-  llvm::cantFail(closeChannels(groups, table, values, budget));
-  Network network;
-  network.name = "S";
-  network.table = table;
-  network.components = std::move(groups.front());
-  return network;
+Network networkOfParts(ProgramSystem system, ChannelValues &values) {
+  for (Program &program : system.components)
+    program.variables = system.variables;
+  return llvm::cantFail(lowerToNetwork(system, values, Budget()));
 }
 
 } // namespace
@@ -91,13 +66,13 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
     if (!exploration.complete)
       continue;
     ChannelValues values;
-    Network network = closedNetwork(openComponents(system), system.labels, values);
+    Network network = networkOfParts(system, values);
     if (system.monitor) {
-      std::optional<Lts> monitor = monitorLts(system, values, alphabetOf(network));
+      std::optional<Lts> monitor = monitorLts(system, values, network.alphabet());
       if (!monitor)
         continue;
       network.components.push_back(
-          {"P", std::make_shared<const Lts>(overValues(*monitor, values, alphabetOf(network)))});
+          {"P", network.overRules(std::make_shared<const Lts>(overValues(*monitor, values, network.alphabet())))});
     }
     SafetyOptions search;
     Budget budget;
@@ -156,42 +131,4 @@ TEST(FiniteProgram, WholeSystemsViolateAtTheSameDepth) {
   }
   EXPECT_GT(compared, 600U);
   EXPECT_GT(violated, 200U);
-}
-
-/// A composite that is composed before its channels are complete is the same as one that is not.
-TEST(FiniteProgram, OpenCompositionIsAssociative) {
-  unsigned compared = 0;
-  for (uint64_t seed = 0; seed < systemsToTry(400); ++seed) {
-    RandomSystems random(seed);
-    RandomProgramOptions options;
-    options.minComponents = options.maxComponents = 3;
-    options.maxLocations = 3;
-    options.monitor = false;
-    options.hiding = false;
-    RandomProgramSystem example = randomProgramSystem(random, options);
-    const ProgramSystem &system = example.system;
-    std::vector<Component> components = openComponents(system);
-    if (random.chance(0.5)) { // A process that takes part in communications.
-      RandomLtsOptions shape;
-      shape.labelPool = {"c", "d.1", "d.2", "go"};
-      shape.error = shape.end = false;
-      components.insert(components.begin() + random.below(3), {"F", std::make_shared<const Lts>(random.lts(shape))});
-    }
-    Budget budget;
-    ChannelValues values;
-    Lts flat = llvm::cantFail(compose(closedNetwork(components, system.labels, values), budget));
-    if (flat.stateCount() > 2000)
-      continue;
-    Network inner;
-    inner.name = "I";
-    inner.table = system.labels;
-    inner.components = {components[0], components[1]};
-    components.erase(components.begin());
-    components[0] = {"I", std::make_shared<const Lts>(llvm::cantFail(composeOpen(inner, budget)))};
-    Lts nested = llvm::cantFail(compose(closedNetwork(components, system.labels, values), budget));
-    ++compared;
-    ComparisonResult result = llvm::cantFail(compareLts(flat, nested, Equivalence::Strong, budget));
-    ASSERT_TRUE(result.equivalent) << "seed " << seed << "\n" << example.describe() << result.formula;
-  }
-  EXPECT_GT(compared, 300U);
 }

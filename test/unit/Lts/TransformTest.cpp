@@ -95,7 +95,6 @@ TEST_F(TransformTest, RelabellingTakesTheLongestPrefix) {
 TEST_F(TransformTest, RelabellingIsSimultaneous) {
   Relabelling swap = relabelling({{"a", "b"}, {"b", "a"}});
   EXPECT_EQ(edges(relabelled(lts({{0, "a", 1}, {1, "b", 0}}), swap)), (std::set<Edge>{{0, "b", 1}, {1, "a", 0}}));
-  EXPECT_FALSE(swap.mergesLabels(Alphabet(table, ids({"a", "b"}))));
 }
 
 TEST_F(TransformTest, RelabellingDuplicatesAndMerges) {
@@ -106,9 +105,6 @@ TEST_F(TransformTest, RelabellingDuplicatesAndMerges) {
   Lts merged = relabelled(lts({{0, "a", 1}, {0, "b", 1}, {1, "b", 0}}), merge);
   EXPECT_EQ(edges(merged), (std::set<Edge>{{0, "x", 1}, {1, "x", 0}}));
   EXPECT_EQ(labels(merged), std::set<std::string>{"x"});
-  EXPECT_TRUE(merge.mergesLabels(Alphabet(table, ids({"a", "b"}))));
-  EXPECT_FALSE(merge.mergesLabels(Alphabet(table, ids({"a", "c"}))));
-  EXPECT_TRUE(merge.mergesLabels(Alphabet(table, ids({"a", "x"})))) << "an unmapped label stays";
 }
 
 TEST_F(TransformTest, PrefixAndSharing) {

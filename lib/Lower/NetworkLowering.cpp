@@ -1,0 +1,253 @@
+//===- NetworkLowering.cpp - Leaves and rules to networks -----------------===//
+
+#include "SystemChannels.h"
+
+#include "tenon/Lower/SystemParts.h"
+#include "llvm/ADT/IntEqClasses.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The operands of a system with operations or buffers are named after their first leaves.
+static std::vector<Operand> operandsOf(const SystemModel &system, const Network &network) {
+  MapVector<uint32_t, Operand> operands;
+  for (auto [leaf, component] : zip(system.leaves, network.components)) {
+    Operand &operand = operands[leaf.operand];
+    if (operand.components.empty())
+      operand.name = system.isFlat ? leaf.name : leaf.operandName(*network.table);
+    operand.components.push_back(component);
+  }
+  std::vector<Operand> all;
+  llvm::move(make_second_range(operands), std::back_inserter(all));
+  return all;
+}
+
+void Lowering::noteUnits(const SystemModel &system, const DenseSet<const CompositeModel *> &merged) {
+  for (SystemLeaf leaf : system.leaves) {
+    auto border = find_if(reverse(leaf.operations), [&](const auto &operation) {
+      return !operation->instance.empty() && (operation->composite->hiding || merged.contains(operation->composite));
+    });
+    if (border == leaf.operations.rend())
+      continue;
+    std::string &unit = units[system.name][leaf.machineName(*model.labels)];
+    leaf.definition = (*border)->instance;
+    leaf.arguments.clear();
+    leaf.operations.erase(leaf.operations.begin(), border.base());
+    unit = leaf.machineName(*model.labels);
+  }
+}
+
+std::string Lowering::unitOf(const Network &network, StringRef component) const {
+  auto known = units.find(network.name);
+  return known != units.end() && known->second.contains(component) ? known->second.at(component) : component.str();
+}
+
+/// Moves the components that compete for a value of a channel to the operand of the first, so that an assumption need
+/// not tell their pairs apart.
+static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const LabelTable &table) {
+  IntEqClasses rivals;
+  StringMap<unsigned> firstWith;
+  std::vector<std::pair<const Operand *, const Component *>> all;
+  for (const Operand &operand : operands)
+    for (const Component &component : operand.components) {
+      rivals.grow(all.size() + 1);
+      for (LabelId rule : component.lts->alphabet().labels())
+        if (auto [value, pair] = table.text(rule).rsplit(".#"); !pair.empty())
+          rivals.join(all.size(), firstWith.try_emplace(value, all.size()).first->second);
+      all.emplace_back(&operand, &component);
+    }
+  std::vector<Operand> result(operands.size());
+  for (unsigned i = 0; i < all.size(); ++i) {
+    const Operand *host = all[rivals.findLeader(i)].first;
+    Operand &operand = result[host - operands.begin()];
+    operand.name = host == all[i].first ? host->name : operand.name + "||" + all[i].second->name;
+    operand.components.push_back(*all[i].second);
+  }
+  erase_if(result, [](const Operand &operand) { return operand.components.empty(); });
+  return result;
+}
+
+std::optional<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
+  std::optional<DividedNetwork> body;
+  if (definition.kind == DefinitionKind::Composite && model.composites[definition.index].control == ControlKind::None)
+    body = bodyNetwork(&model.composites[definition.index], {});
+  else if (std::optional<Network> whole = network(definition))
+    body = {std::move(*whole), {}};
+  if (!body)
+    return std::nullopt;
+  std::vector<Operand> byUnit, byLeaf;
+  for (const Component &component : body->network.components) {
+    std::string unit = unitOf(body->network, component.name);
+    if (unit == component.name || byUnit.empty() || byUnit.back().name != unit)
+      byUnit.push_back({unit, {}});
+    byUnit.back().components.push_back(component);
+    byLeaf.push_back({component.name, {component}});
+  }
+  std::vector<std::vector<Operand>> choices{body->operands, byUnit};
+  if (model.findSystem(body->network.name))
+    choices.insert(choices.begin(),
+                   {withRivalsTogether(body->operands, *model.labels), withRivalsTogether(byUnit, *model.labels)});
+  auto chosen = find_if(choices, [](ArrayRef<Operand> choice) { return choice.size() > 1; });
+  return chosen == choices.end() ? byLeaf : *chosen;
+}
+
+//===----------------------------------------------------------------------===//
+// Processes
+//===----------------------------------------------------------------------===//
+
+/// Tells the network what its rules look like. It counts the rules of each name anew, so that the labels of copies
+/// differ only in their prefixes, by which symmetries are found. The system's own hiding is left to the network,
+/// because it comes after priority.
+static void spellRules(SyncRules &rules, const SystemModel &system, Network &network) {
+  DenseMap<LabelId, unsigned> counts;
+  for (SyncRule &rule : rules.all) {
+    StringRef text = network.table->text(rule.name);
+    LabelId name = rule.scope == 0 ? rule.name : network.table->intern(text.rsplit('#').first);
+    bool isHidden = rule.scope != 0 && rule.scope != system.ownScope;
+    if (isHidden || rule.label != rule.name) {
+      rule.label = network.table->intern((network.table->text(name) + ".#" + Twine(++counts[name])).str());
+      network.seenAs[rule.label] = isHidden ? LabelTable::Tau : name;
+    } else {
+      rule.label = name;
+    }
+    for (SyncRule::Part &part : rule.parts)
+      part.label = rule.label;
+  }
+}
+
+static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> processes, SyncRules rules,
+                              const Model &model) {
+  Network network{system.name, model.labels, {}, {}, {}};
+  spellRules(rules, system, network);
+  std::vector<RuleLabels> images = rules.byLeaf(processes.size());
+  for (auto [leaf, lts, own] : zip(system.leaves, processes, images)) {
+    network.components.push_back({leaf.machineName(*model.labels), lts});
+    if (any_of(own, [](const auto &entry) { return ArrayRef(entry.second) != ArrayRef(entry.first); }))
+      network.components.back().lts = std::make_shared<const Lts>(
+          mapLabels(*lts, [&own = own](LabelId label, SmallVectorImpl<LabelId> &result) { result = own[label]; }));
+  }
+  for (auto &[number, server] : rules.servers(system, processes, images, model)) {
+    Component &component = network.components[number];
+    server.hasIdle = component.lts->hasIdle();
+    server.awaited = component.lts->alphabet().labels();
+    component.rest = std::make_shared<const RestProfile>(std::move(server));
+  }
+  return network;
+}
+
+std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel *composite,
+                                                                 ArrayRef<Value> arguments,
+                                                                 DenseSet<const CompositeModel *> whole) {
+  auto staysWhole = [&](const CompositeModel &inner) {
+    return isComposedFirst(inner) || whole.contains(&inner) || (composesLikeLtsa && inner.hiding);
+  };
+  std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator,
+                                              {staysWhole, [&](size_t leaves) { return withinBudget(leaves); }});
+  if (!system)
+    return std::nullopt;
+  std::vector<LtsRef> processes;
+  std::vector<LeafAction> actions;
+  for (uint32_t number = 0; number < system->leaves.size(); ++number) {
+    if (!withinBudget(number) || !processes.emplace_back(process(system->leaves[number])))
+      return std::nullopt;
+    for (LabelId label : processes.back()->alphabet().labels())
+      actions.push_back({number, label});
+  }
+  std::optional<SyncRules> rules = resolveRules(
+      *system, actions, *model.labels, [](LabelId label) { return label; }, budget);
+  if (!rules) {
+    setLimit(budget.causeOfFailure());
+    return std::nullopt;
+  }
+  if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {
+    whole.insert(rules->merged.begin(), rules->merged.end());
+    return processNetwork(composite, arguments, std::move(whole));
+  }
+  warnOfSlips(*system, actions);
+  noteUnits(*system, rules->merged);
+  Network network = networkOfRules(*system, processes, std::move(*rules), model);
+  network.ltsaEndRule = options.ltsa;
+  for (auto [leaf, lts, component] : zip(system->leaves, processes, network.components)) {
+    if (std::shared_ptr<const Network> parts = partsOf(*lts))
+      composedOf[component.lts.get()] = {component.lts, parts};
+    for (const LabelOperation &operation : make_pointee_range(leaf.operations))
+      if (operation.instance == operation.composite->name.text)
+        nestedComposites.insert(operation.composite);
+  }
+  std::vector<Operand> operands = operandsOf(*system, network);
+  return DividedNetwork{std::move(network), std::move(operands)};
+}
+
+//===----------------------------------------------------------------------===//
+// Finite data
+//===----------------------------------------------------------------------===//
+
+std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system) {
+  if (auto cached = dataCache.find(system.name); cached != dataCache.end())
+    return cached->second;
+  if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
+    return std::nullopt;
+  if (!system.isFlat)
+    return lowerApart(system, budget);
+  // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
+  // the parts and the whole are tried in turn, with a limit of transitions that grows.
+  for (uint64_t most = 500'000; budget.exceeded() == Budget::Limit::None; most *= 16)
+    for (bool inParts : {true, false}) {
+      Budget limits;
+      limits.inherit(budget);
+      limits.onProgress = [&](const SearchProgress &progress) {
+        budget.progress(progress);
+        if (progress.transitions > most || budget.exceeded() != Budget::Limit::None)
+          limits.cancel();
+      };
+      if (inParts) {
+        std::optional<DividedNetwork> parts = lowerApart(system, limits);
+        if (limits.exceeded() != Budget::Limit::Cancelled || parts)
+          return parts;
+        setLimit(Budget::Limit::None);
+      } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
+        std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*whole, limits, &channelValues));
+        if (!lts)
+          continue;
+        Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(system.name)));
+        return dataCache[system.name] = {only, {{system.name, only.components}}};
+      }
+    }
+  setLimit(budget.exceeded());
+  return std::nullopt;
+}
+
+std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
+  std::optional<SystemParts> parts = lowerParts(system, *this);
+  SystemChannels channels(system, model);
+  std::optional<ProgramSystem> programs = parts ? channels.connect(std::move(*parts), *this, false) : std::nullopt;
+  if (!programs)
+    return std::nullopt;
+  if (!system.isFlat)
+    warnOfSlips(system, channels.leafActions());
+  noteUnits(system, {});
+  ProgramSystem following = *programs;
+  for (Program &program : following.components)
+    channels.followValues(program, *programs->terms);
+  DenseSet<LabelId> values;
+  for (auto [leaf, program] : zip(system.leaves, programs->components)) {
+    channels.spellValues(program, values);
+    // The names of the states of a process are found by the name of its LTS.
+    program.name =
+        leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
+  }
+  Expected<Network> network = lowerToNetwork(*programs, channelValues, limits, maxStates, values);
+  if (!network) {
+    outOfBudget(network.takeError());
+    return std::nullopt;
+  }
+  network->name = system.name;
+  for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
+    component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
+    component.rest = std::make_shared<const RestProfile>(restProfileOf(following, number));
+  }
+  return dataCache[system.name] = {*network, operandsOf(system, *network)};
+}
+
+} // namespace tenon

@@ -1,0 +1,189 @@
+//===- AgreementTest.cpp - Every model has one meaning --------------------===//
+
+#include "Lower/LoweredText.h"
+#include "RandomModel.h"
+#include "RandomSystems.h"
+
+#include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Check/Animation.h"
+#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lts/Relations.h"
+
+#include <gtest/gtest.h>
+
+using namespace tenon;
+using namespace tenon::test;
+
+namespace {
+
+using Tally = std::map<std::string, unsigned>;
+
+class Agreement {
+public:
+  Agreement(const std::string &source, uint64_t seed, Tally &tally) : text(source), random(seed), tally(tally) {}
+
+  /// False if the model is large, and another one is to be drawn.
+  bool run() {
+    text.budget.setTimeout(3600);
+    network = text.ok() ? text.network("S") : std::nullopt;
+    EXPECT_TRUE(text.ok()) << text.diagnostics();
+    if (!network || searchSafety(*network, {.maxStates = MaxStates}, text.budget).limit != Budget::Limit::None)
+      return false;
+    LtsRef whole = text.lts("S", true);
+    if (!whole || whole->stateCount() > MaxStates)
+      return false;
+    text.budget.onProgress = nullptr;
+    if (const SystemModel *data = text.model().findSystem("S"))
+      programs = lowerSystem(*data, *text.lowering);
+    Verdict deadlock = compareMethods(""), safety = compareMethods("P");
+    compareMethods("Safe");
+    compareMethods("Live");
+    compareRules(safety);
+    compareWordings(*whole, deadlock);
+    walk(*animate(*network), *whole);
+    if (programs) {
+      walk(*animate(*programs), *whole);
+      expectAlike(*whole, llvm::cantFail(lowerToLts(*programs, text.budget)), "programs");
+    }
+    EXPECT_TRUE(text.ok()) << text.diagnostics();
+    return true;
+  }
+
+private:
+  static constexpr uint64_t MaxStates = 150;
+
+  /// Without a property, the question is about deadlock.
+  CheckResult ask(llvm::StringRef system, llvm::StringRef property, SafetyMethod method, llvm::StringRef rule = "") {
+    CheckOptions options;
+    options.review = false;
+    options.certify = true;
+    options.engine.method = method;
+    VerifyOptions rules;
+    rules.certify = true;
+    options.runners = {ruleRunner(rules)};
+    Goal &goal = options.goal.emplace();
+    goal.kind = property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies;
+    goal.subject.text = system;
+    goal.property.text = property;
+    goal.method = rule;
+    std::vector<CheckResult> results = Checker(*text.lowering, options).run();
+    results.resize(1);
+    EXPECT_TRUE(results.front().verdict == Verdict::Unknown || results.front().certified == true);
+    return results.front();
+  }
+
+  Verdict compareMethods(const std::string &property) {
+    std::optional<Verdict> first;
+    for (SafetyMethod method :
+         {SafetyMethod::Direct, SafetyMethod::Auto, SafetyMethod::Reduced, SafetyMethod::Compositional}) {
+      SCOPED_TRACE(property + " by " + safetyMethodName(method).str());
+      CheckResult result = ask("S", property, method);
+      first = first.value_or(result.verdict);
+      EXPECT_EQ(verdictName(result.verdict).str(), verdictName(*first).str()) << result.reason;
+      replay(result);
+    }
+    ++tally[(property.empty() ? "deadlock" : property) + " " + verdictName(*first).str()];
+    return *first;
+  }
+
+  void compareRules(Verdict expected) {
+    size_t sides = text.lowering->operands(*text.model().findDefinition("S"))->size();
+    for (Rule rule : {Rule::AsymLearn, Rule::AsymSat, Rule::Symmetric, Rule::Circular, Rule::NWay}) {
+      if (sides < 2 || (rule == Rule::Circular && sides > 2))
+        continue;
+      SCOPED_TRACE(ruleName(rule).str());
+      CheckResult result = ask("S", "P", SafetyMethod::Auto, ruleName(rule));
+      EXPECT_EQ(verdictName(result.verdict).str(), verdictName(expected).str()) << result.reason;
+      replay(result);
+    }
+  }
+
+  void replay(const CheckResult &result) {
+    // Where the system hides an action of the property, the run is one of the composed system.
+    auto isOfWhole = [](const Counterexample::Step &step) { return llvm::is_contained(step.movers, "S"); };
+    if (!result.counterexample)
+      return;
+    const Counterexample &run = *result.counterexample;
+    std::unique_ptr<Animation> animation =
+        !result.engine.empty()
+            ? animate(*programs)
+            : animate(llvm::any_of(run.trace, isOfWhole) ? networkOfOne(text.lts("S", true)) : *network);
+    std::string ending = result.kind == CheckKind::Deadlock ? "deadlock" : "";
+    EXPECT_EQ(llvm::toString(animation->follow(run, {"P"}, ending)), "");
+  }
+
+  /// What a user reaches by hand, the search has found, too.
+  void walk(Animation &animation, const Lts &whole) {
+    for (unsigned steps = 0; steps < 20 && animation.outcome().empty(); ++steps) {
+      std::vector<Animation::Move> moves = animation.moves();
+      size_t move = random.below(moves.size());
+      llvm::consumeError(animation.take(move, moves[move].takesValue ? std::to_string(random.below(2)) : ""));
+    }
+    EXPECT_TRUE(animation.outcome() != "deadlock" || whole.deadlockCount() > 0);
+    EXPECT_TRUE(!animation.outcome().starts_with("ERROR") || whole.hasError());
+  }
+
+  /// They have the same traces, whatever their marks are.
+  void expectTraces(const Lts &one, const Lts &other, const char *what) {
+    auto unmarked = [](const Lts &lts) {
+      LtsBuilder builder(lts.alphabet());
+      builder.reserveStates(lts.stateCount());
+      for (StateId s = 0; s < lts.stateCount(); ++s)
+        for (const Transition &t : lts.successors(s))
+          builder.addAction(s, t.action, t.target);
+      return builder.build(lts.name());
+    };
+    ComparisonResult result =
+        llvm::cantFail(compareLts(unmarked(one), unmarked(other), Equivalence::Trace, text.budget));
+    EXPECT_TRUE(result.equivalent) << what << ": " << testing::PrintToString(result.trace);
+    EXPECT_EQ(one.hasError(), other.hasError()) << what;
+  }
+
+  void expectAlike(const Lts &one, const Lts &other, const char *what) {
+    expectTraces(one, other, what);
+    EXPECT_EQ(one.deadlockCount() > 0, other.deadlockCount() > 0) << what;
+  }
+
+  /// All engines start from the same rules, so only these comparisons can show that the rules are wrong.
+  void compareWordings(const Lts &whole, Verdict deadlock) {
+    auto lts = [&](const char *name) { return *text.lts(name, true); };
+    EXPECT_EQ(whole.deadlockCount() > 0, deadlock == Verdict::Violated);
+    LabelTable &labels = *text.model().labels;
+    Relabelling merging(text.model().labels,
+                        {{labels.intern("a"), labels.intern("z")}, {labels.intern("b"), labels.intern("z")}});
+    expectAlike(relabelled(lts("Whole"), merging), lts("Merged"), "Merged");
+    // Within one process, a plain `c` leaves out the values that it names, so composing `c` with `c[1]` changes it.
+    std::vector<LabelId> plain = lts("Plain").alphabet().labels();
+    llvm::erase_if(plain, [&](LabelId label) { return labels.text(label) == "a" || labels.text(label) == "b"; });
+    auto isValue = [&](LabelId label) { return labels.text(label).contains('.'); };
+    if (!programs || llvm::all_of(plain, isValue) || llvm::none_of(plain, isValue))
+      expectTraces(whole, lts("Twin"), "Twin");
+    expectAlike(whole, lts("Ending"), "Ending");
+    EXPECT_EQ(lts("Hidden").deadlockCount() > 0, lts("Shown").deadlockCount() > 0) << "Hidden";
+  }
+
+  LoweredText text;
+  RandomSystems random;
+  Tally &tally;
+  std::optional<Network> network;
+  std::optional<ProgramSystem> programs;
+};
+
+/// `--gtest_random_seed=N` begins with model N.
+TEST(Meaning, AllMethodsAgreeOnRandomTexts) {
+  Tally tally;
+  uint64_t wanted = systemsToTry(400);
+  for (uint64_t seed = GTEST_FLAG_GET(random_seed); tally["models"] < wanted && !HasFailure(); ++seed) {
+    std::string source = randomModel(seed);
+    ++tally[Agreement(source, seed, tally).run() ? "models" : "too large"];
+    ASSERT_FALSE(HasFailure()) << "// model " << seed << "\n" << source;
+  }
+  for (const char *question : {"deadlock", "P", "Safe", "Live"})
+    for (const char *verdict : {" holds", " violated"})
+      EXPECT_GT(tally[std::string(question) + verdict], wanted / 40) << question << verdict;
+  for (const auto &[what, count] : isLongRun() ? tally : Tally())
+    llvm::outs() << what << ": " << count << '\n';
+}
+
+} // namespace

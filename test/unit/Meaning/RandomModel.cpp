@@ -1,0 +1,146 @@
+//===- RandomModel.cpp - Small models that mix all constructs -------------===//
+
+#include "RandomModel.h"
+
+#include "TextGrammar.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+namespace tenon::test {
+
+/// Short bodies over few actions make systems that often get far, and often end.
+static const TextGrammar Constructs = {
+    // Components
+    {'n', {"x", "0", "1", "1-x", "x", "0", "1", "flip(x)", "x+1"}},
+    {'q', {"x == 0", "x == 1", "x != $n", "k == red"}},
+    {'a', {"x = 1-x;", "x = $n;", "k = green;", "r = {x, k};", "x = r.id;", "m[x] = !m[0];"}},
+    {'S',
+     {"$s;", "$s;", "$s;", "$s;", "$s; $s;", "$s; $S", "idle $s;", "select { $s; or $S }", "select { $s; or quit; }",
+      "$R"}},
+    {'R',
+     {"$a $s;", "when ($q) $s;", "atomic { $s; $a }", "atomic { $s; assume($q); }", "if ($q) $s; else $s;",
+      "$s; assert($q);", "assume($q); $s;", "for (0..2 i = 0; i < 2; i++) $s;", "do $s; while ($q);", "pass($n);",
+      "idle pass(x);", "select { pass(1); or $s; }"}},
+    {'t', {"$s", "$s", "$s -> $s", "when ($q) $s", "[$q] -> $s"}},
+    {'V', {"0..1 x$0; Color k = red; Pair r = {0, red}; bool m[2] = false;"}},
+    {'0', {" = 0", " = 0", " = 1", " = 1", ""}},
+    {'C',
+     {"{ $V $S }", "{ $V $S }", "{ $V $S $S }", "{ $V while (true) { $S } }", "{ $V while (true) { $S } }",
+      "{ $V while (true) idle select { $s; or $S } }", "{ $V $S } or crash;",
+      "{ $V } = One, $i One = ($t -> Two), Two = ($t -> One | $t -> $E)."}},
+    {'i', {"", "", "", "idle"}},
+    {'E', {"One", "END"}},
+    {'w', {"", "", "when ($q)"}},
+    {'M', {"", "", "", "a;", "while (true) idle b;"}},
+    {'B', {"1", "2", "2", "1 lossy", "1 duplicating", "2 reordering"}},
+    // Processes
+    {'P', {"($l -> $e)", "($l -> $e)", "($l -> $l -> $e)", "($l -> $l -> $e)", "($l -> $e | $l -> $l -> $e)"}},
+    {'e', {"Top", "Top", "Top", "Top", "Top", "END", "END", "END", "END", "STOP"}},
+    {'x', {"", "", "", "", "", "", "", "+{$l}", "\\{b}"}},
+    // Compositions
+    {'N',
+     {"$L", "$L", "$L", "$L", "$L", "$L$r", "$L$r", "($L || $L)$r", "p:$L/{a/p.a, c/p.c}",
+      "{p, q}::$L/{$g/p.a, $g/q.a}", "forall [i:0..1] if i > 0 then $L else $L"}},
+    {'g', {"a", "b", "e"}},
+    {'h', {"", "", "", "\\{$H}", "\\{$H, $H}", "@{$H, $H}"}},
+    {'K', {"F", "F", "G", "G", "H$r"}},
+    {'Y',
+     {"$N || $N", "$N || $N || $N", "$N || $N || $N", "Inner$r || $N", "Inner$r || $N", "Inner$r", "Outer$r || $N",
+      "Plain$r || $N", "Plain$r || Inner$r", "Ranked$r || $N", "$N || $N || Watch", "(u[0..1]:Inner)/{a/u[0..1].a}"}},
+    {'o',
+     {"||Ranked = (F || H) >> {a}", "||Ranked = (F || H) << {b}", "minimal ||Ranked = (G || H)\\{b}",
+      "deterministic ||Ranked = (F || G)/{a/b}"}},
+};
+
+/// Each model uses only some kinds of steps, because parts that have nothing in common show little.
+static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
+  TextGrammar grammar = Constructs;
+  auto add = [&](char letter, const std::vector<std::string> &texts) { llvm::append_range(grammar[letter], texts); };
+  for (char letter : {'s', 'l', 'H'})
+    add(letter, {"a", "b"});
+  add('r', {"", "", "", "/{a/b}", "/{e/a, e/b}", "/{{a, b}/a}", "/{b/a, a/b}"});
+  add('L', {"F", "G"});
+  if (random.chance(0.2)) {
+    add('l', {"e"});
+    add('L', {"H"});
+    return grammar;
+  }
+  add('L', {"A", "A", "B", "B", "C"});
+  bool hasBuffer = random.chance(0.4), hasCalls = random.chance(0.25);
+  if (random.chance(hasBuffer || hasCalls ? 0.3 : 0.85)) {
+    add('s', {"c!$n", "c?x", "c!$n", "c?x", "d!$n", "d?x", random.chance(0.5) ? "v[x]!r" : "v[0]?r"});
+    add('l', {"c", "c", "c[0]", "c[0..1]", "d", "d[1]"});
+    add('H', {"c", "c", "d"});
+    add('r', {"/{c/d}", "/{c/d}", "/{d/c, c/d}", "/{c/e}"});
+    if (!hasBuffer && !hasCalls && random.chance(0.3)) {
+      add('H', {"c[0]", "d[0..1]"});
+      add('r', {"/{yes/c[1]}", "/{d[i:0..1]/c[1-i]}"});
+    }
+  }
+  if (hasBuffer) {
+    add('s', {"jobs!$n", "jobs!$n", "jobs!0", "jobs?x", "jobs?x", random.chance(0.2) ? "jobs.clear" : "jobs?x"});
+    add('l', {"jobs", "jobs", "jobs.out[1]"});
+    add('H', {"jobs"});
+    add('L', {"Worker", "Worker"});
+  }
+  if (hasCalls) {
+    add('s', {"put($n)", "x := get()", "take()"});
+    add('l', {"put", "get[1]", "take"});
+    providers = " || Store";
+  }
+  return grammar;
+}
+
+static std::string replaced(llvm::StringRef text, llvm::StringRef old, llvm::StringRef with) {
+  return llvm::join(llvm::split(text, old), with);
+}
+
+std::string randomModel(uint64_t seed) {
+  RandomSystems random(seed);
+  std::string providers;
+  TextGrammar grammar = grammarOf(random, providers);
+  std::string text = derived(grammar, R"(set Color = {red, green}
+struct Pair { 0..1 id; Color k; }
+channel c, d : 0..1;
+channel v[0..1] : Pair;
+channel jobs : 0..1 buffer $B;
+int flip(int y) { return 1-y; }
+void pass(0..1 y) { $g; if (y == 1) b; }
+component A $C
+component B $C
+component C $C
+component Store { $V
+  operation void put(0..1 y) $w { x = y; }
+  operation 0..1 get() $w { return $n; }
+  operation void take() $w { $a }
+  $M }
+component Worker { 0..1 x = 0; while (true) jobs?x; }
+component Mortal { 0..1 x = 0; bool lives = true; while (lives) jobs?x; }
+F = Top, $i Top = $P$x.
+G = Top, Top = $P$x.
+H = Top, Top = $P$x.
+Banner = (hello -> END).
+property Watch = (a -> b -> Watch).
+property P = ($l -> $l -> P).
+assert Safe = []($l -> (!$l W $l))
+assert Live = []($l -> <>$l)
+$o.
+)",
+                             random);
+  std::string system =
+      derived(grammar,
+              "||Plain = ($K || $K)$h.\n||Inner = ($N || $N)$h.\n||Outer = (Inner$r || $N)$h.\n||S = ($Y" + providers +
+                  ")$h.\n",
+              random);
+  auto copy = [&](const std::string &name) {
+    std::string result = replaced(system, "||S =", "||" + name + " =");
+    for (const char *part : {"Plain", "Inner", "Outer"})
+      result = replaced(result, part, part + name);
+    return result;
+  };
+  return text + system + "compose " + copy("Twin") + replaced(copy("Ending"), "Worker", "Mortal") +
+         "||Whole = (S).\n||Merged = (S/{z/a, z/b}).\n||Silent = (S)@{nothing}.\n||Hidden = (Silent || Banner).\n"
+         "||Shown = (S || Banner).\n";
+}
+
+} // namespace tenon::test
