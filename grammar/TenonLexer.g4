@@ -10,7 +10,7 @@ lexer grammar TenonLexer;
 
 tokens {
   Check, DeadlockFree, Satisfies, Refines, Simulates, Interface, For, Repair, In, Using, Expect, Holds, Violated,
-  Channel, Component, Observer, Accept, Reject,
+  Vacuous, Channel, Component, Observer, Accept, Reject,
   IntType, RealType, BoolType, BitsType, Void, While, Do, Select, Or, Break, Continue, Return, Assume,
   Atomic, Idle, Operation, Struct, Buffer, Lossy, Duplicating, Reordering, Crash, Given,
   ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,

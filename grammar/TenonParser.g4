@@ -297,7 +297,7 @@ goalDefinition
     | Repair subject=(Upper | Next | Until | WeakUntil) In system=(Upper | Next | Until | WeakUntil)
       For property=(Upper | Next | Until | WeakUntil) (Using how=method)?
     )
-    (Expect expectation=(Holds | Violated))? Semicolon
+    (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;
 
 method : parts+=Lower (parts+=Minus parts+=(Lower | Integer))* ;

@@ -4,6 +4,7 @@
 
 #include "ProgramGoals.h"
 #include "Stopwatch.h"
+#include "UnaskedFaults.h"
 
 #include "tenon/Check/CertifyRefinement.h"
 #include "tenon/Check/Review.h"
@@ -47,6 +48,13 @@ StringRef systemOf(const Goal &goal) {
   return goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text;
 }
 
+bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
+  return any_of(model.goals, [&](const Goal &goal) {
+    return goal.expectation == Goal::Expectation::Vacuous && systemOf(goal) == system &&
+           isInFamily(property, goal.property.text);
+  });
+}
+
 StringRef checkKindName(CheckKind kind) {
   static constexpr const char *Names[] = {"deadlock",    "safety",     "progress",     "ltl",
                                           "refinement",  "simulation", "interface",    "repair",
@@ -56,21 +64,7 @@ StringRef checkKindName(CheckKind kind) {
 
 namespace {
 
-/// Names of composites that occur in a composite body.
-void collectUses(const CompositeBodyModel &body, StringSet<> &used) {
-  if (body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Composite)
-    used.insert(body.name.text);
-  for (const CompositeBodyModel::Branch &branch : body.branches)
-    collectUses(*branch.body, used);
-  if (body.otherwise)
-    collectUses(*body.otherwise, used);
-  if (body.body)
-    collectUses(*body.body, used);
-  for (const CompositeBodyModel *operand : body.operands)
-    collectUses(*operand, used);
-}
-
-/// The same for process bodies: `PP;R` runs a composite.
+/// This is collectUses() for process bodies: `PP;R` runs a composite.
 void collectCalls(const BodyModel *body, StringSet<> &used) {
   if (!body)
     return;
@@ -286,10 +280,10 @@ void Checker::diagnose() {
   Review review(lowering, options);
   for (const Goal &goal : lowering.theModel().goals)
     if (!systemOf(goal).empty())
-      review.warnAbout(systemOf(goal));
+      review.warnOfUnasked(systemOf(goal), &goal, nullptr);
   if (lowering.theModel().goals.empty())
     for (const Target &target : targets())
-      review.warnAbout(target.name);
+      review.warnOfUnasked(target.name, nullptr, nullptr);
 }
 
 std::vector<CheckResult> Checker::run() {

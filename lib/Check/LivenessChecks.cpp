@@ -250,7 +250,7 @@ void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQ
   bool many = absent.size() > 1;
   LabelSpelling spelling(occurring);
   std::string text = spelling.mostTelling(absent);
-  lowering.theDiagnostics().warning(placeOf(text, assertion, lowering),
+  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
                                     "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
                                         assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
                                         " does not have " + (many ? "them" : "it") + ", or hides " +
@@ -266,9 +266,9 @@ void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, con
       continue;
     std::string text = spelling.mostTelling(texts(*lowering.theModel().labels, *labels));
     if (!spelling.nearest(text).empty() && warned.insert("progress " + test.name).second)
-      lowering.theDiagnostics().warning(test.range, "'" + text + "' of progress test '" + test.name +
-                                                        "' never occurs: " + system + " does not have it, or hides it" +
-                                                        spelling.suggestion(text));
+      lowering.theDiagnostics().warning(Warning::AbsentAction, test.range,
+                                        "'" + text + "' of progress test '" + test.name + "' never occurs: " + system +
+                                            " does not have it, or hides it" + spelling.suggestion(text));
   }
 }
 
@@ -336,7 +336,8 @@ void Checker::checkFormula(const Network &whole, StringRef system, const Asserti
   FormulaQuestion question{lowering.hasChannels() ? expanded.model : lowering.theModel(),
                            lowering.hasChannels() ? *expanded.formula : *assertion.formula,
                            options.fair ? Choice::Fair : Choice::Arbitrary, false};
-  warnOfAbsentLabels(assertion, question, system, occurring);
+  if (!expectsVacuous(lowering.theModel(), system, assertion.name.text))
+    warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
   auto [search, method, notes] = decideFormula(network, question, options.engine, lowering.theBudget());
   CheckResult result;

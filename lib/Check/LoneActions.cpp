@@ -120,9 +120,9 @@ private:
                                                     waiting != uses.end() && withRole(Role::Call) == uses.end() &&
                                                     !isShared(*waiting) && lowering.isFirstWarningAt(placeOf(*waiting)))
       lowering.theDiagnostics()
-          .warning(placeOf(*waiting), "in " + actions.system + ", " + waiting->who->leaf.definition +
-                                          " waits for the operation " + actions.describe(use.part->label) +
-                                          ", which nobody calls")
+          .warning(Warning::LoneAction, placeOf(*waiting),
+                   "in " + actions.system + ", " + waiting->who->leaf.definition + " waits for the operation " +
+                       actions.describe(use.part->label) + ", which nobody calls")
           .note("only a component can call an operation; a process joins in");
   }
 
@@ -249,7 +249,8 @@ private:
     if (!finding.partnersOwn.empty())
       text +=
           ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
-    Diagnostic &warning = lowering.theDiagnostics().warning(place, "in " + actions.system + ", " + who + text);
+    Diagnostic &warning =
+        lowering.theDiagnostics().warning(Warning::LoneAction, place, "in " + actions.system + ", " + who + text);
     if (finding.partner.who)
       warning.note(placeOf(finding.partner),
                    finding.partner.who->leaf.definition + " does " + actions.describe(finding.meant));

@@ -34,7 +34,8 @@ private:
   std::optional<std::string> example(Term condition, const Constraints &constraints, const ProgramLocation &location);
   Diagnostic &report(SMRange range, const Twine &message) {
     isRight &= monitor.partial;
-    return monitor.partial ? diagnostics.warning(range, message) : diagnostics.error(range, message);
+    return monitor.partial ? diagnostics.warning(Warning::UncoveredValues, range, message)
+                           : diagnostics.error(range, message);
   }
 
   const ProgramSystem &system;
@@ -73,8 +74,9 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
     values = leastValues(solver, variables, budget);
   solver.pop();
   if (answer == SmtAnswer::Unknown && solver.limit() == Budget::Limit::None)
-    diagnostics.warning(location.range, "whether the constraints of '" + location.name +
-                                            "' cover all cases, and each once, is too hard to decide");
+    diagnostics.warning(Warning::UncoveredValues, location.range,
+                        "whether the constraints of '" + location.name +
+                            "' cover all cases, and each once, is too hard to decide");
   if (answer != SmtAnswer::Satisfiable)
     return std::nullopt;
   std::vector<std::string> texts;

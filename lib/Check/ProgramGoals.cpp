@@ -155,7 +155,7 @@ CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal a
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
   if (answer.verdict == Verdict::Holds && answer.reachesError)
-    result.reason = "but some runs end in ERROR";
+    result.reason = EndsInError;
   if (answer.invariant)
     result.invariant = describeInvariant(system, *answer.invariant);
   if (answer.engine)

@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// The remark on a system that is free of deadlock and can reach ERROR.
+constexpr const char *EndsInError = "but some runs end in ERROR";
+
 /// Whether a system uses the constructs of docs/protocols.md. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
 

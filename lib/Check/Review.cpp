@@ -8,8 +8,10 @@
 #include "tenon/Check/Review.h"
 
 #include "LoneActions.h"
+#include "LooseEnds.h"
 #include "ProgramGoals.h"
 #include "ShortNames.h"
+#include "UnaskedFaults.h"
 
 #include "tenon/Check/TraceValues.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -36,6 +38,7 @@ struct Review::Subject {
   std::vector<Watcher> watchers;
   StringSet<> lone;
   bool hasActiveWatcher = false;
+  bool isSearched = false, hasUncheckedError = false;
   StringMap<std::string> shortNames;
 };
 
@@ -50,6 +53,7 @@ Review::Subject &Review::subjectOf(StringRef system) {
   const SystemActions &actions = subject->actions;
   subject->lone = warnOfLoneActions(
       actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
+  warnOfLooseEnds(actions, subject->lone, lowering);
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
@@ -67,6 +71,21 @@ Review::Subject &Review::subjectOf(StringRef system) {
       warnOfAbsentActions(watcher, actions);
   }
   return *subject;
+}
+
+void Review::warnOfUnasked(StringRef system, const Goal *goal, CheckResult *result) {
+  Subject &subject = subjectOf(system);
+  // A property by itself reaches ERROR by design.
+  if (!std::exchange(subject.isSearched, true) && lowering.limit() == Budget::Limit::None &&
+      !all_of(subject.actions.participants, std::mem_fn(&Participant::isProperty))) {
+    warnOfMaskedFaults(system, result, lowering, options);
+    subject.hasUncheckedError =
+        goal && goal->range.isValid() && warnOfUncheckedError(system, result, lowering, options);
+    lowering.setLimit(Budget::Limit::None); // Later goals are not to suffer from a limit that was met here.
+  }
+  if (subject.hasUncheckedError && result && result->kind == CheckKind::Deadlock && result->verdict == Verdict::Holds &&
+      result->reason.empty())
+    result->reason = EndsInError;
 }
 
 //===----------------------------------------------------------------------===//
@@ -124,7 +143,7 @@ void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &ac
                                ", so it does " + (absent.size() > 1 ? "them" : "that") + " alone"
                          : labels + " of property '" + watcher.name + "' never " +
                                (absent.size() > 1 ? "occur" : "occurs") + " in " + actions.system;
-  lowering.theDiagnostics().warning(watcher.place, likely.empty() ? text : text + "; " + likely);
+  lowering.theDiagnostics().warning(Warning::AbsentAction, watcher.place, likely.empty() ? text : text + "; " + likely);
 }
 
 static LtsRef withoutErrors(const Lts &lts) {
@@ -142,6 +161,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
   const Model &model = lowering.theModel();
   if (any_of(labels, [&](LabelId label) { return model.labels->text(label).contains('#'); }))
     return false; // No search sees what is hidden.
+  bool isAsked = result && expectsVacuous(model, name, result->property);
   auto forbidding = [&](ArrayRef<LabelId> forbidden) {
     LtsBuilder builder(model.labels);
     StateId start = builder.addState();
@@ -159,7 +179,8 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
     ProgramCheckOptions quickly;
     quickly.maxSets = FewSets;
     quickly.engines = {/*States=*/true, /*Search=*/true};
-    return checkProgram(*system, quickly, lowering.theBudget()).verdict == Verdict::Holds;
+    return checkProgram(*system, isAsked ? ProgramCheckOptions() : quickly, lowering.theBudget()).verdict ==
+           Verdict::Holds;
   }
   const SystemModel *data = model.findSystem(name);
   std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
@@ -189,6 +210,8 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
       engine.method = method;
       search = decideSafety(*network, safety, engine, lowering.theBudget()).search;
     }
+  if (isAsked && !search.error && search.limit == Budget::Limit::States)
+    search = decideSafety(*network, {.wantDeadlock = false}, options.engine, lowering.theBudget()).search;
   return !search.error && search.limit == Budget::Limit::None;
 }
 
@@ -277,7 +300,8 @@ void Review::run(std::vector<CheckResult> &results, const Goal *goal) {
   if (std::optional<Watcher> watcher = goal && isWatchable ? watcherOf(*goal) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     // An observer gets this warning when it is bound to the system.
-    if (goal->kind != Goal::Kind::Refines && !lowering.theModel().findObserver(watcher->name))
+    if (goal->kind != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), systemOf(*goal), watcher->name) &&
+        !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
   }
   bool mayReachError = true;
@@ -300,8 +324,16 @@ void Review::run(std::vector<CheckResult> &results, const Goal *goal) {
         results.push_back(std::move(*hidden)); // It comes last, so that the others keep their places in the JSON.
       }
     }
-  for (CheckResult &result : results)
+  warnOfUnasked(subject.actions.system, goal, &results.front());
+  for (CheckResult &result : results) {
     annotate(result, subject);
+    if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)
+      continue;
+    if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None) {
+      result.verdict = Verdict::Unknown;
+      result.reason = "it holds, but whether it is vacuous is open: " + lowering.theBudget().describe(limit);
+    }
+  }
 }
 
 } // namespace tenon

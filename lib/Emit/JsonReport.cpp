@@ -266,7 +266,9 @@ static void writeResult(json::OStream &json, const CheckResult &result, StringRe
     if (!result.reason.empty())
       json.attribute("reason", utf8(result.reason));
     if (result.expectation != Expectation::None)
-      json.attribute("expect", result.expectation == Expectation::Holds ? "holds" : "violated");
+      json.attribute("expect", result.expectation == Expectation::Holds     ? "holds"
+                               : result.expectation == Expectation::Vacuous ? "vacuous"
+                                                                            : "violated");
     json.attribute("as_wanted", result.asWanted());
     if (result.vacuous)
       json.attribute("vacuous", true);
@@ -332,6 +334,8 @@ void writeDiagnostics(ArrayRef<PlacedDiagnostic> diagnostics, json::OStream &jso
     for (const PlacedDiagnostic &diagnostic : diagnostics)
       json.object([&] {
         json.attribute("severity", diagnostic.severity);
+        if (!diagnostic.name.empty())
+          json.attribute("name", diagnostic.name);
         if (!diagnostic.input.empty())
           json.attribute("input", utf8(diagnostic.input));
         writeMessage(json, diagnostic);

@@ -264,7 +264,7 @@ void writeText(const MutationReport &report, const ReportOptions &options, raw_o
     os << repair.diff;
   }
   if (!options.quiet || report.repairs.empty())
-    os << summary(report) << '\n';
+    os << summary(report) << warningTally(options) << '\n';
   if (options.verbose)
     writeStatistics(report, os);
 }
@@ -275,7 +275,7 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
   if (!options.quiet && !repairs.empty())
     writeTitle(1, report, os);
   if (!options.quiet || repairs.empty())
-    os << summary(report, /*isFirst=*/true) << '\n';
+    os << summary(report, /*isFirst=*/true) << warningTally(options) << '\n';
   if (options.verbose)
     writeStatistics(report, os);
 }

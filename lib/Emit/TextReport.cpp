@@ -61,6 +61,8 @@ static std::string remark(const CheckResult &result, const ReportOptions &option
   std::vector<std::string> parts;
   if (result.expectation == Expectation::Violated && !result.vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: violated");
+  if (result.expectation == Expectation::Vacuous)
+    parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous)
     parts.push_back(plural(result.statistics.states, "state") + ", " +
                     plural(result.statistics.transitions, "transition"));
@@ -394,6 +396,10 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   }
 }
 
+std::string warningTally(const ReportOptions &options) {
+  return options.warnings == 0 ? "" : "; " + plural(options.warnings, "warning");
+}
+
 static void writeRunLine(double seconds, raw_ostream &os) {
   os << formatv("{0:F3} s, {1:F1} MiB\n", seconds, Budget::peakResidentBytes() / 1048576.0);
 }
@@ -404,6 +410,8 @@ static void writeAsSource(ArrayRef<FileReport> reports, const ReportOptions &opt
     raw_string_ostream reportStream(report);
     for (const FileReport &file : reports)
       writeFile(file, options, reportStream);
+    if (options.warnings != 0)
+      reportStream << plural(options.warnings, "warning") << '\n';
     if (options.verbose)
       writeRunLine(seconds, reportStream);
     for (StringRef line : split(StringRef(report).rtrim(), '\n'))
@@ -457,9 +465,9 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
   os << plural(holds + vacuous + violated + unknown, "goal") << ": " << join(parts, ", ");
   if (blind)
     os << "; " << blind << " checked nothing";
-  if (violated && !unwanted)
+  if ((violated || vacuous) && !unwanted)
     os << ", all as wanted";
-  os << '\n';
+  os << warningTally(options) << '\n';
   if (options.verbose)
     writeRunLine(seconds, os);
 }

@@ -146,7 +146,7 @@ void Exercise::chooseGoals(Lowering &lowering) {
     RepairQuestion question{goal.subject.text.str(), "", goal.property.text.str(), goal.kind};
     name += question.aim();
     if (std::optional<CheckResult> answer = answerOf(question, written->lowering(), settings);
-        answer && answer->vacuous)
+        answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
       lowering.theDiagnostics().error(goals.back().range, answer->reason);
     criteria.push_back({name, goalPoints.contains(number) ? goalPoints[number] : 1});
     std::vector<LabelId> labels;
@@ -270,7 +270,7 @@ static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> st
 Mark Exercise::checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering) const {
   CheckOptions check;
   check.goal = goal;
-  check.review = false;
+  check.review = goal.expectation == Goal::Expectation::Vacuous;
   check.fair = options.fair;
   check.language = settings.sema.language;
   check.engine.method = SafetyMethod::Direct;
@@ -291,6 +291,8 @@ Mark Exercise::checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering)
   }
   if (result->verdict == Verdict::Unknown)
     return {"unknown"};
+  if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
+    return {.verdict = "violated", .reason = "what this goal is about should never happen"};
   const std::optional<Counterexample> &run = result->counterexample;
   if (!run || !users.contains(goal.subject.text))
     return {"violated"};

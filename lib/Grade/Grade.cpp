@@ -48,7 +48,7 @@ struct Parcel {
   void carry(Mark &m) { all(m.verdict, m.trace, m.cycle, m.reason); }
   void carry(GradeHint &h) { all(h.line, h.edit); }
   void carry(PlacedDiagnostic &d) {
-    all(d.severity, d.message, d.file, d.begin.line, d.begin.column, d.end.line, d.end.column, d.notes);
+    all(d.severity, d.name, d.message, d.file, d.begin.line, d.begin.column, d.end.line, d.end.column, d.notes);
   }
   void carry(Submission &s) {
     all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,

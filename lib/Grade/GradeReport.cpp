@@ -69,7 +69,7 @@ static std::vector<std::string> remarksOn(const Submission &submission, HintLeve
   for (const PlacedDiagnostic &one : submission.diagnostics) {
     std::string place =
         one.file.empty() ? "" : formatv("{0}:{1}:{2}: ", one.file, one.begin.line, one.begin.column).str();
-    remarks.push_back(place + one.severity + ": " + one.message);
+    remarks.push_back(place + one.severity + ": " + one.message + (one.name.empty() ? "" : " [" + one.name + "]"));
   }
   for (const GradeHint &hint : submission.hints)
     remarks.push_back(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()

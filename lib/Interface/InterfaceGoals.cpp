@@ -109,7 +109,7 @@ bool InterfaceTask::compose() {
 void InterfaceTask::warnOfForeignProperty() const {
   auto isShared = [&](LabelId label) { return component->alphabet().contains(label); };
   if (none_of(property->alphabet().labels(), isShared))
-    lowering.theDiagnostics().warning(SMRange(),
+    lowering.theDiagnostics().warning(Warning::AbsentAction, SMRange(),
                                       "property '" + result.property + "' has no action of '" + result.system + "'");
 }
 

@@ -93,7 +93,8 @@ void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const T
   std::string hint = any_of(absent, [&](StringRef text) { return spelling.matches(text); })
                          ? "; a label is meant exactly here, so write its indices"
                          : spelling.suggestion(spelling.mostTelling(absent));
-  diagnostics.warning(place, "the plant does not have " + compactSet(absent) + consequence + hint);
+  diagnostics.warning(Warning::AbsentAction, place,
+                      "the plant does not have " + compactSet(absent) + consequence + hint);
 }
 
 TemporalFormulaRef SpecLowering::track(PlantFluent fluent) {
@@ -193,9 +194,9 @@ bool SpecLowering::run() {
     return false;
   }
   if (hasMarking && hasLiveness && task.composite.isController())
-    diagnostics.warning(task.composite.spec.range, isDirector
-                                                       ? "`monolithicDirector` ignores `liveness`"
-                                                       : "`controller` ignores `marking` beside `liveness` or `buchi`");
+    diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
+                        isDirector ? "`monolithicDirector` ignores `liveness`"
+                                   : "`controller` ignores `marking` beside `liveness` or `buchi`");
   if (isDirector || (hasMarking && !hasLiveness && kind != ControlKind::Compatibility))
     problem.marking =
         condition("marking", translate({Op::Action, spec.marking.labels, 0, nullptr, nullptr}, spec.marking.range));
@@ -207,7 +208,8 @@ bool SpecLowering::run() {
   if (isDirector)
     problem.disturbances.insert(spec.disturbances.labels.begin(), spec.disturbances.labels.end());
   else if (spec.disturbances.range.isValid() && task.composite.isController())
-    diagnostics.warning(task.composite.spec.range, "only `monolithicDirector` reads `disturbances`");
+    diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
+                        "only `monolithicDirector` reads `disturbances`");
   return !hasErrors;
 }
 
@@ -217,12 +219,13 @@ const Synthesis &ControlTask::solve(Lowering &lowering) {
   solution = synthesize(problem, lowering.theBudget());
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   for (size_t i : solution->neverTrue)
-    diagnostics.warning(spec.liveness[i].range, "'" + spec.liveness[i].text + "' is never true in the plant");
+    diagnostics.warning(Warning::ImpossibleGoal, spec.liveness[i].range,
+                        "'" + spec.liveness[i].text + "' is never true in the plant");
   for (size_t i : solution->abandoned)
     diagnostics
-        .warning(composite.name.range, "after some runs '" + problem.plant.name + "' cannot reach '" +
-                                           spec.liveness[i].text +
-                                           "' any more, and wins only because an assumption fails")
+        .warning(Warning::AbandonedGoal, composite.name.range,
+                 "after some runs '" + problem.plant.name + "' cannot reach '" + spec.liveness[i].text +
+                     "' any more, and wins only because an assumption fails")
         .note(spec.name.range, "an assumption should depend on the environment alone; `checkCompatibility` tests that");
   return *solution;
 }
@@ -290,7 +293,7 @@ void Lowering::warnOfDeferred() {
     for (const auto &definition : definitions)
       if (!definition.deferredErrors.empty() && deferredReported.insert(&definition.deferredErrors).second)
         for (Diagnostic diagnostic : definition.deferredErrors) {
-          diagnostic.severity = Severity::Warning;
+          diagnostic.demote(Warning::UnusableDefinition);
           diagnostics.add(diagnostic.note("'" + definition.name.text + "' cannot be used"));
         }
   };

@@ -64,8 +64,9 @@ static void warn(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, 
   for (const LabelSlip &slip : labelSlips(written.labels, alphabet)) {
     SMRange place = written.places[slip.index];
     if (warned.insert(place.Start.getPointer()).second)
-      diagnostics.warning(place, "'" + alphabet.table()->text(written.labels[slip.index]) + "' is no action of " +
-                                     owner + "; did you mean '" + slip.meant + "'?");
+      diagnostics.warning(Warning::UnmatchedLabel, place,
+                          "'" + alphabet.table()->text(written.labels[slip.index]) + "' is no action of " + owner +
+                              "; did you mean '" + slip.meant + "'?");
   }
 }
 
@@ -99,9 +100,9 @@ static void warnOfNothing(DiagnosticEngine &diagnostics, DenseSet<const char *> 
     }
     if (isThere || !warned.insert(written.places[first].Start.getPointer()).second)
       continue;
-    Diagnostic &warning =
-        diagnostics.warning(written.places[first], "'" + table.text(written.labels[first]) + "' is no action of " +
-                                                       owner + ", so this renames nothing");
+    Diagnostic &warning = diagnostics.warning(Warning::UnmatchedLabel, written.places[first],
+                                              "'" + table.text(written.labels[first]) + "' is no action of " + owner +
+                                                  ", so this renames nothing");
     if (isReversed)
       noteReversal(warning, *written.clauses[first], table.text(written.newLabels[first]));
   }

@@ -467,7 +467,7 @@ void ProcessLowering::warnOfUndefined() {
               (undefinedCount > 1 ? " (as are others in '" + process.name.text.str() + "')" : "");
   else
     message += "; as it stands, it is taken as ERROR";
-  Diagnostic &warning = diagnostics.warning(undefinedReference->range, message);
+  Diagnostic &warning = diagnostics.warning(Warning::UndefinedProcess, undefinedReference->range, message);
   for (uint32_t member : process.groups[undefinedReference->group])
     if (const LocalModel &local = process.locals[member]; !local.indices.empty()) {
       warning.note({local.indices.front().range.Start, local.indices.back().range.End},

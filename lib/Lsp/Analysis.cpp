@@ -64,24 +64,24 @@ static json::Object diagnosticJson(const Snapshot &snapshot, const Diagnostic &d
                       {"severity", severityOf(diagnostic.severity)},
                       {"source", "tenon"},
                       {"message", jsonText(message)}};
+  if (!diagnostic.name.empty())
+    result["code"] = diagnostic.name;
   if (!related.empty())
     result["relatedInformation"] = std::move(related);
   return result;
 }
 
 json::Array diagnosticsOf(const Snapshot &snapshot) {
-  std::vector<const Diagnostic *> sorted;
-  for (const Diagnostic &diagnostic : snapshot.parsed.diagnostics().all())
-    sorted.push_back(&diagnostic);
-  auto place = [&](const Diagnostic *diagnostic) -> size_t {
-    return diagnostic->range.isValid() && snapshot.parsed.isMain(diagnostic->range.Start)
-               ? 1 + snapshot.parsed.offsetOf(diagnostic->range.Start)
+  std::vector<Diagnostic> sorted = snapshot.parsed.diagnostics().reported();
+  auto place = [&](const Diagnostic &diagnostic) -> size_t {
+    return diagnostic.range.isValid() && snapshot.parsed.isMain(diagnostic.range.Start)
+               ? 1 + snapshot.parsed.offsetOf(diagnostic.range.Start)
                : 0;
   };
-  stable_sort(sorted, [&](const Diagnostic *a, const Diagnostic *b) { return place(a) < place(b); });
+  stable_sort(sorted, [&](const Diagnostic &a, const Diagnostic &b) { return place(a) < place(b); });
   json::Array result;
-  for (const Diagnostic *diagnostic : sorted)
-    result.push_back(diagnosticJson(snapshot, *diagnostic));
+  for (const Diagnostic &diagnostic : sorted)
+    result.push_back(diagnosticJson(snapshot, diagnostic));
   return result;
 }
 

@@ -429,7 +429,7 @@ void Completer::offerGoal() {
     return;
   }
   if (last == "expect")
-    return addWords({"holds", "violated"});
+    return addWords({"holds", "violated", "vacuous"});
   if (first == "check" && before.size() == 2)
     return addWords({"satisfies", "refines", "simulates"});
   if (first == "repair" && before.size() == 2)

@@ -40,7 +40,9 @@ static std::string titleOf(const CheckResult &result) {
   std::string title = (result.verdict == Verdict::Unknown ? "? " : result.asWanted() ? "✓ " : "✗ ");
   title += result.word();
   if (result.vacuous)
-    return title + ": nothing was checked";
+    return title + (result.asWanted() ? ", as expected" : ": nothing was checked");
+  if (result.verdict == Verdict::Holds && result.expectation == Expectation::Vacuous)
+    return title + ", but expected: vacuous";
   if (result.verdict == Verdict::Violated && result.expectation == Expectation::Violated)
     title += ", as expected";
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)

@@ -215,7 +215,8 @@ std::optional<LabelId> AutReader::quotedLabel() {
   }
   if (text == "i" && !std::exchange(hasQuotedI, true))
     cursor.diagnostics()
-        .warning(TextCursor::rangeOf(written), "\"i\" in quotes is read as the visible action i, as Tenon writes it")
+        .warning(Warning::QuotedSilentStep, TextCursor::rangeOf(written),
+                 "\"i\" in quotes is read as the visible action i, as Tenon writes it")
         .note("other tools, such as CADP, may mean the silent step; for that, write i without quotes, or tau");
   return labels.intern(text, TextCursor::rangeOf(written));
 }

@@ -37,6 +37,7 @@ public:
   std::optional<Lts> read(std::string name) {
     if (!readGraph() || !findFirst() || !build())
       return std::nullopt;
+    warnOfAccepting();
     return builder.build(std::move(name), LtsBuilder::Keep::All);
   }
 
@@ -46,8 +47,10 @@ private:
     llvm::StringRef where;    ///< Where it is mentioned first.
     DotAttributes attributes; ///< Its own, with the style of the defaults.
     std::string defaultShape; ///< It is kept apart, since only a shape of its own takes back the mark of a first state.
+    bool hasDefaultRing = false, isRingedAsFirst = false;
     bool hasIncoming = false, hasOutgoing = false, hasLabelledOutgoing = false;
     bool isDrawn() const;
+    bool looksAccepting() const;
     /// An arrow from nowhere begins here.
     bool isEntry() const { return !isDrawn() && !hasIncoming && hasOutgoing && !hasLabelledOutgoing; }
     bool isState() const { return isDrawn() || hasIncoming || hasLabelledOutgoing; }
@@ -75,6 +78,7 @@ private:
   bool findFirst();
   std::vector<uint32_t> orderedStates() const;
   bool build();
+  void warnOfAccepting();
 
   DotTokens tokens;
   ImportedLabels labels;
@@ -210,6 +214,7 @@ uint32_t DotReader::nodeNamed(std::string name, llvm::StringRef where) {
     node.where = where;
     node.attributes.style = defaults.back().node.style;
     node.defaultShape = defaults.back().node.shape.value_or("");
+    node.hasDefaultRing = defaults.back().node.peripheries == "2";
   }
   return entry->second;
 }
@@ -381,7 +386,9 @@ bool DotReader::findFirst() {
   auto isMarked = [](const Node &node) { return node.attributes.peripheries == "2" && !node.attributes.shape; };
   auto marked = llvm::find_if(nodes, isMarked);
   bool hasMark = llvm::count_if(nodes, isMarked) == 1;
-  if (!hasMark)
+  if (hasMark)
+    marked->isRingedAsFirst = true;
+  else
     marked = llvm::find_if(nodes, [](const Node &node) { return node.isState(); });
   if (nodes.empty())
     return tokens.failHere("the graph has no nodes");
@@ -389,7 +396,7 @@ bool DotReader::findFirst() {
   // Drawings of automata often list their accepting states before everything else.
   if (!hasMark && !edges.empty() && edges.front().from != first)
     tokens.diagnostics()
-        .warning(TextCursor::rangeOf(nodes[first].where),
+        .warning(Warning::GuessedStart, TextCursor::rangeOf(nodes[first].where),
                  "no first state is marked; '" + nodes[first].name + "' is taken, because it is mentioned first")
         .note("an arrow from a point marks it: __start [shape=point]; __start -> \"" + nodes[edges.front().from].name +
               "\";");
@@ -437,6 +444,22 @@ bool DotReader::build() {
       builder.add(stateOf[edge.from], action, stateOf[edge.to]);
   }
   return true;
+}
+
+/// A double outline also marks END, idle states and the first state, which are all kept.
+bool DotReader::Node::looksAccepting() const {
+  bool hasRing = attributes.peripheries ? attributes.peripheries == "2" && !isRingedAsFirst : hasDefaultRing;
+  return (hasRing || attributes.shape.value_or(defaultShape).starts_with("double")) && !isEnd() && !attributes.isIdle;
+}
+
+void DotReader::warnOfAccepting() {
+  auto accepting = llvm::find_if(nodes, std::mem_fn(&Node::looksAccepting));
+  if (accepting == nodes.end() || llvm::all_of(orderedStates(), [&](uint32_t n) { return nodes[n].looksAccepting(); }))
+    return;
+  tokens.diagnostics()
+      .warning(Warning::DroppedAcceptance, TextCursor::rangeOf(accepting->where),
+               "'" + accepting->name + "' is drawn as an accepting state, which is ignored: all runs count")
+      .note("a loop with an action of its own on each accepting state keeps the difference");
 }
 
 std::optional<Lts> readDot(llvm::StringRef text, std::string name, const std::shared_ptr<LabelTable> &table,

@@ -73,6 +73,10 @@ static std::optional<CheckResult> worstResultOf(const RepairQuestion &question, 
            [&](const CheckResult &result) { return !options.goal && !asksTheSame(questionOf(result), question); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
+  // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
+  if (reviews && expectsVacuous(model, question.system, question.property))
+    for (CheckResult &result : results)
+      result.vacuous = result.verdict == Verdict::Holds && !result.vacuous;
   auto badness = [](const CheckResult &r) {
     return std::tuple(r.verdict == Verdict::Violated, r.verdict == Verdict::Unknown, r.vacuous, r.certified != true);
   };
@@ -531,8 +535,10 @@ private:
       if ((answer->vacuous && (isAsked || aim.before == Verdict::Holds)) ||
           (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds)) {
         repair.counts = false;
+        bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
         repair.costs.push_back(answer->vacuous
-                                   ? "nothing happens that " + aim.question.aim() + " speaks of"
+                                   ? (wantsNothing ? "something happens that " : "nothing happens that ") +
+                                         aim.question.aim() + " speaks of"
                                    : "it held that " + aim.question.statement() + ", and it does not any more");
       }
       for (auto [goal, own] : zip(loaded.theModel().goals, asked))

@@ -317,7 +317,9 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
   if (group == groups.end()) {
     reportUnknown(reference);
   } else if (!std::exchange(outsideReported, true)) {
-    analyzer.diagnostics.warning(reference.range, "there is no local process '" + name + "': going there is ERROR")
+    analyzer.diagnostics
+        .warning(Warning::UndefinedProcess, reference.range,
+                 "there is no local process '" + name + "': going there is ERROR")
         .note(group->second->name.range, "'" + reference.target.name + "' is defined here");
   }
   return std::nullopt;
@@ -570,8 +572,9 @@ void AutomatonElaborator::warnUnreachable(ArrayRef<ast::LocalProcess> locals) {
       used.insert(instance.local);
   for (const ast::LocalProcess &local : locals)
     if (!used.contains(&local))
-      analyzer.diagnostics.warning(local.name.range, "'" + local.name.name + "' cannot be reached: nothing in '" +
-                                                         owner.name + "' leads to it");
+      analyzer.diagnostics.warning(Warning::UnreachableCode, local.name.range,
+                                   "'" + local.name.name + "' cannot be reached: nothing in '" + owner.name +
+                                       "' leads to it");
 }
 
 } // namespace tenon

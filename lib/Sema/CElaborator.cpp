@@ -1243,7 +1243,7 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
                      [&](const char *word) { return expr->name.contains(word); }))
       error(expr, "the type of `" + expr->name + "` is outside the subset of C");
     else
-      diagnostics.warning(expr->mark.range,
+      diagnostics.warning(Warning::AssumedType, expr->mark.range,
                           "`" + expr->name +
                               "` gives an `int`, because neither its name nor a prototype tells another type");
     return inputCall(expr, ScalarType::integer());

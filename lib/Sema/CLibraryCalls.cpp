@@ -116,11 +116,13 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   }
   for (auto [argument, has, width] : llvm::zip(arguments, given, made.widths)) {
     if (isScan && !has.isPointer)
-      diagnostics.warning(argument->source.range, "`" + call->name + "` needs a pointer; is a `&` missing?");
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "`" + call->name + "` needs a pointer; is a `&` missing?");
     else if (width && has.bits && has.isPointer == isScan &&
              (isScan ? has.bits != width : (has.bits == 64) != (width == 64)))
-      diagnostics.warning(argument->source.range, "the format is for a number of " + llvm::Twine(width) +
-                                                      " bits, not of " + llvm::Twine(has.bits));
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "the format is for a number of " + llvm::Twine(width) + " bits, not of " +
+                              llvm::Twine(has.bits));
     if (width && isScan) {
       const ast::CExpr *named = argument;
       while (named->name.empty() && !named->operands.empty())

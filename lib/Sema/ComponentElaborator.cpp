@@ -3,6 +3,7 @@
 #include "ComponentElaborator.h"
 
 #include "SystemFlattener.h"
+#include "UnsetLocals.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -40,6 +41,11 @@ void ComponentElaborator::run() {
     checkLabel(component.crash->labels.front(), {definition.crash, {}});
   }
   finishAlphabet();
+  // A variable of the component itself is meant to start with any value.
+  for (const Symbol &symbol : symbols)
+    llvm::erase(uninitialized, symbol.range.Start);
+  if (!diagnostics.hasErrors())
+    warnOfUnsetLocals(component, uninitialized, diagnostics);
 }
 
 //===----------------------------------------------------------------------===//
@@ -373,8 +379,9 @@ void ComponentElaborator::warnOutside(const DataExprRef &value, const DataType &
     return;
   const DynamicAPInt &number = value->constant.numerator;
   if (number < type.low || number > type.high)
-    diagnostics.warning(value->range, "the value " + toString(value->constant, value->type) + " is outside of " +
-                                          toString(type.element()) + ": this goes to ERROR");
+    diagnostics.warning(Warning::OutOfRange, value->range,
+                        "the value " + toString(value->constant, value->type) + " is outside of " +
+                            toString(type.element()) + ": this goes to ERROR");
 }
 
 std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange range) {
@@ -458,6 +465,24 @@ size_t ComponentElaborator::constraint(const ast::Expr &e) {
   return constraints.size() - 1;
 }
 
+void ComponentElaborator::warnIfOfChannel(StringRef action, SMRange range) {
+  auto [owner, verb] = action.rsplit('.');
+  LabelId name;
+  if (!analyzer.model->labels->lookup(owner, name) || !analyzer.channelNumbers.contains(name))
+    return;
+  const ChannelModel &channel = analyzer.model->channels[analyzer.channelNumbers[name]];
+  if (verb == "clear" && !channel.buffer)
+    diagnostics.warning(Warning::ChannelAction, range,
+                        "channel '" + sourceName(owner) +
+                            "' has no buffer, so this is a plain action that clears nothing");
+  else if (verb != "clear" && !channel.valuesNamed(verb))
+    diagnostics
+        .warning(Warning::ChannelAction, range,
+                 "'" + verb + "' is no operation of channel '" + sourceName(owner) +
+                     "', so this is a plain action that does nothing to it")
+        .note("a channel has only `!`, `?` and, with a buffer, `clear`; to tell the reader something, send a value");
+}
+
 bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &element) {
   auto channel = analyzer.channelNumbers.find(label);
   if (channel == analyzer.channelNumbers.end()) {
@@ -468,11 +493,7 @@ bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &ele
                                            ": call it with parentheses, `" + text + "(…)`");
       return false;
     }
-    if (LabelId name; text.consume_back(".clear") && analyzer.model->labels->lookup(text, name) &&
-                      analyzer.channelNumbers.contains(name) &&
-                      !analyzer.model->channels[analyzer.channelNumbers[name]].buffer)
-      diagnostics.warning(element.range, "channel '" + sourceName(text) +
-                                             "' has no buffer, so this is a plain action that clears nothing");
+    warnIfOfChannel(text, element.range);
     labels.push_back(label);
     return analyzer.checkNoValue(label, element.range);
   }

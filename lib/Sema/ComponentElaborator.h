@@ -98,6 +98,7 @@ private:
   std::optional<uint32_t> channel(LabelId label, llvm::SMRange range);
   bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action);
   bool write(uint32_t channel, const ast::Expr &value, DataAction &action);
+  void warnIfOfChannel(llvm::StringRef action, llvm::SMRange range);
   void warnOutside(const DataExprRef &value, const DataType &type);
 
   // AutomatonElaborator
@@ -197,6 +198,7 @@ private:
   std::vector<LabelCase> prefixes;                          ///< Within `m.f()`: of all actions of the function.
   llvm::SetVector<const ast::FunctionStatement *> borrowed; ///< The functions of the file that it calls.
   size_t inlined = 0;                                       ///< Statements of functions so far.
+  std::vector<llvm::SMLoc> uninitialized;                   ///< The names in declaring statements that give no value.
 };
 
 } // namespace tenon

@@ -38,7 +38,7 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
     }
     declaring = false;
     if (!completes && !warned && !isa<ast::EmptyStatement>(item)) {
-      diagnostics.warning(item->range, "this statement cannot be reached");
+      diagnostics.warning(Warning::UnreachableCode, item->range, "this statement cannot be reached");
       warned = true;
     }
     Flow flow = statement(*item);
@@ -101,6 +101,8 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
   for (const ast::Declarator &item : declaration.items) {
     std::optional<DataType> type = declaredType(declaration, item);
     DataTarget target = addVariable(&item, item.name, type, true);
+    if (!item.initial)
+      uninitialized.push_back(item.name.range.Start);
     if (!type || !item.initial)
       continue;
     // Its own initializer must not mention it: take it out of scope meanwhile.
@@ -236,7 +238,8 @@ ComponentElaborator::Flow ComponentElaborator::loop(const ast::LoopStatement &st
       result->children.push_back(step.statement);
   }
   if (never && result->testFirst) {
-    diagnostics.warning(statement.body->range, "this statement cannot be reached: the condition never holds");
+    diagnostics.warning(Warning::UnreachableCode, statement.body->range,
+                        "this statement cannot be reached: the condition never holds");
     return {whole, true};
   }
   bool isKnown = !failed && diagnostics.errorCount() == errorsBefore;

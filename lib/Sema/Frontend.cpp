@@ -168,7 +168,8 @@ void Frontend::include(const ast::IncludeDefinition &definition, unsigned includ
     return;
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = read(path);
   if (std::error_code error = buffer.getError()) {
-    diagnostics.warning(definition.file.range, "cannot read '" + path + "': " + error.message() + "; it is left out");
+    diagnostics.warning(Warning::MissingInclude, definition.file.range,
+                        "cannot read '" + path + "': " + error.message() + "; it is left out");
     return;
   }
   visited.push_back(identity);

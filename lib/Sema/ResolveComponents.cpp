@@ -541,7 +541,7 @@ void Analyzer::warnUnusedChannels() {
   for (size_t i = 0; i < used.size(); ++i)
     if (const ChannelModel &channel = model->channels[i];
         !used[i] && !channel.isOperation() && (!channel.buffer || channel.buffer->reads.front() == i))
-      diagnostics.warning(model->channels[i].range,
+      diagnostics.warning(Warning::UnusedChannel, model->channels[i].range,
                           "no component reads from channel '" + model->channels[i].name + "' or writes to it");
 }
 

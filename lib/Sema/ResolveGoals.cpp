@@ -75,6 +75,10 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   Goal goal;
   goal.kind = static_cast<Goal::Kind>(definition.goal);
   goal.expectation = static_cast<Goal::Expectation>(definition.expectation);
+  if (goal.expectation == Goal::Expectation::Vacuous &&
+      is_contained({Goal::Kind::DeadlockFree, Goal::Kind::Simulates, Goal::Kind::Interface}, goal.kind))
+    diagnostics.error(definition.range, "this kind of goal is never vacuous")
+        .note("`expect vacuous` is for `satisfies`, `refines` and `repair`");
   goal.range = definition.range;
   goal.subject = nameOf(definition.subject);
   goal.system = nameOf(definition.system);
@@ -131,7 +135,7 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   plain.name = name.name.str();
   plain.range = name.range;
   goal.observer = bindObserver(*observer, system ? *system : plain, *model, diagnostics);
-  if (goal.observer && system)
+  if (goal.observer && system && goal.expectation != Goal::Expectation::Vacuous)
     checkObserverLabels(*goal.observer, *system, definition.property.range);
   return goal.observer != nullptr;
 }
@@ -158,7 +162,8 @@ void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
     StringRef text = model->labels->text(label);
     if (none_of(known, [&](StringRef k) { return isLabelPrefix(k, text); }))
       diagnostics
-          .warning(range, "'" + sourceName(text) + "' never occurs in '" + system.name + "'" + suggestion(text, known))
+          .warning(Warning::AbsentAction, range,
+                   "'" + sourceName(text) + "' never occurs in '" + system.name + "'" + suggestion(text, known))
           .note(goal, "the goal is here");
   };
   std::set<LabelId> used;

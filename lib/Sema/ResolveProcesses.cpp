@@ -169,7 +169,7 @@ void Analyzer::resolveTarget(const ast::ReferenceBody &body, const ProcessModel 
   reference.target = BodyModel::Target::Error;
   bool isGlobal = processes.contains(name) || composites.contains(name) || imports.contains(name);
   if (options.language.ltsa) {
-    diagnostics.warning(body.target.range,
+    diagnostics.warning(Warning::UndefinedProcess, body.target.range,
                         "'" + name + "' is not a local process of '" + process.name.text + "': it is taken as ERROR");
     return;
   }

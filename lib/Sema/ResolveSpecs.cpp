@@ -133,10 +133,11 @@ void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, Compos
     diagnostics.error(where, "no controllerSpec named '" + name + "'" +
                                  suggestion(name, to_vector_of<StringRef>(specNames.keys())));
   else if (word.empty())
-    diagnostics.warning(where, "'" + name + "' has no effect without `controller` in front of the definition");
+    diagnostics.warning(Warning::IgnoredConstruct, where,
+                        "'" + name + "' has no effect without `controller` in front of the definition");
   for (const ast::LabelSet *set : {definition.spec->before, definition.spec->after})
     if (set)
-      diagnostics.warning(set->range,
+      diagnostics.warning(Warning::IgnoredConstruct, set->range,
                           "Tenon ignores this set; actions that must not happen belong into a property under `safety`");
 }
 

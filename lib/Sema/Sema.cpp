@@ -54,7 +54,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
         model->composites.back().deferredErrors = diagnostics.takeSince(mark);
       else if (isa<ast::FluentDefinition>(definition) && !specNames.empty())
         for (Diagnostic &diagnostic : diagnostics.takeSince(mark)) {
-          diagnostic.severity = Severity::Warning;
+          diagnostic.demote(Warning::UnusableDefinition);
           diagnostics.add(diagnostic.note("this fluent cannot be used"));
         }
     }
@@ -217,7 +217,8 @@ void Analyzer::define(const ast::Definition &definition) {
     return defineRecord(cast<ast::StructDefinition>(definition));
   case ast::Definition::Kind::Animation:
     diagnostics
-        .warning(definition.name.range, "animation '" + definition.name.name + "' is ignored: Tenon plays no scenes")
+        .warning(Warning::IgnoredConstruct, definition.name.range,
+                 "animation '" + definition.name.name + "' is ignored: Tenon plays no scenes")
         .note("'tenon animate' and the page of 'tenon view' step through a system");
     return;
   case ast::Definition::Kind::Macro:

@@ -481,8 +481,9 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
         if (const SystemLeaf *other = crashes.emplace(label, &leaf).first->second;
             other != &leaf && model.labels->text(label) == "crash")
           diagnostics
-              .warning(leaf.component->crash->range, "in '" + system.name + "' " + other->name + " and " + leaf.name +
-                                                         " can only crash together, since both have the action 'crash'")
+              .warning(Warning::SharedCrash, leaf.component->crash->range,
+                       "in '" + system.name + "' " + other->name + " and " + leaf.name +
+                           " can only crash together, since both have the action 'crash'")
               .note("a prefix or a relabelling, `" + leaf.definition + "/{failure/crash}`, lets them crash one by one");
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
@@ -513,9 +514,9 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
          input.declared->buffer && input.writers.empty() && !system.isAlone && output != uses.end(); ++output)
       if (output->second.declared->buffer == input.declared->buffer && output->second.readers.empty()) {
         diagnostics
-            .warning(input.declared->range, "in '" + system.name + "' nobody writes to the buffer '" +
-                                                input.readers.front()->name + "', and nobody reads from '" +
-                                                output->second.writers.front()->name + "'")
+            .warning(Warning::OpenChannel, input.declared->range,
+                     "in '" + system.name + "' nobody writes to the buffer '" + input.readers.front()->name +
+                         "', and nobody reads from '" + output->second.writers.front()->name + "'")
             .note("a prefix is part of the name; the environment takes the other end of each");
         break;
       }
@@ -529,10 +530,10 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
       continue;
     StringRef verb = use.readers.empty() ? "write to" : "read from";
     diagnostics
-        .warning(use.declared->range, "in '" + system.name + "' channel '" + sourceName(model.labels->text(label)) +
-                                          "' can never be used: " + all[0]->name + " and " + all[1]->name + " both " +
-                                          verb + " it, and nobody " +
-                                          (use.readers.empty() ? "reads from it" : "writes to it"))
+        .warning(Warning::OneSidedChannel, use.declared->range,
+                 "in '" + system.name + "' channel '" + sourceName(model.labels->text(label)) +
+                     "' can never be used: " + all[0]->name + " and " + all[1]->name + " both " + verb +
+                     " it, and nobody " + (use.readers.empty() ? "reads from it" : "writes to it"))
         .note(all[0]->range, "'" + all[0]->name + "' is composed here");
   }
 }

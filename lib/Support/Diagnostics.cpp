@@ -2,6 +2,8 @@
 
 #include "tenon/Support/Diagnostics.h"
 
+#include "AllowComments.h"
+
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -13,6 +15,12 @@
 #include <limits>
 
 namespace tenon {
+
+Diagnostic &Diagnostic::demote(Warning kind) {
+  if (std::exchange(severity, Severity::Warning) == Severity::Error)
+    name = warningName(kind);
+  return *this;
+}
 
 Diagnostic &Diagnostic::note(llvm::SMRange where, const llvm::Twine &text) {
   notes.push_back({Severity::Note, where, text.str(), {}});
@@ -55,8 +63,10 @@ Diagnostic &DiagnosticEngine::error(llvm::SMRange where, const llvm::Twine &mess
   return add(Severity::Error, where, message);
 }
 
-Diagnostic &DiagnosticEngine::warning(llvm::SMRange where, const llvm::Twine &message) {
-  return add(Severity::Warning, where, message);
+Diagnostic &DiagnosticEngine::warning(Warning kind, llvm::SMRange where, const llvm::Twine &message) {
+  Diagnostic &added = add(Severity::Warning, where, message);
+  added.name = warningName(kind);
+  return added;
 }
 
 //===----------------------------------------------------------------------===//
@@ -187,7 +197,10 @@ private:
       llvm::WithColor(os, llvm::HighlightColor::Note).get() << "note: ";
       break;
     }
-    os << diagnostic.message << '\n';
+    os << diagnostic.message;
+    if (!diagnostic.name.empty())
+      os << " [" << diagnostic.name << ']';
+    os << '\n';
   }
 
   /// `rest` begins with the line; `caret` is the byte of it where the range begins.
@@ -217,8 +230,8 @@ private:
 
 } // namespace
 
-static std::vector<const Diagnostic *> sortedByPlace(const DiagnosticEngine &engine) {
-  const llvm::SourceMgr &sources = engine.sourceManager();
+std::vector<Diagnostic> DiagnosticEngine::reported() const {
+  AllowComments comments(sources);
   struct Entry {
     unsigned buffer;
     const char *at;
@@ -227,8 +240,9 @@ static std::vector<const Diagnostic *> sortedByPlace(const DiagnosticEngine &eng
   // Remarks about no place in particular come last.
   constexpr unsigned NoBuffer = std::numeric_limits<unsigned>::max();
   std::vector<Entry> entries;
-  entries.reserve(engine.all().size());
-  for (const Diagnostic &diagnostic : engine.all()) {
+  for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, comments.mistakes())) {
+    if (comments.silences(diagnostic))
+      continue;
     llvm::SMLoc at = diagnostic.range.Start;
     unsigned buffer = at.isValid() ? sources.FindBufferContainingLoc(at) : 0;
     entries.push_back({buffer ? buffer : NoBuffer, buffer ? at.getPointer() : nullptr, &diagnostic});
@@ -236,15 +250,16 @@ static std::vector<const Diagnostic *> sortedByPlace(const DiagnosticEngine &eng
   llvm::stable_sort(entries, [](const Entry &a, const Entry &b) {
     return std::tie(a.buffer, a.at, a.diagnostic->severity) < std::tie(b.buffer, b.at, b.diagnostic->severity);
   });
-  std::vector<const Diagnostic *> sorted;
+  std::vector<Diagnostic> sorted;
   for (const Entry &entry : entries)
-    sorted.push_back(entry.diagnostic);
+    sorted.push_back(*entry.diagnostic);
   return sorted;
 }
 
 static PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
   static constexpr const char *Severities[] = {"error", "warning", "note"};
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
+  result.name = diagnostic.name;
   auto [begin, end] = diagnostic.range;
   if (unsigned buffer = begin.isValid() ? sources.FindBufferContainingLoc(begin) : 0) {
     const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);
@@ -260,19 +275,19 @@ static PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic 
 
 std::vector<PlacedDiagnostic> placed(const DiagnosticEngine &diagnostics) {
   std::vector<PlacedDiagnostic> all;
-  for (const Diagnostic *diagnostic : sortedByPlace(diagnostics))
-    all.push_back(placed(diagnostics.sourceManager(), *diagnostic));
+  for (const Diagnostic &diagnostic : diagnostics.reported())
+    all.push_back(placed(diagnostics.sourceManager(), diagnostic));
   return all;
 }
 
 void DiagnosticEngine::print(llvm::raw_ostream &os, unsigned maxErrors) const {
   Renderer renderer(sources, os);
   unsigned shownErrors = 0, hiddenErrors = 0;
-  for (const Diagnostic *diagnostic : sortedByPlace(*this)) {
-    if (diagnostic->severity == Severity::Error && ++shownErrors > maxErrors)
+  for (const Diagnostic &diagnostic : reported()) {
+    if (diagnostic.severity == Severity::Error && ++shownErrors > maxErrors)
       ++hiddenErrors;
     else
-      renderer.render(*diagnostic);
+      renderer.render(diagnostic);
   }
   if (hiddenErrors)
     os << hiddenErrors << (hiddenErrors == 1 ? " more error is not shown\n" : " more errors are not shown\n");

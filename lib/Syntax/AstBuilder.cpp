@@ -170,7 +170,9 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   }
   if (rule->expectation)
     definition->expectation = token(rule->expectation).type == TokenType::Holds ? GoalDefinition::Expectation::Holds
-                                                                                : GoalDefinition::Expectation::Violated;
+                              : token(rule->expectation).type == TokenType::Vacuous
+                                  ? GoalDefinition::Expectation::Vacuous
+                                  : GoalDefinition::Expectation::Violated;
   return definition;
 }
 
@@ -734,8 +736,9 @@ const ProcessBody *AstBuilder::reference(P::ReferenceContext *rule) {
   for (P::CallContext *item : rule->calls) {
     calls.push_back({identifier(item->name), arguments(item->args), item->args != nullptr});
     if (item->separator && token(item->separator).type != TokenType::Semicolon)
-      diagnostics.warning(range(item->separator), "this `" + tokens.spelling(token(item->separator)) +
-                                                      "` is read as `;`, as LTSA does after parameters");
+      diagnostics.warning(Warning::SuspectSign, range(item->separator),
+                          "this `" + tokens.spelling(token(item->separator)) +
+                              "` is read as `;`, as LTSA does after parameters");
   }
   return context.create<ReferenceBody>(range(rule), context.copy(calls), identifier(rule->name), exprs(rule->indices));
 }

@@ -39,7 +39,9 @@ private:
     diagnostics.error(rangeOf(where), message);
     return false;
   }
-  void slip(llvm::StringRef where, const llvm::Twine &message) { diagnostics.warning(rangeOf(where), message); }
+  void slip(llvm::StringRef where, const llvm::Twine &message) {
+    diagnostics.warning(Warning::BenchmarkSlip, rangeOf(where), message);
+  }
 
   llvm::StringRef rest;
   DiagnosticEngine &diagnostics;

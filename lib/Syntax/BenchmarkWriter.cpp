@@ -96,7 +96,7 @@ static std::string nameLike(llvm::StringRef text, llvm::StringSet<> &taken) {
 void Writer::warnOnce(llvm::StringRef where, const llvm::Twine &message) {
   std::string line = message.str();
   if (warned.insert(line).second)
-    diagnostics.warning(rangeOf(where), line);
+    diagnostics.warning(Warning::BenchmarkSlip, rangeOf(where), line);
 }
 
 //===----------------------------------------------------------------------===//

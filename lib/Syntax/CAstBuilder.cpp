@@ -58,7 +58,9 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
     result.isConst = true;
     return;
   case CTokenType::Volatile:
-    diagnostics.warning(word.source.range, "`volatile` has no effect here: only the program changes its variables")
+    diagnostics
+        .warning(Warning::IgnoredConstruct, word.source.range,
+                 "`volatile` has no effect here: only the program changes its variables")
         .note("a value from outside comes from a function like `nondet_int()`");
     return;
   case CTokenType::Char:

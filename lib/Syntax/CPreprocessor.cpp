@@ -153,7 +153,7 @@ CPreprocessor::Words CPreprocessor::lex(llvm::StringRef text, bool isInDirective
     } else if (word.type == CTokenType::LineComment) {
       if (llvm::StringRef more = seen.substr(joint).ltrim(ByteStream::Hidden).ltrim();
           !more.empty() && !more.starts_with("//"))
-        diagnostics.warning(SourceSpan::of(text.substr(begin + joint, 1)).range,
+        diagnostics.warning(Warning::RunawayComment, SourceSpan::of(text.substr(begin + joint, 1)).range,
                             "this `\\` makes the next line a part of the comment");
     } else if (word.type != CTokenType::BlockComment) {
       previous = end;
@@ -253,7 +253,7 @@ void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
   else if (name == "error")
     diagnostics.error(where, "this directive says that there is an error");
   else if (name == "warning")
-    diagnostics.warning(where, spell(rest));
+    diagnostics.warning(Warning::WarningDirective, where, spell(rest));
   else if (name != "pragma")
     diagnostics.error(where, "the directive `#" + name + "` is outside the subset of C");
   else if (first == "once")

@@ -390,7 +390,7 @@ bool SyntaxErrorReporter::goal() {
     return true;
   }
   if (wants(T::Holds)) {
-    error(at, "expected `holds` or `violated` after `expect`, found " + quoted(at));
+    error(at, "expected `holds`, `violated` or `vacuous` after `expect`, found " + quoted(at));
     return true;
   }
   if (wants(T::Semicolon) || rules[0] == P::RuleMethod) {

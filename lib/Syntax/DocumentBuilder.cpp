@@ -329,7 +329,9 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   if (goal.expectation != GoalDefinition::Expectation::None) {
     out.space();
     word("expect");
-    out.text(goal.expectation == GoalDefinition::Expectation::Holds ? "holds" : "violated");
+    out.text(goal.expectation == GoalDefinition::Expectation::Holds     ? "holds"
+             : goal.expectation == GoalDefinition::Expectation::Vacuous ? "vacuous"
+                                                                        : "violated");
   }
   out.terminator(";");
 }

@@ -81,7 +81,8 @@ void TokenBuffer::read(std::vector<ast::Comment> &comments, DiagnosticEngine &di
       tooManyErrors = ++errors >= MaxSyntaxErrors;
       break;
     case TokenType::UnterminatedComment:
-      diagnostics.warning(range(begin, begin + 2), "this comment is not closed; the rest of the file belongs to it");
+      diagnostics.warning(Warning::RunawayComment, range(begin, begin + 2),
+                          "this comment is not closed; the rest of the file belongs to it");
       [[fallthrough]];
     case TokenType::BlockComment:
     case TokenType::LineComment:
@@ -153,8 +154,9 @@ void TokenBuffer::reportSigns(size_t end, bool asErrors, DiagnosticEngine &diagn
     if (asErrors)
       diagnostics.error(where, unexpectedSign(sign));
     else if (warnedSigns.insert(sign).second)
-      diagnostics.warning(where, "`" + sign + "` is read as a part of the name; write `" + asciiSpelling(sign) +
-                                     "` if that is meant");
+      diagnostics.warning(Warning::SuspectSign, where,
+                          "`" + sign + "` is read as a part of the name; write `" + asciiSpelling(sign) +
+                              "` if that is meant");
   }
 }
 
@@ -186,6 +188,7 @@ void TokenBuffer::markGoalWords() {
                           .Case("expect", TokenType::Expect)
                           .Case("holds", TokenType::Holds)
                           .Case("violated", TokenType::Violated)
+                          .Case("vacuous", TokenType::Vacuous)
                           .Default(TokenType::Lower);
   }
 }

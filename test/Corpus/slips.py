@@ -18,7 +18,7 @@ import re
 import subprocess
 import tempfile
 
-OURS = re.compile(r"warning: in \w+, |of property '\w+' never occur|nothing was checked")
+OURS = re.compile(r"\[lone-action\]|only the property|of property '\w+' never occur|(?<!as expected; )nothing was checked")
 WORDS = set("const range set property progress menu when if then else forall assert fluent minimal compose".split())
 DEFINITION = re.compile(r"^\s*(?:property\s+|minimal\s+|compose\s+)?(?:\|\|\s*)?[A-Z]\w*(?:\([^)]*\))?\s*=.*?\.(?=\s)", re.M | re.S)
 

@@ -26,6 +26,7 @@ namespace {
 /// What the handlers need, which get no arguments.
 struct MpiJob {
   std::unique_ptr<Ranks> ranks;
+  const Session *session = nullptr;
   unsigned rank = 0;
   std::atomic<uint64_t> states{0}, depth{0};
   std::atomic<bool> isTogether{false}, hasWarned{false};
@@ -119,8 +120,8 @@ static void watchSearch(const SearchProgress &progress) {
   constexpr uint64_t ManyStates = 1'000'000;
   keepPosition(progress);
   if (progress.states > ManyStates && !job.isTogether && !job.hasWarned.exchange(true))
-    errs() << "tenon: warning: rank 0 does this search alone; the ranks share only direct searches for deadlock and "
-              "safety\n";
+    job.session->warn(Warning::UnsharedSearch,
+                      "rank 0 does this search alone; the ranks share only direct searches for deadlock and safety");
 }
 
 static void leaveJob() {
@@ -142,6 +143,7 @@ static void lead(Options &options) {
     options.engine.method = SafetyMethod::Direct;
   Session session(options);
   options.engine.sharedSearch = std::bind_front(searchTogether, std::ref(session));
+  job.session = &session;
   session.logProgress(watchSearch);
   session.onInterrupt = tellOfInterrupt;
   std::jthread supervisor([&] { supervise(session, checkAndLeave); });

@@ -194,6 +194,8 @@ ExitCode runCompare(Session &session) {
   Side left, right;
   if (Error unknown = choose(options, files, left, right))
     return session.fail(std::move(unknown));
+  for (const Side *side : {&left, &right})
+    warnOfDroppedAcceptance(*side->file->lowering, side->name);
   if (options.simulation) {
     std::optional<CheckResult> result = simulate(session, files, left, right);
     return result ? write(session, paths, std::move(*result)) : ExitCode::BadInput;
@@ -201,10 +203,8 @@ ExitCode runCompare(Session &session) {
   session.outcome().ask(CheckKind::Equivalence, left.title, right.title, equivalenceName(options.relation));
   // There will be no verdict on unbounded data, but its runs can be compared.
   if (left.isInfinite() || right.isInfinite())
-    for (const std::string &cost : costsOf(left, right, session.budget())) {
-      errs() << "tenon: warning: " << cost << '\n';
-      session.outcome().keep(PlacedDiagnostic{"warning", cost});
-    }
+    for (const std::string &cost : costsOf(left, right, session.budget()))
+      session.warn(Warning::ChangedBehavior, cost);
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = *side->file->lowering;

@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "tenon/Check/Checker.h"
 #include "tenon/Grade/Grade.h"
 #include "tenon/Support/Problem.h"
 
@@ -27,6 +28,19 @@ static GradeOptions gradeOptions(const Session &session) {
   return how;
 }
 
+/// A slip in the exercise, such as a missing include with goals, changes every grade.
+static void warnAboutExercise(const Session &session) {
+  Frontend frontend;
+  if (const Model *model = session.load(frontend, session.options().arguments.front())) {
+    Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
+    lowering.setMaxStates(session.options().maxStates);
+    CheckOptions check;
+    check.language = session.language();
+    Checker(lowering, check).diagnose();
+    session.printDiagnostics(frontend);
+  }
+}
+
 ExitCode runGrade(Session &session) {
   const Options &options = session.options();
   Expected<Gradebook> book = grade(options.arguments.front(), ArrayRef(options.arguments).drop_front(),
@@ -50,6 +64,8 @@ ExitCode runGrade(Session &session) {
   });
   if (error)
     return session.fail(std::move(error));
+  if (options.strict)
+    warnAboutExercise(session);
   auto has = [&](StringRef status) {
     return any_of(book->groups, [&](const auto &group) { return group.front().status == status; });
   };

@@ -92,6 +92,7 @@ static ExitCode emitPromela(Session &session, Frontend &frontend, const Model &m
   lowering.setMaxStates(session.options().maxStates);
   lowering.setJobs(session.options().jobs);
   std::optional<Network> network = lowering.networkNamed(name);
+  warnOfDroppedAcceptance(lowering, name);
   if (session.printDiagnostics(frontend))
     return ExitCode::BadInput;
   if (!network)
@@ -145,6 +146,7 @@ ExitCode runLts(Session &session) {
   lowering.setMaxStates(session.options().maxStates);
   lowering.setJobs(session.options().jobs);
   LtsRef lts = lowering.ltsNamed(name);
+  warnOfDroppedAcceptance(lowering, name);
   if (session.printDiagnostics(frontend))
     return ExitCode::BadInput;
   if (!lts)

@@ -130,6 +130,10 @@ cl::opt<std::string>
                cl::sub(viewCommand), cl::sub(compareCommand), cl::cat(category));
 cl::opt<bool> each("each", cl::desc("Run the default checks on every definition, instead of the goals"),
                    cl::sub(checkCommand), cl::cat(category));
+cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning"), cl::sub(checkCommand),
+                     cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+                     cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand), cl::sub(animateCommand),
+                     cl::sub(viewCommand), cl::sub(gradeCommand), cl::cat(category));
 cl::opt<bool> certify("certify",
                       cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
                       cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
@@ -552,6 +556,7 @@ static void readCommonOptions(Options &options) {
   options.arguments.assign(arguments.begin(), arguments.end());
   options.json = format == OutputFormat::Json;
   options.quiet = quiet;
+  options.strict = strict;
   options.verbose = verbose;
   options.output = output;
   options.timeout = std::min<double>(timeout, LongestTimeout);

@@ -48,7 +48,7 @@ struct Options {
   Command command = Command::None;
   std::vector<std::string> arguments; ///< Files, then names, as the command takes them.
 
-  bool json = false, quiet = false, verbose = false;
+  bool json = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";
   double timeout = 0;                 ///< Seconds; 0: none.
   double maxMemory = 0;               ///< GiB; 0: most of the machine's.

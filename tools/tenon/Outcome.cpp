@@ -19,8 +19,6 @@ void Outcome::beginInput(StringRef file, const DiagnosticEngine &engine) {
 }
 
 void Outcome::keep(const DiagnosticEngine &engine) {
-  if (!options.json && options.command != Command::View)
-    return;
   std::vector<PlacedDiagnostic> all = placed(engine);
   std::scoped_lock lock(mutex);
   auto input = find_if(reverse(inputs), [&](const Input &known) { return known.engine == &engine; });
@@ -58,6 +56,10 @@ void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRe
   result.system = system;
   result.property = property;
   result.method = method;
+}
+
+size_t Outcome::warningCount() {
+  return count_if(diagnostics(), [](const PlacedDiagnostic &one) { return one.severity == "warning"; });
 }
 
 std::vector<PlacedDiagnostic> Outcome::diagnostics() {
@@ -126,7 +128,7 @@ Error Outcome::close(double seconds) {
     protectOutput();
   return write([&](raw_ostream &os) {
     if (!hasJson)
-      writeText(reports, {options.quiet, options.verbose}, seconds, os);
+      writeText(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);
     else

@@ -26,6 +26,9 @@ public:
   /// The question that is worked on. It is unknown if the run ends undecided before the next report is kept.
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method);
   std::vector<PlacedDiagnostic> diagnostics();
+  size_t warningCount();
+  /// How a report in text is to be written now.
+  ReportOptions style(bool asSource = false) { return {options.quiet, options.verbose, asSource, warningCount()}; }
 
   /// The file of -o has turned out to be an input, so standard output takes its place.
   void protectOutput();

@@ -64,7 +64,7 @@ static Error writeAssumptions(ArrayRef<CheckResult> results, const Options &opti
 /// The report; then the diff, or the source. Where the source is the only output, the report goes beside it.
 static Error writeAll(const Session &session, const FileReport &report, StringRef before, StringRef after) {
   const Options &options = session.options();
-  ReportOptions style{options.quiet, options.verbose};
+  ReportOptions style = session.outcome().style();
   if (options.json)
     return writeReport(session, report);
   bool isRepaired =
@@ -140,9 +140,13 @@ static ExitCode runMutations(Session &session, Frontend &frontend, const Model &
     asWritten.verdict = Verdict::Holds;
     session.review(frontend, model, task.question.kind, asWritten,
                    report.verdict == Verdict::Holds && report.repairs.empty() && !task.isDefault);
-    report.isVacuous = asWritten.vacuous;
+    report.isVacuous = asWritten.vacuous && !asWritten.asWanted();
     if (report.isVacuous)
       report.summary = asWritten.reason;
+    if (!asWritten.vacuous && !asWritten.asWanted()) {
+      report.verdict = asWritten.verdict == Verdict::Unknown ? Verdict::Unknown : Verdict::Violated;
+      report.summary = asWritten.reason;
+    }
   }
   session.printDiagnostics(frontend);
   return writeMutations(session, reports);

@@ -38,7 +38,7 @@ static ExitCode exitCodeOf(const MutationReport &report) {
 static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> reports) {
   const Options &options = session.options();
   for (const MutationReport &report : reports)
-    writeTextOfFirst(report, {options.quiet, options.verbose}, outs());
+    writeTextOfFirst(report, session.outcome().style(), outs());
   outs().flush();
   // A file that was asked for is there, also where there is nothing to repair.
   bool isFine = all_of(reports, [](const MutationReport &r) { return r.verdict == Verdict::Holds; });
@@ -61,7 +61,7 @@ static Error writeAll(const Session &session, ArrayRef<MutationReport> reports) 
       return Error::success();
     }
     for (const MutationReport &report : reports)
-      writeText(report, {options.quiet, options.verbose}, os);
+      writeText(report, session.outcome().style(), os);
     return Error::success();
   });
 }

@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/Check/Review.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/PrintedDiagnostics.h"
@@ -103,6 +104,19 @@ void Session::exit(ExitCode code) const {
   _exit(static_cast<int>(code));
 }
 
+void Session::warn(Warning kind, const std::string &message) const {
+  errs() << "tenon: warning: " << message << " [" << warningName(kind) << "]\n";
+  known.keep(PlacedDiagnostic{.severity = "warning", .message = message, .name = warningName(kind).str()});
+}
+
+ExitCode Session::withWarnings(ExitCode code) const {
+  size_t count = settings.strict && code != ExitCode::BadInput && code != ExitCode::Failure ? known.warningCount() : 0;
+  if (count == 0)
+    return code;
+  errs() << "tenon: --strict: the run fails because of " << count << (count == 1 ? " warning\n" : " warnings\n");
+  return ExitCode::Failure;
+}
+
 double Session::seconds() const {
   return std::chrono::duration<double>(Budget::Clock::now() - start).count();
 }
@@ -155,12 +169,30 @@ void Session::review(Frontend &frontend, const Model &model, Goal::Kind kind, Ch
   CheckOptions check;
   check.language = language();
   Review reviewer(lowering, check);
-  if (!isAsWritten || kind != Goal::Kind::Satisfies)
+  StringRef property = result.property;
+  property.consume_front("refines "); // A repair names its aim.
+  bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model, result.system, property);
+  if (!isAsWritten || (kind != Goal::Kind::Satisfies && !wantsVacuous))
     return reviewer.warnAbout(result.system);
   Goal goal;
   goal.kind = kind;
   goal.subject.text = result.system;
-  goal.property.text = result.property;
+  goal.property.text = property;
+  if (wantsVacuous) {
+    // Only the checker knows what a formula or a progress test watches.
+    check.goal = goal;
+    check.reading = settings.reading;
+    std::vector<CheckResult> answers = Checker(lowering, check).run();
+    result.expectation = Expectation::Vacuous;
+    result.vacuous = any_of(answers, std::mem_fn(&CheckResult::vacuous));
+    if (Budget::Limit limit = limits.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
+      result.verdict = Verdict::Unknown;
+      result.reason = limits.describe(limit);
+    } else if (!result.vacuous && result.kind == CheckKind::Repair) {
+      result.reason = "no repair: it holds, but is expected to be vacuous";
+    }
+    return;
+  }
   std::vector<CheckResult> results{result};
   reviewer.run(results, &goal);
   result = std::move(results.front());
@@ -210,6 +242,13 @@ ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   return ExitCode::Undecided;
 }
 
+void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
+  const SystemModel *system = lowering.theModel().findSystem(name);
+  if (std::string why = system && whyInfinite(*system).empty() ? whyNotExplicit(*system) : ""; !why.empty())
+    lowering.theDiagnostics().warning(Warning::DroppedAcceptance, system->range,
+                                      why + ", which a transition system cannot say: all runs count");
+}
+
 Error checkIsProperty(const Model &model, StringRef name) {
   const ProcessModel *process = model.findProcess(name);
   const CompositeModel *composite = model.findComposite(name);
@@ -225,7 +264,7 @@ Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asS
     if (options.json)
       writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
     else
-      writeText(reports, {options.quiet, options.verbose, asSource}, session.seconds(), os);
+      writeText(reports, session.outcome().style(asSource), session.seconds(), os);
     return Error::success();
   });
 }
@@ -254,7 +293,7 @@ Error writeSource(const Options &options, StringRef text) {
 ExitCode exitCodeOf(ArrayRef<CheckResult> results) {
   bool undecided = false;
   for (const CheckResult &result : results) {
-    if (result.certified == false || result.vacuous)
+    if (result.certified == false || (result.vacuous && result.expectation != Expectation::Vacuous))
       return ExitCode::Failure;
     if (result.verdict == Verdict::Unknown)
       undecided = true;

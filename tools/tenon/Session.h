@@ -48,6 +48,10 @@ public:
   static bool isRead(const Frontend &frontend, llvm::StringRef path);
   /// Prints the diagnostics to standard error; whether there were errors.
   bool printDiagnostics(Frontend &frontend) const;
+  /// Prints and keeps a warning that is about the run, and not about an input.
+  void warn(Warning kind, const std::string &message) const;
+  /// Applies --strict to the exit code of a command.
+  ExitCode withWarnings(ExitCode code) const;
   /// Prints `tenon: message` to standard error, and keeps it for the JSON.
   ExitCode fail(llvm::Error error, ExitCode code = ExitCode::BadInput) const;
   /// The end of a run whose only answer did not fit the budget.
@@ -116,6 +120,9 @@ llvm::Expected<DefinitionRef> findDefinition(const Model &model, llvm::StringRef
 
 /// An error if `name` is neither that of a definition nor DEFAULT, of a model with processes.
 llvm::Error checkSystemName(const Model &model, llvm::StringRef name);
+
+/// Warns if the transition system of a definition loses the `accept` and `reject` marks of its components.
+void warnOfDroppedAcceptance(Lowering &lowering, llvm::StringRef name);
 
 /// An error if the definition of that name, which there must be, is not a `property`.
 llvm::Error checkIsProperty(const Model &model, llvm::StringRef name);

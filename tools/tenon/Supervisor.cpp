@@ -110,7 +110,7 @@ static void prepareForShortage() {
 }
 
 [[noreturn]] static void *runCommand(void *) {
-  supervised.session->exit(supervised.command(*supervised.session));
+  supervised.session->exit(supervised.session->withWarnings(supervised.command(*supervised.session)));
 }
 
 /// Recursion follows the nesting of the model, which may be thousands deep. Only what is used of a stack takes memory,

@@ -61,7 +61,7 @@ ExitCode runSynthesize(Session &session) {
     return ExitCode::BadInput;
   // The file may hold an earlier controller, which a report of failure must not replace.
   if (!hasSource && !options.json && options.output != "-") {
-    writeText(file, {options.quiet, options.verbose}, session.seconds(), outs());
+    writeText(file, session.outcome().style(), session.seconds(), outs());
     outs().flush();
     return exitCodeOf(file.results);
   }

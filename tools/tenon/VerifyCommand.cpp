@@ -141,6 +141,8 @@ ExitCode runVerify(Session &session) {
   check.reading = options.reading;
   check.language = session.language();
   check.goal = goal;
+  if (expectsVacuous(*model, goal.subject.text, goal.property.text))
+    check.goal->expectation = Goal::Expectation::Vacuous;
   if (!verification.assumption)
     check.runners.push_back(dataRuleRunner(dataRuleOptions(options)));
   check.runners.push_back(ruleRunner(verification));

@@ -57,6 +57,8 @@ public:
   std::vector<CheckResult> run();
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
+  /// Names the actions and components in what a search has found.
+  static Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
@@ -92,7 +94,6 @@ private:
   CheckResult unknown(CheckKind kind, llvm::StringRef system, llvm::StringRef property, std::string reason) const;
   std::string limitReason() const;
   static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
-  static Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
   SafetyAnswer decide(const Network &network, const SafetyOptions &safety) const {
     return decideSafety(network, safety, options.engine, lowering.theBudget());
   }
@@ -130,6 +131,9 @@ private:
 
 /// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.
 llvm::StringRef systemOf(const Goal &goal);
+
+/// Whether a goal of the model about this system and property says `expect vacuous`.
+bool expectsVacuous(const Model &model, llvm::StringRef system, llvm::StringRef property);
 
 } // namespace tenon
 

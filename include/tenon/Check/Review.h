@@ -24,6 +24,10 @@ public:
 
   /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
   void warnAbout(llvm::StringRef system) { subjectOf(system); }
+  /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if `goal` is
+  /// one of the file and none asks for it. The searches are bounded by work, and run once for each system. `result` is
+  /// the answer to the goal or the first default check; both may be null.
+  void warnOfUnasked(llvm::StringRef system, const Goal *goal, CheckResult *result);
 
   /// Reviews the results of one goal, or without a goal those of the default checks of one system:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
@@ -33,7 +37,7 @@ public:
   void run(std::vector<CheckResult> &results, const Goal *goal);
 
   /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
-  /// steps. It is kept short, unless the search for `result` was long, too.
+  /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const CheckResult *result);
 
 private:

@@ -35,7 +35,7 @@ enum class CheckKind {
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.
-enum class Expectation { None, Holds, Violated };
+enum class Expectation { None, Holds, Violated, Vacuous };
 
 /// A variable of a system with data, and its value.
 struct Valuation {
@@ -212,7 +212,8 @@ struct CheckResult {
   /// The word that people see: the verdict, but `vacuous` for a goal that holds because nothing was checked.
   llvm::StringRef word() const;
   bool asWanted() const {
-    return !vacuous && verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
+    return vacuous == (expectation == Expectation::Vacuous) &&
+           verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
   }
 };
 

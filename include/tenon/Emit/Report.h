@@ -40,7 +40,11 @@ struct ReportOptions {
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
+  size_t warnings = 0; ///< The closing line says how many warnings there were.
 };
+
+/// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
+std::string warningTally(const ReportOptions &options);
 
 /// Writes one line for each goal, with its system, kind, verdict and sizes. A trace follows with one line for each step
 /// and the components that moved, and a summary line comes last. The output is the same on every run, unless it is

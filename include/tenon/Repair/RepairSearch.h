@@ -68,8 +68,8 @@ llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, l
 /// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals.
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings);
 
-/// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated. Returns nullopt
-/// after an error.
+/// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated, and under
+/// `expect vacuous` every other one does. Returns nullopt after an error.
 std::optional<CheckResult> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                     bool isFinal = false);
 

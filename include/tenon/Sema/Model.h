@@ -380,7 +380,7 @@ struct Menu {
 
 struct Goal {
   enum class Kind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair };
-  enum class Expectation { None, Holds, Violated };
+  enum class Expectation { None, Holds, Violated, Vacuous };
   Kind kind = Kind::DeadlockFree;
   llvm::SMRange range;
   Name subject;

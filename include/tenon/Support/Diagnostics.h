@@ -9,6 +9,8 @@
 #ifndef TENON_SUPPORT_DIAGNOSTICS_H
 #define TENON_SUPPORT_DIAGNOSTICS_H
 
+#include "tenon/Support/Warnings.h"
+
 #include "llvm/ADT/StringRef.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/ADT/Twine.h"
@@ -33,7 +35,10 @@ struct Diagnostic {
   std::string message;
   /// Places that explain the remark, printed after it: an earlier definition, a parameter's declaration, what to do.
   std::vector<Diagnostic> notes;
+  llvm::StringRef name = {}; ///< A warning has one of WarningNames.
 
+  /// Turns an error into a warning of this kind, and returns *this. A warning keeps its name.
+  Diagnostic &demote(Warning kind);
   /// Adds a note that points at `where`; returns *this so that notes can be chained.
   Diagnostic &note(llvm::SMRange where, const llvm::Twine &text);
   /// Adds a note without a position.
@@ -51,7 +56,7 @@ public:
   Diagnostic &error(llvm::SMLoc where, const llvm::Twine &message) {
     return error(llvm::SMRange(where, where), message);
   }
-  Diagnostic &warning(llvm::SMRange where, const llvm::Twine &message);
+  Diagnostic &warning(Warning kind, llvm::SMRange where, const llvm::Twine &message);
 
   /// Takes back what was reported since all() had `mark` members.
   std::vector<Diagnostic> takeSince(size_t mark);
@@ -61,8 +66,11 @@ public:
   unsigned errorCount() const { return errors; }
   bool hasErrors() const { return errors != 0; }
   const std::deque<Diagnostic> &all() const { return diagnostics; }
+  /// Returns what users are told, sorted by file, position and severity: all() without the warnings that a comment
+  /// `// tenon: allow NAME` silences, and with a warning for each mistake in such a comment. It reads all sources once.
+  std::vector<Diagnostic> reported() const;
 
-  /// Prints all diagnostics, sorted by file, position and severity, each as `file:line:col: error: …`, the source
+  /// Prints the diagnostics that are reported(), each as `file:line:col: error: …`, the source
   /// line (cut to a window around the caret if it is long) and a caret under the range. After `maxErrors` errors
   /// one line says how many more there are.
   void print(llvm::raw_ostream &os, unsigned maxErrors = 20) const;

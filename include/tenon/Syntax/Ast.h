@@ -266,11 +266,11 @@ public:
 /// A goal, which ends in `;`:
 ///   check S satisfies P [using METHOD];   check deadlockfree S;   check P refines Q;   check Q simulates P;
 ///   interface M for P;                    repair M in S for P [using METHOD];
-/// each with an optional `expect holds` or `expect violated` before the semicolon.
+/// each with an optional `expect holds`, `expect violated` or `expect vacuous` before the semicolon.
 class GoalDefinition : public Definition {
 public:
   enum class GoalKind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair };
-  enum class Expectation { None, Holds, Violated };
+  enum class Expectation { None, Holds, Violated, Vacuous };
   GoalDefinition(llvm::SMRange range, GoalKind goal) : Definition(Kind::Goal, range, Identifier()), goal(goal) {}
   GoalKind goal;
   Identifier subject;               ///< S, P, Q or M above: the first name.

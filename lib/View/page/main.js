@@ -74,7 +74,7 @@ class Page {
   remarksOf(result) {
     const remarks = [];
     if (result.reason) remarks.push(sentence(result.reason));
-    if (result.expect) remarks.push(`The goal expects that it ${result.expect === "holds" ? "holds" : "is violated"}.`);
+    if (result.expect) remarks.push(`The goal expects that it ${result.expect === "holds" ? "holds" : `is ${result.expect}`}.`);
     if (result.states) remarks.push(`Found by looking at ${count(result.states, "state")} and ${count(result.transitions, "transition")}, method ${result.method}.`);
     else if (result.method && result.method !== "direct") remarks.push(`Method ${result.method}.`);
     return remarks.length ? make("p", { class: "remarks" }, remarks.join(" ")) : null;
@@ -146,7 +146,7 @@ class Page {
 
   warnings() {
     const { diagnostics } = this.data;
-    const line = ({ file, line, message }) => [file ? make("span", { class: "quiet" }, `${file.split("/").pop()}:${line} `) : null, withCode(message)];
+    const line = ({ file, line, message, name }) => [file ? make("span", { class: "quiet" }, `${file.split("/").pop()}:${line} `) : null, withCode(message), name ? make("span", { class: "quiet" }, ` [${name}]`) : null];
     return diagnostics.length ? make("section", { class: "costs warnings" }, make("h3", {}, count(diagnostics.length, "warning")),
       make("ul", {}, diagnostics.map((one) => make("li", {}, line(one), one.notes.map((note) => make("div", {}, line(note))))))) : null;
   }
@@ -320,10 +320,10 @@ class Page {
 
   start() {
     const { results } = this.data;
-    const kindOf = (result) => ["unknown", "vacuous"].includes(wordOf(result)) ? wordOf(result) : !result.as_wanted ? `${result.verdict}, not as wanted` : result.verdict === "violated" ? "violated as expected" : "holds";
-    const kinds = ["holds", "violated as expected", "vacuous", "holds, not as wanted", "violated, not as wanted", "unknown"];
+    const kindOf = (result) => result.vacuous && result.as_wanted ? "vacuous as expected" : ["unknown", "vacuous"].includes(wordOf(result)) ? wordOf(result) : !result.as_wanted ? `${result.verdict}, not as wanted` : result.verdict === "violated" ? "violated as expected" : "holds";
+    const kinds = ["holds", "violated as expected", "vacuous as expected", "vacuous", "holds, not as wanted", "violated, not as wanted", "unknown"];
     const tally = kinds.map((kind) => [kind, results.filter((result) => kindOf(result) === kind).length]).filter(([, number]) => number);
-    const look = (kind) => kind === "unknown" || kind === "violated as expected" ? "unknown" : kind === "holds" ? "holds" : "violated";
+    const look = (kind) => kind === "unknown" || kind.endsWith("as expected") ? "unknown" : kind === "holds" ? "holds" : "violated";
     document.getElementById("tally").replaceChildren(...tally.map(([kind, number]) =>
       make("span", { class: `badge ${look(kind)}` }, `${verdictSigns[kind.split(/[ ,]/)[0]]} ${number} ${kind === "violated, not as wanted" ? "violated" : number > 1 ? kind.replace("holds", "hold") : kind}`)));
     for (const change of ["input", "search"]) // Its own button empties it without the former.

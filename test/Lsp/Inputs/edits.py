@@ -62,7 +62,8 @@ def tool(path, text):
 
 
 def server(client, uri, path):
-    return [({1: "error", 2: "warning"}[d["severity"]], d["message"].split("\n")[0].replace(path, "FILE"))
+    return [({1: "error", 2: "warning"}[d["severity"]],
+             d["message"].split("\n")[0].replace(path, "FILE") + (f" [{d['code']}]" if "code" in d else ""))
             for d in client.diagnostics(uri) if d["source"] == "tenon"]
 
 

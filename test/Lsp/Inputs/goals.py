@@ -189,6 +189,15 @@ expect(client.call("workspace/executeCommand", {"command": "tenon.check", "argum
 expect(client.call("codeAction/resolve", {"title": "x"}) == {"title": "x"})
 client.finish()
 
+# A warning has its name as its code, comments silence it, and a goal may expect to be vacuous.
+client = Client()
+client.open(URI, "channel c : bool;\nchannel d : bool; // tenon: allow unused-channel\nA = (ask -> A).\n"
+                 "property P = (fail -> P).\ncheck A satisfies P expect vacuous;\n")
+named = [(d["range"]["start"]["line"], d["code"]) for d in client.diagnostics(URI)]
+expect(named == [(0, "unused-channel")], named)
+expect(execute(client, lenses(client, URI)[0])["results"][0]["title"] == "✓ vacuous, as expected")
+client.finish()
+
 # A client that cannot resolve actions gets a command, which applies the repair.
 client = Client(capabilities={"workspace": {"applyEdit": True}}, options={"messages": False})
 client.open(URI, "A = (ask -> tell -> A).\nB = (tell -> ask -> B).\n||S = (A || B).\ncheck deadlockfree S;\n")

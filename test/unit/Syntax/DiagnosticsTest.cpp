@@ -89,14 +89,16 @@ TEST_F(DiagnosticsTest, SortedByPlaceAndCounted) {
   llvm::SMRange early = range(0, 1), late = range(2, 3);
   load("xyz\n", "b.fsp");
   engine.error(range(0, 1), "other file");
-  engine.warning(late, "late");
+  engine.warning(Warning::UnusedChannel, late, "late");
   engine.error(late, "late");
   engine.error(early, "early");
   engine.error(llvm::SMRange(), "nowhere");
-  EXPECT_EQ(print(), "a.fsp:1:1: error: early\nabc\n^\na.fsp:1:3: error: late\nabc\n  ^\n"
-                     "a.fsp:1:3: warning: late\nabc\n  ^\nb.fsp:1:1: error: other file\nxyz\n^\nerror: nowhere\n");
+  EXPECT_EQ(
+      print(),
+      "a.fsp:1:1: error: early\nabc\n^\na.fsp:1:3: error: late\nabc\n  ^\n"
+      "a.fsp:1:3: warning: late [unused-channel]\nabc\n  ^\nb.fsp:1:1: error: other file\nxyz\n^\nerror: nowhere\n");
   EXPECT_EQ(print(2), "a.fsp:1:1: error: early\nabc\n^\na.fsp:1:3: error: late\nabc\n  ^\n"
-                      "a.fsp:1:3: warning: late\nabc\n  ^\n2 more errors are not shown\n");
+                      "a.fsp:1:3: warning: late [unused-channel]\nabc\n  ^\n2 more errors are not shown\n");
   EXPECT_EQ(engine.errorCount(), 4u);
 }
 

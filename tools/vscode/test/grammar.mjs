@@ -71,6 +71,7 @@ const checks = [
   ['check S satisfies P using asym-learn expect violated;', 'satisfies', 'keyword.control.goal.fsp'],
   ['check S satisfies P using asym-learn expect violated;', 'asym-learn', 'support.constant.method.fsp'],
   ['check S satisfies P using asym-learn expect violated;', 'violated', 'constant.language.fsp'],
+  ['check S satisfies P expect vacuous;', 'vacuous', 'constant.language.fsp'],
   ['repair M in S for P;', 'for', 'keyword.control.goal.fsp'],
   ['check deadlockfree S;', 'deadlockfree', 'keyword.control.goal.fsp'],
   ['component C { int x; while (x < 3) { c?x; } }', 'component', 'keyword.declaration.fsp'],

@@ -1,0 +1,108 @@
+//===- LooseEnds.cpp - Compositions that connect too little ---------------===//
+
+#include "LooseEnds.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A channel that one component or buffer has to itself.
+struct OpenEnd {
+  SystemActions::Use use;
+  const ChannelModel *channel;
+  bool isInput;
+};
+
+} // namespace
+
+static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model &model) {
+  std::vector<OpenEnd> ends;
+  for (const Participant &who : actions.participants)
+    for (const Participant::Part &part : who.parts)
+      if (std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
+          number && part.isDone && !model.channels[*number].isOperation() && actions.usesOf(part.label).size() == 1)
+        ends.push_back({{&who, &part}, &model.channels[*number], is_contained(who.leaf.component->reads, *number)});
+  return ends;
+}
+
+/// Whether a component can read this input before it has used a channel with another one, so that it is no reply.
+static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const Model &model) {
+  if (!end.isInput || end.channel->buffer)
+    return false;
+  DenseSet<LabelId> connected;
+  for (const Participant::Part &part : end.use.who->parts)
+    if (part.isChannel && part.role == Participant::Part::Role::Plain && actions.usesOf(part.label).size() > 1)
+      connected.insert(part.written);
+  TermContext terms;
+  Program program = lowerComponent(*end.use.who->leaf.component, model, terms, {/*clean=*/false});
+  SetVector<Location> reached;
+  reached.insert(program.initial);
+  for (size_t next = 0; next < reached.size(); ++next)
+    for (const ProgramTransition &transition : program.from(reached[next])) {
+      if (transition.action.label == end.use.part->written)
+        return true;
+      if (!connected.contains(transition.action.label))
+        reached.insert(transition.to);
+    }
+  return false;
+}
+
+static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  std::vector<OpenEnd> ends = openEndsOf(actions, model);
+  bool looksOpen = any_of(ends, [&](const OpenEnd &end) { return drivesSystem(end, actions, model); });
+  for (const OpenEnd &end : ends) {
+    StringRef name = actions.nameOf(end.use.part->label);
+    auto isSame = [&](const Diagnostic &other) {
+      return other.name == warningName(Warning::OpenChannel) && other.range.Start == end.channel->range.Start;
+    };
+    if ((looksOpen && !end.channel->buffer) || lone.contains(name) || any_of(diagnostics.all(), isSame))
+      continue;
+    std::string channel = end.channel->buffer ? end.use.who->leaf.name : actions.describe(end.use.part->label);
+    diagnostics
+        .warning(Warning::OpenChannel, end.channel->range,
+                 "in " + actions.system + ", only the environment " + (end.isInput ? "writes to" : "reads from") +
+                     " channel '" + channel + "'")
+        .note(end.isInput ? "it sends any value at any time, so no reader waits in vain; is a `!` missing?"
+                          : "it takes every value at any time, so no writer waits in vain; is a `?` missing?");
+  }
+}
+
+static bool sharesWithStranger(const Participant &who, const SystemActions &actions) {
+  return !who.isProperty && any_of(who.parts, [&](const Participant::Part &part) {
+    ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
+    return !uses.empty() && uses.front().who->leaf.definition != who.leaf.definition;
+  });
+}
+
+void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
+  size_t processes = 0;
+  SetVector<StringRef> definitions;
+  for (const Participant &who : actions.participants)
+    if (!who.isProperty && !(who.leaf.component && who.leaf.component->isBuffer)) {
+      ++processes;
+      definitions.insert(who.leaf.definition);
+    }
+  if (processes > 1)
+    warnOfOpenChannels(actions, lone, lowering);
+  // Nobody has composed DEFAULT, and it is for a controller to connect the parts of a plant.
+  const CompositeModel *composite = lowering.theModel().findComposite(actions.system);
+  if (!composite || !lowering.theModel().specs.empty() || definitions.size() < 2 || !lone.empty() ||
+      any_of(actions.participants, [&](const Participant &who) { return sharesWithStranger(who, actions); }))
+    return;
+  lowering.theDiagnostics()
+      .warning(Warning::NoSharedAction, composite->name.range,
+               "in " + actions.system + ", " + join(definitions.getArrayRef().drop_back(), ", ") + " and " +
+                   definitions.back() + " share no action")
+      .note("they never wait for each other; equal names or a relabelling, `/{new/old}`, connect them");
+}
+
+} // namespace tenon

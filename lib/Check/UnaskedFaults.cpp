@@ -1,0 +1,189 @@
+//===- UnaskedFaults.cpp - Faults that no check asks about ----------------===//
+//
+// Nobody has asked for these searches, so each gets a fixed number of states, or a share of those of the check.
+//
+//===----------------------------------------------------------------------===//
+
+#include "UnaskedFaults.h"
+
+#include "ProgramGoals.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr uint64_t UnaskedStates = 20'000;
+
+static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, const CheckResult *checked,
+                                  const Budget &budget) {
+  constexpr uint64_t Share = 8;
+  SafetyOptions safety;
+  safety.wantDeadlock = wantDeadlock;
+  safety.maxStates = std::max(UnaskedStates, checked ? checked->statistics.states / Share : 0);
+  return searchSafety(network, safety, budget);
+}
+
+static std::string traceNote(const Counterexample &run) {
+  constexpr ptrdiff_t AtEachEnd = 25;
+  std::vector<std::string> steps;
+  for (const Counterexample::Step &step : run.trace) {
+    std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.shown() : step.hiddenAction;
+    std::vector<std::string> values;
+    for (const Valuation &value : step.values)
+      values.push_back(value.variable + " = " + value.text());
+    steps.push_back(values.empty() ? text : text + " (" + join(values, ", ") + ")");
+  }
+  if (ptrdiff_t more = std::ssize(steps) - 2 * AtEachEnd; more > 1)
+    *steps.erase(steps.begin() + AtEachEnd, steps.end() - AtEachEnd - 1) = "(" + std::to_string(more) + " more steps)";
+  return "trace: " + (steps.empty() ? "the initial state" : join(steps, " -> "));
+}
+
+//===----------------------------------------------------------------------===//
+// Behind priorities
+//===----------------------------------------------------------------------===//
+
+void collectUses(const CompositeBodyModel &body, StringSet<> &used) {
+  if (body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Composite)
+    used.insert(body.name.text);
+  for (const CompositeBodyModel::Branch &branch : body.branches)
+    collectUses(*branch.body, used);
+  if (body.otherwise)
+    collectUses(*body.otherwise, used);
+  if (body.body)
+    collectUses(*body.body, used);
+  for (const CompositeBodyModel *operand : body.operands)
+    collectUses(*operand, used);
+}
+
+/// The composites that one is made of, in the order of their names.
+static std::vector<const CompositeModel *> compositesIn(const CompositeModel &whole, const Model &model) {
+  StringSet<> used;
+  collectUses(*whole.body, used);
+  std::vector<const CompositeModel *> parts;
+  for (StringRef name : used.keys())
+    if (const CompositeModel *part = model.findComposite(name); part && part != &whole)
+      parts.push_back(part);
+  std::ranges::sort(parts, {}, [](const CompositeModel *part) { return part->name.text; });
+  return parts;
+}
+
+static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) {
+  return !part.modifiers.property &&
+         none_of(model.goals, [&](const Goal &goal) { return systemOf(goal) == part.name.text; }) &&
+         none_of(model.composites, [&](const CompositeModel &other) {
+           return !other.prioritySet && is_contained(compositesIn(other, model), &part);
+         });
+}
+
+/// The part may rely on its arguments and neighbors, so all that stands under the priority is searched.
+static void warnIfMasked(const CompositeModel &whole, StringRef part, const CheckResult *checked, Lowering &lowering) {
+  std::optional<Network> network = lowering.compositeNetwork(whole, {});
+  if (!network || network->components.empty())
+    return;
+  Network unrestricted = *network;
+  unrestricted.priority.reset();
+  SafetySearch without = searchUnasked(unrestricted, /*wantDeadlock=*/true, checked, lowering.theBudget());
+  if (!without.error && !without.deadlock)
+    return;
+  SafetySearch with = searchUnasked(*network, /*wantDeadlock=*/true, checked, lowering.theBudget());
+  bool isUnsafe = without.error && !with.error;
+  if (!isUnsafe && (!without.deadlock || with.deadlock))
+    return;
+  Counterexample run = Checker::describe(unrestricted, isUnsafe ? *without.error : *without.deadlock);
+  lowering.theDiagnostics()
+      .warning(Warning::MaskedByPriority, whole.name.range,
+               part + " is checked only under the priority of " + whole.name.text + "; without it, the system " +
+                   (isUnsafe ? "is unsafe: it reaches ERROR in " + run.culprit : "can deadlock"))
+      .note(traceNote(run));
+}
+
+void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &lowering, const CheckOptions &options) {
+  const Model &model = lowering.theModel();
+  std::optional<DefinitionRef> definition = model.findDefinition(system);
+  if (!definition || definition->kind != DefinitionKind::Composite || options.each || !model.specs.empty())
+    return;
+  SetVector<const CompositeModel *> within;
+  within.insert(&model.composites[definition->index]);
+  for (size_t next = 0; next < within.size(); ++next) {
+    const CompositeModel &whole = *within[next];
+    std::vector<const CompositeModel *> parts = compositesIn(whole, model);
+    // In LTSA's reading, errors must stay hidden in a part that is not used with its default parameters.
+    if (!options.language.ltsa)
+      within.insert(parts.begin(), parts.end());
+    erase_if(parts,
+             [&](const CompositeModel *part) { return !whole.prioritySet || !isOnlyUnderPriority(*part, model); });
+    if (!parts.empty())
+      warnIfMasked(whole, parts.front()->name.text, checked, lowering);
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Beside goals
+//===----------------------------------------------------------------------===//
+
+static std::optional<Counterexample> dataRunToError(const SystemModel &data, const CheckResult *checked,
+                                                    Lowering &lowering) {
+  constexpr size_t FewSets = 100;
+  // If the check has gone through all states, it knows whether there is something to find.
+  bool isKnown = checked && checked->kind == CheckKind::Deadlock && checked->verdict == Verdict::Holds &&
+                 checked->engine == programEngineName(ProgramEngine::States);
+  if (isKnown && checked->reason != EndsInError)
+    return std::nullopt;
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
+  if (!system)
+    return std::nullopt;
+  ProgramCheckOptions quickly;
+  quickly.maxStates = isKnown ? SIZE_MAX : UnaskedStates;
+  ProgramAnswer answer = checkProgram(*system, quickly, lowering.theBudget());
+  // Single states give up early where a value has too many choices.
+  if (answer.verdict == Verdict::Unknown && answer.states < UnaskedStates) {
+    quickly = {.engines = {/*States=*/false, /*Search=*/true}, .maxSets = FewSets};
+    answer = checkProgram(*system, quickly, lowering.theBudget());
+  }
+  return answer.run ? std::optional(describeRun(*system, *answer.run)) : std::nullopt;
+}
+
+static std::optional<Counterexample> runToError(StringRef name, const CheckResult *checked, Lowering &lowering,
+                                                const CheckOptions &options) {
+  if (ProgramGoals(lowering, options).isSystem(name))
+    return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering);
+  std::optional<Network> network = lowering.networkNamed(name);
+  if (!network || none_of(network->components, [](const Component &c) { return c.lts->hasError(); }))
+    return std::nullopt;
+  SafetySearch search = searchUnasked(*network, /*wantDeadlock=*/false, checked, lowering.theBudget());
+  return search.error ? std::optional(Checker::describe(*network, *search.error)) : std::nullopt;
+}
+
+/// ERROR violates every safety property.
+static bool asksForSafety(const Goal &goal, const Model &model) {
+  StringRef property = goal.property.text;
+  const AssertionModel *formula = model.findAssertion(property);
+  return goal.kind != Goal::Kind::Refines &&
+         (formula ? formula->property : model.findDefinition(property) || model.findObserver(property));
+}
+
+bool warnOfUncheckedError(StringRef system, const CheckResult *checked, Lowering &lowering,
+                          const CheckOptions &options) {
+  const Model &model = lowering.theModel();
+  auto goals = make_filter_range(model.goals, [&](const Goal &goal) { return systemOf(goal) == system; });
+  if (goals.empty() || any_of(goals, [&](const Goal &goal) { return asksForSafety(goal, model); }))
+    return false;
+  std::optional<Counterexample> run = runToError(system, checked, lowering, options);
+  if (!run)
+    return false;
+  lowering.theDiagnostics()
+      .warning(Warning::UncheckedError, goals.begin()->subject.range,
+               system + " can reach ERROR" +
+                   (run->culprit.empty() || run->culprit == system ? "" : " in " + run->culprit) +
+                   ", and no goal asks about that")
+      .note(traceNote(*run))
+      .note("`tenon check --system " + system + "` checks its safety, and shows the run in full");
+  return true;
+}
+
+} // namespace tenon

@@ -1,0 +1,24 @@
+//===- UnaskedFaults.h - Faults that no check asks about ------------------===//
+
+#ifndef TENON_LIB_CHECK_UNASKEDFAULTS_H
+#define TENON_LIB_CHECK_UNASKEDFAULTS_H
+
+#include "tenon/Check/Checker.h"
+
+namespace tenon {
+
+/// Adds the names of the composites that occur in a composite body.
+void collectUses(const CompositeBodyModel &body, llvm::StringSet<> &used);
+
+/// Warns if a composite within `system` is used only under priorities, and reaches ERROR or a deadlock without them.
+/// `checked` is a result about the system, or null.
+void warnOfMaskedFaults(llvm::StringRef system, const CheckResult *checked, Lowering &lowering,
+                        const CheckOptions &options);
+
+/// Warns, and returns true, if `system` has goals, none of which asks for safety, and can reach ERROR.
+bool warnOfUncheckedError(llvm::StringRef system, const CheckResult *checked, Lowering &lowering,
+                          const CheckOptions &options);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_UNASKEDFAULTS_H

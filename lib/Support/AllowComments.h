@@ -1,0 +1,33 @@
+//===- AllowComments.h - Comments that silence warnings -------------------===//
+
+#ifndef TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
+#define TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
+
+#include "tenon/Support/Diagnostics.h"
+
+namespace tenon {
+
+/// The comments `// tenon: allow NAME` in all sources, with the text that each covers (docs/warnings.md).
+class AllowComments {
+public:
+  explicit AllowComments(const llvm::SourceMgr &sources);
+
+  bool silences(const Diagnostic &diagnostic) const;
+  /// The warnings about comments that are not understood.
+  const std::deque<Diagnostic> &mistakes() const { return diagnostics.all(); }
+
+private:
+  struct Allowed {
+    llvm::StringRef name, text;
+    bool isEverywhere;
+  };
+  void read(llvm::StringRef text, bool isMain);
+  std::vector<llvm::StringRef> namesIn(llvm::StringRef comment);
+
+  DiagnosticEngine diagnostics;
+  std::vector<Allowed> allowed;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
