@@ -76,6 +76,7 @@ public:
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
+  std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   /// Whether the composite has been lowered without errors and with its default parameters, as a part of another.
   bool hasLowered(const CompositeModel &composite) const { return nestedComposites.contains(&composite); }
   /// From now on, nested composites of processes are composed first if they hide or if their labels are merged, as
@@ -164,7 +165,6 @@ private:
   };
   /// The body of a composite with its priority and hiding, or DEFAULT if it is null.
   std::optional<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments);
-  std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   /// The composites in `whole` are composed first, beside those that always are.
   std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                                llvm::DenseSet<const CompositeModel *> whole);
