@@ -36,9 +36,9 @@ specifiers : items+=specifier+ ;
 specifier
   : word=( Typedef | Extern | Static | Auto | Register | Inline | Const | Volatile | Restrict | Void | Char | Short
          | Int | Long | Signed | Unsigned | Bool | Float | Double | TypeName )
-  | kind=(Struct | Union) tag=(Identifier | TypeName)? (open=LeftBrace members+=member* RightBrace)?
-  | kind=Enum (tag=Identifier | TypeName)?
-    (open=LeftBrace constants+=enumerator (Comma constants+=enumerator)* Comma? RightBrace)?
+  | kind=(Struct | Union) tag=Identifier? open=LeftBrace members+=member* RightBrace
+  | kind=Enum tag=Identifier? open=LeftBrace constants+=enumerator (Comma constants+=enumerator)* Comma? RightBrace
+  | kind=(Struct | Union | Enum) tag=Identifier
   ;
 
 enumerator : name=Identifier (Equal value=conditional)? ;

@@ -47,3 +47,5 @@ if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, 
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))
 if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
     config.available_features.add("c-sanitizers")
+if shutil.which("gcc") and os.uname().machine == "x86_64":
+    config.available_features.add("gcc-x86-64")

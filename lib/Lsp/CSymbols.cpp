@@ -2,6 +2,7 @@
 
 #include "tenon/Lsp/Symbols.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -18,10 +19,6 @@ public:
           visit(*item.function);
         if (item.declaration)
           visit(*item.declaration);
-        for (const ast::CConstant &constant : item.constants) {
-          visit(constant.value);
-          bind(SymbolKind::Constant, constant.name, constant.name.source.range);
-        }
       }
     table.sort();
     return std::move(table);
@@ -73,10 +70,27 @@ private:
     SMLoc start = item.type.range.isValid() ? item.type.range.Start : item.name.source.range.Start;
     return {start, item.name.source.range.End};
   }
+  void visit(const ast::CType &type) {
+    if (type.alias)
+      return;
+    if (type.inner)
+      visit(*type.inner);
+    visit(type.size);
+    if (type.isDefinition && type.record && defined.insert(type.record).second)
+      for (const ast::CDeclarator &member : type.record->members)
+        visit(member.type);
+    if (type.isDefinition && type.enumeration && defined.insert(type.enumeration).second)
+      for (const ast::CConstant &constant : type.enumeration->constants) {
+        visit(constant.value);
+        bind(SymbolKind::Constant, constant.name, constant.name.source.range);
+      }
+  }
   void visit(const ast::CDeclaration &declaration) {
+    visit(declaration.base);
+    for (const ast::CType *type : declaration.typedefs)
+      visit(*type);
     for (const ast::CDeclarator &item : declaration.items) {
-      for (const ast::CType *type = &item.type; type && !type->isNamed; type = type->inner)
-        visit(type->size);
+      visit(item.type);
       visit(item.initial);
       if (owner)
         bind(SymbolKind::DataVariable, item.name, declaration.range);
@@ -112,12 +126,14 @@ private:
       return;
     if (expr->kind == ast::CExpr::Kind::Name || expr->kind == ast::CExpr::Kind::Call)
       use(expr->name, expr->mark);
+    visit(expr->type);
     visit(expr->initial);
     for (const ast::CExpr *operand : expr->operands)
       visit(operand);
   }
 
   SymbolTable table;
+  DenseSet<const void *> defined; ///< Several declarators can share the definition of a type.
   std::vector<std::pair<StringRef, SymbolId>> scope;
   std::optional<SymbolId> owner;
 };

@@ -84,6 +84,7 @@ private:
 
   void learn(ArrayRef<const ProgramTest *> failing);
   void visit(const ast::CExternal &item);
+  void visitDefinition(const ast::CType &type);
   void visit(const ast::CDeclaration &declaration, bool isLocal);
   void visit(const ast::CInitializer *initial);
   void visit(const Statement *statement);
@@ -253,14 +254,6 @@ void SlipEditor::learn(ArrayRef<const ProgramTest *> failing) {
 void SlipEditor::visit(const ast::CExternal &item) {
   if (item.declaration)
     visit(*item.declaration, false);
-  if (item.record) {
-    SaveAndRestore outer(scope);
-    visit(ast::CDeclaration{{}, item.record->members}, false);
-    for (const ast::CDeclarator &member : item.record->members)
-      members.insert(member.name.name);
-  }
-  for (const ast::CConstant &constant : item.constants)
-    visit(constant.value, Role::Value);
   if (!item.function || is_contained(options.fixedFunctions, item.function->name.name))
     return;
   const ast::CFunction &function = *item.function;
@@ -275,7 +268,24 @@ void SlipEditor::visit(const ast::CExternal &item) {
   visit(function.body);
 }
 
+void SlipEditor::visitDefinition(const ast::CType &type) {
+  if (type.inner && !type.alias)
+    visitDefinition(*type.inner);
+  if (type.isDefinition && type.record) {
+    SaveAndRestore outer(scope);
+    for (const ast::CDeclarator &member : type.record->members) {
+      visitDefinition(member.type);
+      members.insert(member.name.name);
+    }
+    visit(ast::CDeclaration{{}, type.record->members}, false);
+  }
+  if (type.isDefinition && type.enumeration)
+    for (const ast::CConstant &constant : type.enumeration->constants)
+      visit(constant.value, Role::Value);
+}
+
 void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
+  visitDefinition(declaration.base);
   for (const ast::CDeclarator &item : declaration.items) {
     for (const ast::CType *type = &item.type; type; type = type->inner)
       enlarge(type->size);

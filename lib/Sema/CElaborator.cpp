@@ -7,8 +7,6 @@
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
 
-#include <set>
-
 namespace tenon::seq {
 
 using TypeKind = ObjectType::Kind;
@@ -30,6 +28,12 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
       return &found->second;
   auto found = globals.find(name);
   return found == globals.end() ? nullptr : &found->second;
+}
+
+/// An `extern` declaration or a prototype means what the file has declared `static`, if there is such a thing.
+CElaborator::Scope &CElaborator::linkedScope(llvm::StringRef name) {
+  auto own = statics[file].find(name);
+  return own != statics[file].end() && own->second.kind != Symbol::Kind::Constant ? statics[file] : globals;
 }
 
 void CElaborator::bind(Scope &scope, const ast::CName &name, const Symbol &symbol) {
@@ -120,8 +124,9 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
   Symbol symbol;
   symbol.range = item.name.source.range;
   symbol.isConst = item.type.isConst;
-  Scope &scope = isLibrary ? libraryGlobals : declaration.isStatic ? statics[file] : globals;
-  TypeId type = declaredType(item);
+  Scope &scope = isLibrary ? libraryGlobals : declaration.isStatic ? statics[file] : linkedScope(item.name.name);
+  bool mayBeIncomplete = item.type.kind == ast::CType::Kind::Struct && !item.initial;
+  TypeId type = mayBeIncomplete ? resolve(item.type) : declaredType(item);
   if (type == None)
     return bind(scope, item.name, symbol);
   llvm::SaveAndRestore outer(function, None);
@@ -141,7 +146,7 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
           .note(known->second.range, "it is declared here, too");
       return;
     }
-    if (cells)
+    if (cells || (!cellsBefore && !declaration.isExtern))
       setType(symbol.id, type);
   } else {
     symbol.kind = Symbol::Kind::Variable;
@@ -155,20 +160,22 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
 }
 
 void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
+  defineTypes(declaration, nullptr);
   for (const ast::CDeclarator &item : declaration.items)
     declareGlobal(declaration, item);
 }
 
-void CElaborator::declareConstants(llvm::ArrayRef<ast::CConstant> constants) {
-  int64_t next = 0;
-  for (const ast::CConstant &constant : constants) {
-    if (constant.value)
-      next = constantValue(constant.value, "the value of an enumeration's constant").value_or(next);
-    Symbol symbol;
-    symbol.kind = Symbol::Kind::Constant;
-    symbol.value = next++;
-    symbol.range = constant.name.source.range;
-    bind(statics[file], constant.name, symbol);
+void CElaborator::checkGlobalSizes() {
+  for (auto [id, isDefined] : isDefinedGlobal) {
+    const Variable &variable = program.variables[id];
+    if (variable.cells() != 0)
+      continue;
+    if (!is(variable.layout, TypeKind::Struct))
+      diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
+    else if (isDefined || variable.isAddressed)
+      hasSize(variable.layout, variable.range);
+    else // Nothing uses it, but every object needs a cell.
+      setType(id, arrayOf(typeFor(ScalarType::character()), 1));
   }
 }
 
@@ -178,16 +185,15 @@ void CElaborator::declareConstants(llvm::ArrayRef<ast::CConstant> constants) {
 
 static bool isSameType(const ast::CType &a, const ast::CType &b) {
   bool isVoid = a.kind == ast::CType::Kind::Void;
-  return a.kind == b.kind && (isVoid || (a.width == b.width && a.isSigned == b.isSigned));
+  return a.kind == b.kind &&
+         (isVoid || a.enumeration || b.enumeration || (a.width == b.width && a.isSigned == b.isSigned));
 }
 
 void CElaborator::declareFunction(const ast::CFunction &declared) {
   Symbol symbol;
   symbol.kind = Symbol::Kind::Function;
   symbol.range = declared.name.source.range;
-  auto own = statics[file].find(declared.name.name);
-  bool isStatic = declared.isStatic || (own != statics[file].end() && own->second.kind == Symbol::Kind::Function);
-  Scope &scope = isStatic ? statics[file] : globals;
+  Scope &scope = declared.isStatic ? statics[file] : linkedScope(declared.name.name);
   auto known = scope.find(declared.name.name);
   if (known != scope.end() && known->second.kind == Symbol::Kind::Function) {
     Callable &callable = callables[known->second.id];
@@ -224,6 +230,7 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
 void CElaborator::resolveSignature(Callable &callable) {
   callable.id = static_cast<FunctionId>(program.functions.size());
   program.functions.emplace_back();
+  llvm::SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
   callable.result = resolve(callable.declaration.result);
   if (callable.result != None && !is(callable.result, TypeKind::Void) &&
       !hasSize(callable.result, callable.declaration.result.range))
@@ -312,9 +319,6 @@ void CElaborator::defineFunction(uint32_t number) {
 void CElaborator::declareAll(const ast::CFile &source) {
   statics.emplace_back();
   for (const ast::CExternal &item : source.items) {
-    declareConstants(item.constants);
-    if (item.record)
-      defineStruct(item.record);
     if (item.function)
       declareFunction(*item.function);
     if (item.declaration)
@@ -400,9 +404,7 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
   for (uint32_t i = 0; i < callables.size(); ++i)
     if (callables[i].isDefined)
       defineFunction(i);
-  for (auto [id, isDefined] : isDefinedGlobal)
-    if (const Variable &variable = program.variables[id]; variable.cells() == 0)
-      diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
+  checkGlobalSizes();
   if (wideToVoid.isValid() && voidToBytes.isValid())
     diagnostics.error(voidToBytes, "the bytes of other types are outside the subset of C")
         .note(wideToVoid, "a `void *` may come from here");
@@ -452,7 +454,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   for (const ast::CStmt *item : stmt->items) {
     if (item->kind == ast::CStmt::Kind::Declare)
       declare(item->declaration, items);
-    else if (StmtId made = statement(item); made != None)
+    else if (StmtId made = item->first ? innerStatement(item) : statement(item); made != None)
       items.push_back(made);
   }
   scopes.pop_back();
@@ -484,7 +486,7 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
   llvm::SaveAndRestore outer(switchEnd, add(StmtKind::Label, {}));
   StmtId otherwise = switchEnd;
-  std::set<int64_t> seen;
+  llvm::SaveAndRestore outerCases(cases, Cases());
   for (const ast::CStmt *item : stmt->first->items) {
     if (item->kind != ast::CStmt::Kind::Case)
       continue;
@@ -493,14 +495,12 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
       otherwise = label;
       continue;
     }
-    std::optional<int64_t> wanted = constantValue(item->expr, "a case", chosen.type);
-    if (wanted && !seen.insert(*wanted).second)
-      error(item->expr, "this case is there twice");
     unit = newUnit(UnitKind::Condition, item->range, true);
     SourceSpan source;
     source.range = {item->range.Start, item->expr->source.range.End};
     ExprId test = make(Op::Equal, ScalarType::truth(), source, source,
-                       {read(chosen, &nowhere), number(wanted.value_or(0), valueType(chosen.type), &nowhere, true)});
+                       {read(chosen, &nowhere), number(0, valueType(chosen.type), &nowhere, true)});
+    cases.nodes[item] = node(test).operands[1];
     StmtId leap = goTo(label, {});
     items.push_back(add(StmtKind::If, item->range));
     program.stmts.back().expr = test;
@@ -510,6 +510,23 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   if (stmt->first->kind != ast::CStmt::Kind::Block)
     diagnostics.error(stmt->range, "`switch` without braces is outside the subset of C");
   return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
+}
+
+/// The value of a case can depend on declarations before it within the `switch`.
+void CElaborator::evaluateCase(const ast::CStmt *stmt) {
+  ExprId id = cases.nodes.lookup(stmt);
+  std::optional<int64_t> wanted = constantValue(stmt->expr, "a case", typeFor(node(id).type));
+  if (wanted && !cases.seen.insert(*wanted).second)
+    error(stmt->expr, "this case is there twice");
+  program.exprs[id].constant = wanted.value_or(0);
+}
+
+/// An `if`, a `switch`, a loop and the statements within them are scopes, even without braces.
+StmtId CElaborator::innerStatement(const ast::CStmt *stmt) {
+  scopes.emplace_back();
+  StmtId id = statement(stmt);
+  scopes.pop_back();
+  return id;
 }
 
 StmtId CElaborator::statement(const ast::CStmt *stmt) {
@@ -529,7 +546,7 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::If: {
     StmtId id = add(StmtKind::If, stmt->expr->source.range);
     ExprId test = condition(stmt->expr, UnitKind::Condition);
-    StmtId first = statement(stmt->first), second = stmt->second ? statement(stmt->second) : None;
+    StmtId first = innerStatement(stmt->first), second = stmt->second ? innerStatement(stmt->second) : None;
     program.stmts[id].expr = test;
     program.stmts[id].first = first;
     program.stmts[id].second = second;
@@ -552,6 +569,8 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::Case:
   case ast::CStmt::Kind::Label:
     labelsAhead.erase(stmt->label);
+    if (cases.nodes.contains(stmt))
+      evaluateCase(stmt);
     if (labels.contains(stmt))
       return labels[stmt];
     diagnostics.error(stmt->range, "a label within another statement is outside the subset of C");
@@ -573,10 +592,8 @@ StmtId CElaborator::jump(const ast::CStmt *stmt, StmtKind kind, llvm::StringRef 
 }
 
 StmtId CElaborator::loop(const ast::CStmt *stmt) {
-  scopes.emplace_back();
   std::vector<StmtId> items;
-  if (!stmt->declaration.items.empty())
-    declare(stmt->declaration, items);
+  declare(stmt->declaration, items);
   if (stmt->initial)
     if (StmtId made = expressionStatement(stmt->initial, stmt->initial->source.range); made != None)
       items.push_back(made);
@@ -586,7 +603,7 @@ StmtId CElaborator::loop(const ast::CStmt *stmt) {
     test = condition(stmt->expr, UnitKind::Condition);
   llvm::SaveAndRestore outer(switchEnd, None);
   ++loopDepth;
-  StmtId body = statement(stmt->first);
+  StmtId body = innerStatement(stmt->first);
   --loopDepth;
   if (stmt->kind == ast::CStmt::Kind::DoWhile)
     test = condition(stmt->expr, UnitKind::Condition);
@@ -598,7 +615,6 @@ StmtId CElaborator::loop(const ast::CStmt *stmt) {
   result.isDoWhile = stmt->kind == ast::CStmt::Kind::DoWhile;
   llvm::StringRef owner = program.functions[function].name;
   result.isUnbounded = isLibrary && !owner.starts_with("__any") && owner != "qsort";
-  scopes.pop_back();
   if (items.empty())
     return id;
   items.push_back(id);
@@ -720,6 +736,9 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
 //===----------------------------------------------------------------------===//
 
 void CElaborator::declare(const ast::CDeclaration &declaration, std::vector<StmtId> &items) {
+  defineTypes(declaration, &items);
+  for (const ast::CName &prototype : declaration.functions)
+    scopes.back()[prototype.name] = linkedScope(prototype.name).lookup(prototype.name);
   for (const ast::CDeclarator &item : declaration.items)
     declareLocal(declaration, item, items);
 }
@@ -736,9 +755,11 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   symbol.isConst = item.type.isConst;
   if (declaration.isExtern) {
     // Another name for what is outside.
-    if (!globals.count(item.name.name))
+    Scope &outside = linkedScope(item.name.name);
+    if (!outside.contains(item.name.name))
       declareGlobal(declaration, item);
-    bind(scopes.back(), item.name, globals[item.name.name]);
+    if (symbol = outside[item.name.name]; scopes.back().lookup(item.name.name).range.Start != symbol.range.Start)
+      bind(scopes.back(), item.name, symbol);
     return;
   }
   TypeId type = declaredType(item, declaration.isStatic || (item.initial && item.type.size) ? nullptr : &items);
@@ -852,7 +873,9 @@ ScalarType CElaborator::common(ExprId left, ExprId right) const {
   return result;
 }
 
-ScalarType CElaborator::scalar(const ast::CType &type) {
+ScalarType CElaborator::scalar(const ast::CType &type) const {
+  if (auto known = enumerations.find(type.enumeration); known != enumerations.end())
+    return known->second.type;
   if (type.kind == ast::CType::Kind::Bool)
     return ScalarType::boolean();
   return {static_cast<uint8_t>(type.width), type.isSigned};
@@ -936,10 +959,8 @@ ExprId CElaborator::name(const ast::CExpr *expr) {
   switch (symbol->kind) {
   case Symbol::Kind::Bad:
     return None;
-  case Symbol::Kind::Constant: {
-    ExprId id = number(symbol->value, ScalarType::integer(), expr, false);
-    return id;
-  }
+  case Symbol::Kind::Constant:
+    return number(symbol->value, symbol->type, expr, false);
   case Symbol::Kind::Function:
     error(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
     return None;

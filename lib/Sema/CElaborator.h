@@ -13,6 +13,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 
 namespace tenon::seq {
 
@@ -31,10 +32,20 @@ private:
     enum class Kind { Variable, Function, Constant, Bad } kind = Kind::Bad;
     uint32_t id = 0; ///< Of the variable, or the position in `callables`.
     int64_t value = 0;
+    ScalarType type; ///< Of a constant.
     bool isConst = false;
     llvm::SMRange range;
   };
   using Scope = llvm::StringMap<Symbol>;
+  struct Enumeration {
+    ScalarType type;
+    std::vector<Symbol> constants;
+  };
+  /// The cases of a `switch`, with the nodes that get their values.
+  struct Cases {
+    llvm::DenseMap<const ast::CStmt *, ExprId> nodes;
+    std::set<int64_t> seen;
+  };
   /// What a text of the library is made for; see CLibrary.cpp.
   struct Instance {
     TypeId element = None;
@@ -73,6 +84,7 @@ private:
   TypeId arrayOf(TypeId element, int64_t length, VarId lengthVariable = None);
   TypeId structFor(const ast::CStruct *record);
   void defineStruct(const ast::CStruct *record);
+  void defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items);
   TypeId typeOf(const ast::CExpr *expr);
   ScalarType valueType(TypeId type) const;
   bool is(TypeId type, ObjectType::Kind kind) const { return type != None && program.types[type].kind == kind; }
@@ -80,6 +92,10 @@ private:
   bool hasSize(TypeId type, llvm::SMRange where);
   ExprId size(TypeId type, int64_t ObjectType::*measure);
   std::string spell(TypeId type) const;
+
+  // Enumerations (CEnumerations.cpp).
+  void defineEnum(const ast::CEnum *definition);
+  Symbol enumerator(const ast::CConstant &constant, const Symbol *previous);
 
   // Places and pointers (CObjects.cpp).
   static bool isPlace(const ast::CExpr *expr);
@@ -119,7 +135,7 @@ private:
   void declareFunction(const ast::CFunction &function);
   void declareGlobals(const ast::CDeclaration &declaration);
   void declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &declarator);
-  void declareConstants(llvm::ArrayRef<ast::CConstant> constants);
+  void checkGlobalSizes();
   void defineFunction(uint32_t callable);
   void resolveSignature(Callable &callable);
   std::vector<StmtId> defineParameters(const ast::CFunction &declared);
@@ -131,6 +147,8 @@ private:
   VarId temporary(TypeId type);
   void setType(VarId variable, TypeId type);
   Symbol *find(llvm::StringRef name);
+  Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
+  Scope &linkedScope(llvm::StringRef name);
   void bind(Scope &scope, const ast::CName &name, const Symbol &symbol);
   llvm::StringRef suggestion(llvm::StringRef name) const;
 
@@ -140,6 +158,8 @@ private:
 
   // Statements.
   seq::StmtId statement(const ast::CStmt *stmt);
+  StmtId innerStatement(const ast::CStmt *stmt);
+  void evaluateCase(const ast::CStmt *stmt);
   seq::StmtId block(const ast::CStmt *stmt, std::vector<StmtId> items = {});
   seq::StmtId expressionStatement(const ast::CExpr *expr, llvm::SMRange range);
   seq::StmtId claim(const ast::CExpr *call, bool isAssert, llvm::SMRange range);
@@ -204,7 +224,7 @@ private:
   ExprId promoted(ExprId id);
   seq::ScalarType common(ExprId left, ExprId right) const;
   const seq::Expr &node(ExprId id) const { return program.exprs[id]; }
-  static seq::ScalarType scalar(const ast::CType &type);
+  seq::ScalarType scalar(const ast::CType &type) const;
   static bool hasCall(const ast::CExpr *expr);
   static bool hasEffect(const ast::CExpr *expr);
 
@@ -261,6 +281,10 @@ private:
   const ast::CExpr nowhere;                     ///< The text of nodes that have none.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
+  llvm::DenseSet<const ast::CStruct *> definedStructs;
+  std::map<const ast::CEnum *, Enumeration> enumerations;
+  llvm::DenseMap<const ast::CType *, TypeId> aliases;
+  Cases cases; ///< Of the innermost `switch`.
   llvm::DenseMap<const ast::CStmt *, StmtId> labels;
   llvm::StringMap<StmtId> labelsAhead; ///< Where a `goto` can go from here.
   StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.

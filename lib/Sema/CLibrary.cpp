@@ -17,7 +17,6 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
-#include "llvm/ADT/StringSwitch.h"
 
 #include <mutex>
 
@@ -42,9 +41,14 @@ int isspace(int c) { return __class(c, 8192, c == ' ' || (c >= 9 && c <= 13)); }
 int isblank(int c) { return __class(c, 1, c == ' ' || c == 9); }
 int isprint(int c) { return __class(c, 16384, c >= ' ' && c < 127); }
 int ispunct(int c) { return __class(c, 4, c > ' ' && c < 127 && __digit(c) >= 36); }
+int isgraph(int c) { return __class(c, 32768, c > ' ' && c < 127); }
+int iscntrl(int c) { return __class(c, 2, (c >= 0 && c < ' ') || c == 127); }
+int isascii(int c) { return c >= 0 && c < 128; }
+int toascii(int c) { return (c % 128 + 128) % 128; }
 int abs(int x) { if (x < 0) return -x; return x; }
 long labs(long x) { if (x < 0) return -x; return x; }
 long llabs(long x) { return labs(x); }
+long imaxabs(long x) { return labs(x); }
 void exit(int status) { __exit(); }
 void abort(void) { assume(0); }
 int __unknown_command(char *command) { return 127 * 256; }
@@ -93,6 +97,7 @@ char *strrchr(char *s, char c) { char *last = 0; do if (*s == c) last = s; while
 char *strstr(char *s, char *part) { for (int n = strlen(part); strncmp(s, part, n); s++) if (!*s) return 0; return s; }
 size_t strspn(char *s, char *set) { int n = 0; while (s[n] && strchr(set, s[n])) n++; return n; }
 size_t strcspn(char *s, char *set) { int n = 0; while (s[n] && !strchr(set, s[n])) n++; return n; }
+char *strpbrk(char *s, char *set) { s += strcspn(s, set); return *s ? s : 0; }
 char *strdup(char *s) { return strcpy(malloc(strlen(s) + 1), s); }
 char *strtok(char *s, char *set) {
   if (!s) s = __token;
@@ -269,14 +274,52 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
   return entry->second.items;
 }
 
+/// These are the functions of C11 that have no text above, and some of POSIX whose results follow from their arguments.
+/// A prototype must not turn one of them into an arbitrary input. A star stands for any ending.
+static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
+    {"files are",
+     "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite perror remove rename "
+     "rewind setbuf setvbuf tmpfile tmpnam"},
+    {"floating point numbers are",
+     "atof difftime strtod strtof strtold feclearexcept fegetenv fegetexceptflag fegetround feholdexcept "
+     "feraiseexcept fesetenv fesetexceptflag fesetround fetestexcept feupdateenv fpclassify isfinite isgreater "
+     "isgreaterequal isinf isless islessequal islessgreater isnan isnormal isunordered signbit"},
+    {"the surroundings of a program are",
+     "asctime clock ctime getenv gmtime localeconv localtime mktime rand setlocale srand strftime system time "
+     "timespec_get"},
+    {"jumps out of a function are", "at_quick_exit atexit longjmp raise setjmp signal"},
+    {"functions with any number of arguments are",
+     "va_arg va_copy va_end va_start vfprintf vfscanf vprintf vscanf vsnprintf vsprintf vsscanf"},
+    {"wide characters are",
+     "btowc c16rtomb c32rtomb fgetwc fgetws fputwc fputws fwide fwprintf fwscanf getwc getwchar iswalnum "
+     "iswalpha iswblank iswcntrl iswctype iswdigit iswgraph iswlower iswprint iswpunct iswspace iswupper "
+     "iswxdigit mblen mbrlen mbrtoc16 mbrtoc32 mbrtowc mbsinit mbsrtowcs mbstowcs mbtowc putwc putwchar swprintf"
+     " swscanf towctrans towlower towupper ungetwc vfwprintf vfwscanf vswprintf vswscanf vwprintf vwscanf "
+     "wcrtomb wcs* wctob wctomb wctrans wctype wcwidth wmem* wprintf wscanf"},
+    {"threads are", "atomic_flag_* atomic_signal_fence atomic_thread_fence call_once cnd_* mtx_* thrd_* tss_*"},
+    {"this function is",
+     "_Exit _tolower _toupper __builtin_* aligned_alloc bcmp bsearch div ffs ffsl ffsll getline htonl htons "
+     "imaxdiv ldiv lldiv memchr ntohl ntohs quick_exit strcasecmp strcoll strerror strncasecmp strndup strtoimax"
+     " strtol strtoll strtoul strtoull strtoumax strxfrm ungetc"},
+};
+
+/// Each of these also has versions that end in `f` and `l`.
+static constexpr llvm::StringLiteral MathFunctions =
+    "acos acosh asin asinh atan atan2 atanh cabs cacos cacosh carg casin casinh catan catanh cbrt ccos ccosh "
+    "ceil cexp cimag clog conj copysign cos cosh cpow cproj creal csin csinh csqrt ctan ctanh erf erfc exp exp2"
+    " expm1 fabs fdim floor fma fmax fmin fmod frexp hypot ilogb ldexp lgamma llrint llround log log10 log1p "
+    "log2 logb lrint lround modf nan nearbyint nextafter nexttoward pow remainder remquo rint round scalbln "
+    "scalbn sin sinh sqrt tan tanh tgamma trunc";
+
 llvm::StringRef refusedLibrary(llvm::StringRef name) {
-  return llvm::StringSwitch<llvm::StringRef>(name)
-      .Cases("fopen", "freopen", "fclose", "fread", "fwrite", "feof", "perror", "setbuf", "setvbuf", "files are")
-      .Cases("sqrt", "pow", "floor", "ceil", "fabs", "round", "log", "log2", "log10", "floating point numbers are")
-      .Cases("bsearch", "strtol", "strtoul", "strtoll", "memchr", "ungetc", "getline", "this function is")
-      .Cases("rand", "srand", "time", "clock", "system", "getenv", "the surroundings of a program are")
-      .Cases("setjmp", "longjmp", "signal", "raise", "jumps out of a function are")
-      .Default("");
+  for (auto [reason, names] : RefusedFunctions)
+    for (llvm::StringRef known : llvm::split(names, ' '))
+      if (known.consume_back("*") ? name.starts_with(known) : name == known)
+        return reason;
+  for (llvm::StringRef known : llvm::split(MathFunctions, ' '))
+    if (llvm::StringRef ending = name; ending.consume_front(known) && llvm::is_contained({"", "f", "l"}, ending))
+      return "floating point numbers are";
+  return "";
 }
 
 } // namespace tenon

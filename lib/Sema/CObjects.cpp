@@ -55,11 +55,13 @@ TypeId CElaborator::structFor(const ast::CStruct *record) {
 }
 
 void CElaborator::defineStruct(const ast::CStruct *record) {
+  if (!definedStructs.insert(record).second)
+    return;
   TypeId id = structFor(record);
   ObjectType type = program.types[id];
   auto align = [&](int64_t step) { type.bytes = (type.bytes + step - 1) / step * step; };
   for (const ast::CDeclarator &item : record->members) {
-    TypeId member = resolve(item.type);
+    TypeId member = declaredType(item);
     bool isFlexible = is(member, TypeKind::Array) && !item.type.size;
     if (isFlexible)
       diagnostics.error(item.name.source.range, "flexible array members are outside the subset of C")
@@ -81,12 +83,29 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
   }
   align(type.alignment);
   program.types[id] = type;
+  // A global variable can be declared before its struct is complete.
+  for (VarId global : llvm::make_first_range(isDefinedGlobal))
+    if (program.variables[global].layout == id)
+      setType(global, id);
+}
+
+/// Types are defined where they stand, because their lengths and constants depend on the names in scope there.
+void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
+  if (declaration.base.isDefinition)
+    resolve(declaration.base);
+  for (const ast::CType *type : declaration.typedefs) {
+    TypeId resolved = resolve(*type, items);
+    aliases[type] = resolved;
+  }
 }
 
 TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) {
-  // The lengths of a `typedef` are those where it stands, which only constants still are here.
-  if (type.isNamed)
-    items = nullptr;
+  if (auto known = aliases.find(type.alias); type.inner && known != aliases.end())
+    return known->second;
+  if (type.isDefinition && type.record)
+    defineStruct(type.record);
+  if (type.isDefinition && type.enumeration)
+    defineEnum(type.enumeration);
   switch (type.kind) {
   case ast::CType::Kind::Bad:
     return None;
@@ -134,6 +153,10 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
   TypeId type = resolve(item.type, items);
   if (!is(type, TypeKind::Array))
     return hasSize(type, item.name.source.range) ? type : None;
+  if (!items && item.type.size && program.types[type].cells == 0) {
+    diagnostics.error(item.name.source.range, "the size of this array must be constant");
+    return None;
+  }
   if (item.type.size || !item.initial)
     return type;
   size_t errors = diagnostics.errorCount();
@@ -145,6 +168,10 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
 
 /// Without `items` it is the type for callers, who need not know the lengths of rows.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
+  if (type.alias) {
+    TypeId named = resolve(type);
+    return is(named, TypeKind::Array) ? typeFor(valueType(named)) : named;
+  }
   ast::CType pointer = type;
   if (type.inner)
     pointer.kind = ast::CType::Kind::Pointer;

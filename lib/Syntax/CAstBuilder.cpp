@@ -21,10 +21,33 @@ namespace {
 enum Word { CharWord, ShortWord, IntWord, LongWord, SignedWord, UnsignedWord, VoidWord, BoolWord };
 } // namespace
 
+template <typename Node>
+Node *CAstBuilder::lookup(llvm::StringMap<Node *> TypeScope::*table, llvm::StringRef name) const {
+  for (const TypeScope &scope : llvm::reverse(scopes))
+    if (Node *found = (scope.*table).lookup(name))
+      return found;
+  return nullptr;
+}
+
+/// A definition, and `struct tag;` alone, never mean the type of an outer scope (C11 6.7.2.3).
+template <typename Node>
+Node *CAstBuilder::tagged(llvm::StringMap<Node *> TypeScope::*table, P::SpecifierContext *rule, bool isAlone) {
+  if (!rule->tag)
+    return context.create<Node>();
+  llvm::StringRef tag = token(rule->tag).text;
+  Node *node = rule->open || isAlone ? (scopes.back().*table).lookup(tag) : lookup(table, tag);
+  if (!node || (rule->open && definedTags.contains(node)))
+    node = (scopes.back().*table)[tag] = context.create<Node>();
+  if (rule->open)
+    definedTags.insert(node);
+  return node;
+}
+
 void CAstBuilder::namedType(const CToken &word, Specifiers &result) {
-  if (auto known = typedefs.find(word.text); known != typedefs.end()) {
-    result.type = known->second;
-    result.type.isNamed = true;
+  if (const CType *known = lookup(&TypeScope::typedefs, word.text)) {
+    result.type = *known;
+    result.type.alias = known;
+    result.type.isDefinition = false;
     return;
   }
   if (word.text == "FILE" || word.text == "time_t") {
@@ -118,18 +141,19 @@ void CAstBuilder::finishType(Specifiers &result, const unsigned (&counts)[8]) {
 }
 
 void CAstBuilder::enumeration(P::SpecifierContext *rule, Specifiers &result) {
-  for (P::EnumeratorContext *item : rule->constants) {
-    CConstant constant;
-    constant.name = name(item->name);
-    constant.isFirst = item == rule->constants.front();
-    if (item->value)
-      constant.value = conditional(item->value);
-    result.constants.push_back(constant);
-  }
+  CEnum *node = tagged(&TypeScope::enums, rule, /*isAlone=*/false);
+  result.type.enumeration = node;
+  result.type.isDefinition = rule->open != nullptr;
+  if (!rule->open)
+    return;
+  std::vector<CConstant> constants;
+  for (P::EnumeratorContext *item : rule->constants)
+    constants.push_back({name(item->name), item->value ? conditional(item->value) : nullptr});
+  node->constants = context.copy(constants);
 }
 
 /// Nothing at all is `int`, as before C99.
-CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule) {
+CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool isAlone) {
   Specifiers result;
   if (!rule)
     return result;
@@ -140,7 +164,7 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule) {
     } else if (token(item->kind).type == CTokenType::Enum) {
       enumeration(item, result);
     } else if (token(item->kind).type == CTokenType::Struct) {
-      structure(item, result);
+      structure(item, result, isAlone && rule->items.size() == 1);
     } else {
       refuse(span(item->kind), llvm::Twine(token(item->kind).text) + "s are");
       result.type.kind = CType::Kind::Bad;
@@ -152,13 +176,10 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule) {
   return result;
 }
 
-void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result) {
-  llvm::StringRef tag = rule->tag ? token(rule->tag).text : "";
-  CStruct *record = tag.empty() ? nullptr : tags.lookup(tag);
-  if (!record || (rule->open && !record->members.empty())) {
-    record = tags[tag] = context.create<CStruct>();
-    record->tag = tag;
-  }
+void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool isAlone) {
+  CStruct *record = tagged(&TypeScope::structs, rule, isAlone);
+  record->tag = rule->tag ? token(rule->tag).text : "";
+  result.type.isDefinition = rule->open != nullptr;
   result.type.kind = CType::Kind::Struct;
   result.type.record = record;
   if (!rule->open)
@@ -168,7 +189,6 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result) {
   std::vector<CDeclarator> members;
   for (P::MemberContext *member : rule->members) {
     Specifiers specs = specifiers(member->specs);
-    addConstants(specs);
     if (member->items.empty())
       refuse(span(member), "members without a name are");
     for (P::MemberDeclaratorContext *item : member->items) {
@@ -179,7 +199,6 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result) {
     }
   }
   record->members = context.copy(members);
-  output->emplace_back().record = record;
 }
 
 CType CAstBuilder::typeName(P::TypeNameContext *rule) {
@@ -257,43 +276,33 @@ CDeclarator CAstBuilder::declared(const Shape &shape, P::InitializerContext *ini
   return result;
 }
 
-void CAstBuilder::addConstants(const Specifiers &specs) {
-  if (specs.constants.empty())
-    return;
-  CExternal item;
-  item.constants = context.copy(specs.constants);
-  output->push_back(item);
-}
-
-/// A variable goes to `items`, a prototype and a name of a type elsewhere.
-void CAstBuilder::addDeclared(const Specifiers &specs, P::DeclaratorContext *rule, P::InitializerContext *initial,
-                              std::vector<CDeclarator> &items) {
-  Shape form = shape(specs, rule);
-  if (specs.isTypedef) {
-    typedefs[form.name.name] = declared(form).type;
-    return;
+CDeclaration CAstBuilder::declaration(const Specifiers &specs, llvm::ArrayRef<InitDeclarator> rules,
+                                      llvm::SMRange where) {
+  std::vector<CDeclarator> items;
+  std::vector<const CType *> typedefs;
+  std::vector<CName> functions;
+  for (auto [rule, initial] : rules) {
+    Shape form = shape(specs, rule);
+    if (specs.isTypedef) {
+      typedefs.push_back(context.create<CType>(declared(form).type));
+      scopes.back().typedefs[form.name.name] = typedefs.back();
+    } else if (form.function) {
+      auto scope = openScope();
+      output->push_back({function(specs, form, range(rule)), std::nullopt});
+      functions.push_back(form.name);
+    } else {
+      items.push_back(declared(form, initial));
+    }
   }
-  if (!form.function) {
-    items.push_back(declared(form, initial));
-    return;
-  }
-  CExternal item;
-  item.function = function(specs, form, range(rule));
-  output->push_back(item);
+  return {where,      context.copy(items),    specs.isExtern,         specs.isStatic,
+          specs.type, context.copy(typedefs), context.copy(functions)};
 }
 
 CDeclaration CAstBuilder::declaration(P::DeclarationContext *rule) {
-  Specifiers specs = specifiers(rule->specs);
-  addConstants(specs);
-  CDeclaration result;
-  result.range = range(rule);
-  result.isExtern = specs.isExtern;
-  result.isStatic = specs.isStatic;
-  std::vector<CDeclarator> items;
+  std::vector<InitDeclarator> rules;
   for (P::InitDeclaratorContext *item : rule->items)
-    addDeclared(specs, item->name, item->initial, items);
-  result.items = context.copy(items);
-  return result;
+    rules.emplace_back(item->name, item->initial);
+  return declaration(specifiers(rule->specs, rules.empty()), rules, range(rule));
 }
 
 //===----------------------------------------------------------------------===//
@@ -358,7 +367,8 @@ CFunction CAstBuilder::function(const Specifiers &specs, const Shape &shape, llv
 void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &items) {
   output = &items;
   Specifiers specs = specifiers(rule->specs);
-  addConstants(specs);
+  if (specs.type.isDefinition && !rule->tail)
+    items.push_back({std::nullopt, declaration(specs, {}, range(rule))});
   if (!rule->first)
     return;
   if (rule->content) {
@@ -367,6 +377,7 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
       diagnostics.error(range(rule->first), "a function has parameters: `" + form.name.name + "()`");
       return;
     }
+    auto scope = openScope();
     CExternal item;
     item.function = function(specs, form, range(rule));
     if (form.function->more) {
@@ -383,14 +394,10 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
     items.push_back(item);
     return;
   }
-  std::vector<CDeclarator> declarators;
-  P::InitialTailContext *tail = rule->tail;
-  addDeclared(specs, rule->first, tail->initial, declarators);
-  for (P::InitDeclaratorContext *other : tail->others)
-    addDeclared(specs, other->name, other->initial, declarators);
-  CExternal item;
-  item.declaration = CDeclaration{range(rule), context.copy(declarators), specs.isExtern, specs.isStatic};
-  items.push_back(item);
+  std::vector<InitDeclarator> rules{{rule->first, rule->tail->initial}};
+  for (P::InitDeclaratorContext *other : rule->tail->others)
+    rules.emplace_back(other->name, other->initial);
+  items.push_back({std::nullopt, declaration(specs, rules, range(rule))});
 }
 
 //===----------------------------------------------------------------------===//
@@ -407,25 +414,30 @@ CStmt *CAstBuilder::make(CStmt::Kind kind, const Rule *rule) {
 const CStmt *CAstBuilder::block(P::BlockContext *rule) {
   CStmt *node = make(CStmt::Kind::Block, rule);
   std::vector<const CStmt *> items;
-  auto outer = std::pair(typedefs, tags);
+  auto scope = openScope();
   for (P::StatementContext *item : rule->items)
     items.push_back(statement(item));
-  std::tie(typedefs, tags) = std::move(outer);
   node->items = context.copy(items);
   return node;
 }
 
+/// A statement within another one is a scope, even without braces.
+const CStmt *CAstBuilder::innerStatement(P::StatementContext *rule) {
+  auto scope = openScope();
+  return statement(rule);
+}
+
 const CStmt *CAstBuilder::ifStatement(P::StatementContext *rule) {
-  const CStmt *otherwise = rule->otherwise ? statement(rule->otherwise) : nullptr;
-  // From the last `else if` to the first, though conditions are read in order.
+  auto scope = openScope();
   std::vector<CStmt *> branches;
   for (size_t i = 0; i < rule->conditions.size(); ++i) {
     CStmt *branch = make(CStmt::Kind::If, rule->inner[i]);
     branch->range.Start = range(rule->conditions[i]).Start;
     branch->expr = expression(rule->conditions[i]);
-    branch->first = statement(rule->inner[i]);
+    branch->first = innerStatement(rule->inner[i]);
     branches.push_back(branch);
   }
+  const CStmt *otherwise = rule->otherwise ? innerStatement(rule->otherwise) : nullptr;
   for (size_t i = 0; i < branches.size(); ++i)
     branches[i]->second = i + 1 < branches.size() ? branches[i + 1] : otherwise;
   branches.front()->range = range(rule);
@@ -437,6 +449,9 @@ const CStmt *CAstBuilder::loop(P::StatementContext *rule, size_t word) {
                      : word == CTokenType::Do  ? CStmt::Kind::DoWhile
                                                : CStmt::Kind::For,
                      rule);
+  auto scope = openScope();
+  if (word == CTokenType::Do)
+    node->first = innerStatement(rule->content);
   if (rule->declares)
     node->declaration = declaration(rule->declares);
   if (rule->initial)
@@ -445,7 +460,8 @@ const CStmt *CAstBuilder::loop(P::StatementContext *rule, size_t word) {
     node->expr = expression(rule->condition);
   if (rule->step)
     node->step = expression(rule->step);
-  node->first = statement(rule->content);
+  if (word != CTokenType::Do)
+    node->first = innerStatement(rule->content);
   return node;
 }
 
@@ -460,6 +476,7 @@ const CStmt *CAstBuilder::jumpOrLabel(P::StatementContext *rule, CStmt::Kind kin
   if (rule->value)
     node->expr = conditional(rule->value);
   if (kind == CStmt::Kind::Switch) {
+    auto scope = openScope();
     node->expr = expression(rule->condition);
     node->first = statement(rule->content);
   }

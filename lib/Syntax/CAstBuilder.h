@@ -12,6 +12,9 @@
 
 #include "tenon/Syntax/AstC.h"
 
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/ScopeExit.h"
+
 namespace tenon {
 
 class CAstBuilder {
@@ -30,7 +33,6 @@ private:
   struct Specifiers {
     ast::CType type;
     bool isTypedef = false, isExtern = false, isStatic = false, isConst = false;
-    std::vector<ast::CConstant> constants;
   };
   /// What a declarator makes of them.
   struct Shape {
@@ -39,22 +41,36 @@ private:
     P::DeclaratorSuffixContext *function = nullptr;
   };
 
+  /// The types that a file, block or list of parameters declares. Sema resolves all other names.
+  struct TypeScope {
+    llvm::StringMap<const ast::CType *> typedefs;
+    llvm::StringMap<ast::CStruct *> structs;
+    llvm::StringMap<ast::CEnum *> enums;
+  };
+  auto openScope() {
+    scopes.emplace_back();
+    return llvm::make_scope_exit([this] { scopes.pop_back(); });
+  }
+  template <typename Node> Node *lookup(llvm::StringMap<Node *> TypeScope::*table, llvm::StringRef name) const;
+  template <typename Node>
+  Node *tagged(llvm::StringMap<Node *> TypeScope::*table, P::SpecifierContext *rule, bool isAlone);
+
   // Declarations.
-  Specifiers specifiers(P::SpecifiersContext *rule);
+  /// With `isAlone`, no declarator follows.
+  Specifiers specifiers(P::SpecifiersContext *rule, bool isAlone = false);
   void enumeration(P::SpecifierContext *rule, Specifiers &result);
   void addWord(const CToken &word, Specifiers &result, unsigned (&counts)[8]);
   void finishType(Specifiers &result, const unsigned (&counts)[8]);
   void namedType(const CToken &word, Specifiers &result);
-  void structure(P::SpecifierContext *rule, Specifiers &result);
+  void structure(P::SpecifierContext *rule, Specifiers &result, bool isAlone);
   template <typename Declarator> Shape shape(const Specifiers &specs, Declarator *rule);
   ast::CDeclarator declared(const Shape &shape, P::InitializerContext *initial = nullptr);
   ast::CDeclaration declaration(P::DeclarationContext *rule);
-  void addDeclared(const Specifiers &specs, P::DeclaratorContext *rule, P::InitializerContext *initial,
-                   std::vector<ast::CDeclarator> &items);
+  using InitDeclarator = std::pair<P::DeclaratorContext *, P::InitializerContext *>;
+  ast::CDeclaration declaration(const Specifiers &specs, llvm::ArrayRef<InitDeclarator> rules, llvm::SMRange where);
   ast::CInitializer *initializers(llvm::ArrayRef<P::InitializerContext *> rules, llvm::SMRange where);
   ast::CInitializer *initializer(P::InitializerContext *rule);
   ast::CFunction function(const Specifiers &specs, const Shape &shape, llvm::SMRange where);
-  void addConstants(const Specifiers &specs);
   std::vector<ast::CDeclarator> parameters(P::DeclaratorSuffixContext *rule);
   ast::CDeclarator parameter(P::ParameterContext *rule);
   std::vector<ast::CDeclarator> oldStyleParameters(P::ExternalContext *rule, P::DeclaratorSuffixContext *suffix);
@@ -62,6 +78,7 @@ private:
 
   // Statements.
   const ast::CStmt *statement(P::StatementContext *rule);
+  const ast::CStmt *innerStatement(P::StatementContext *rule);
   const ast::CStmt *ifStatement(P::StatementContext *rule);
   const ast::CStmt *loop(P::StatementContext *rule, size_t word);
   const ast::CStmt *jumpOrLabel(P::StatementContext *rule, ast::CStmt::Kind kind);
@@ -99,8 +116,8 @@ private:
   CTokenBuffer &tokens;
   ast::AstContext &context;
   DiagnosticEngine &diagnostics;
-  llvm::StringMap<ast::CType> typedefs;
-  llvm::StringMap<ast::CStruct *> tags;
+  std::vector<TypeScope> scopes = std::vector<TypeScope>(1); ///< The innermost is last.
+  llvm::DenseSet<const void *> definedTags;
   std::vector<ast::CExternal> *output = nullptr;
 };
 

@@ -14,11 +14,76 @@ static void addLimitMacros(std::vector<std::string> &macros, const std::string &
   macros.push_back(llvm::formatv("U{0}_MAX {1}{2}{3}", name, llvm::maxUIntN(width), width >= 32 ? "U" : "", suffix));
 }
 
+/// Adds the macros by which compilers describe an integer type.
+static void addTypeMacros(std::vector<std::string> &macros, const std::string &name, unsigned width, bool isSigned) {
+  const char *type = width == 8 ? "char" : width == 16 ? "short" : width == 32 ? "int" : "long";
+  macros.push_back(llvm::formatv("__{0}_MAX__ {1}{2}{3}", name, llvm::maxUIntN(width - isSigned),
+                                 !isSigned && width >= 32 ? "U" : "", width == 64 ? "L" : ""));
+  macros.push_back(llvm::formatv("__{0}_TYPE__ {1} {2}", name, isSigned ? "signed" : "unsigned", type));
+}
+
+/// These describe x86-64 Linux. Macros that announce a compiler or its extensions are left out, so that a program takes
+/// its portable branch.
+static std::vector<std::string> targetMacros() {
+  std::vector<std::string> macros = {"__ORDER_LITTLE_ENDIAN__ 1234",
+                                     "__ORDER_BIG_ENDIAN__ 4321",
+                                     "__ORDER_PDP_ENDIAN__ 3412",
+                                     "__BYTE_ORDER__ 1234",
+                                     "__FLOAT_WORD_ORDER__ 1234",
+                                     "__CHAR_BIT__ 8",
+                                     "__BIGGEST_ALIGNMENT__ 16",
+                                     "__WCHAR_MIN__ (-2147483647-1)",
+                                     "__SIG_ATOMIC_MIN__ (-2147483647-1)",
+                                     "__WINT_MIN__ 0U",
+                                     "__INTMAX_C(c) c##L",
+                                     "__UINTMAX_C(c) c##UL"};
+  for (const char *name : {"__x86_64__", "__x86_64", "__amd64__", "__amd64", "__linux__", "__linux", "__gnu_linux__",
+                           "__unix__", "__unix", "__ELF__", "__LP64__", "_LP64", "__STDC_UTF_16__", "__STDC_UTF_32__"})
+    macros.push_back(llvm::formatv("{0} 1", name));
+  using Sizes = std::initializer_list<std::pair<const char *, unsigned>>;
+  for (auto [name, bytes] : Sizes{{"SHORT", 2},
+                                  {"INT", 4},
+                                  {"LONG", 8},
+                                  {"LONG_LONG", 8},
+                                  {"POINTER", 8},
+                                  {"SIZE_T", 8},
+                                  {"PTRDIFF_T", 8},
+                                  {"WCHAR_T", 4},
+                                  {"WINT_T", 4},
+                                  {"FLOAT", 4},
+                                  {"DOUBLE", 8},
+                                  {"LONG_DOUBLE", 16}})
+    macros.push_back(llvm::formatv("__SIZEOF_{0}__ {1}", name, bytes));
+  for (auto [name, width] : Sizes{{"SCHAR", 8}, {"SHRT", 16}, {"INT", 32}, {"LONG", 64}, {"LONG_LONG", 64}}) {
+    macros.push_back(llvm::formatv("__{0}_MAX__ {1}{2}", name, llvm::maxIntN(width), width == 64 ? "L" : ""));
+    macros.push_back(llvm::formatv("__{0}_WIDTH__ {1}", name, width));
+  }
+  std::vector<std::pair<std::string, unsigned>> types = {
+      {"INTMAX", 64}, {"INTPTR", 64}, {"PTRDIFF", 64}, {"SIZE", 64}, {"WCHAR", 32}, {"WINT", 32}, {"SIG_ATOMIC", 32}};
+  for (unsigned width : {8, 16, 32, 64}) {
+    addTypeMacros(macros, "INT" + std::to_string(width), width, true);
+    addTypeMacros(macros, "UINT" + std::to_string(width), width, false);
+    macros.push_back(llvm::formatv("__INT{0}_C(c) c{1}", width, width == 64 ? "##L" : ""));
+    macros.push_back(llvm::formatv("__UINT{0}_C(c) c{1}", width, width == 64 ? "##UL" : width == 32 ? "##U" : ""));
+    types.emplace_back("INT_LEAST" + std::to_string(width), width);
+    types.emplace_back("INT_FAST" + std::to_string(width), width == 8 ? 8 : 64);
+  }
+  for (const auto &[name, width] : types) {
+    addTypeMacros(macros, name, width, name != "SIZE" && name != "WINT");
+    if (name.starts_with("INT"))
+      addTypeMacros(macros, "U" + name, width, false);
+    macros.push_back(llvm::formatv("__{0}_WIDTH__ {1}", name, width));
+  }
+  return macros;
+}
+
 /// The values are those of Linux with 64 bits.
 static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   std::vector<std::string> limits = {"CHAR_BIT 8",           "SCHAR_MIN (-128)",    "SCHAR_MAX 127",
                                      "SIZE_MAX UINT64_MAX",  "SSIZE_MAX INT64_MAX", "PTRDIFF_MIN INT64_MIN",
                                      "PTRDIFF_MAX INT64_MAX"};
+  for (const char *name : {"WCHAR_MIN", "WCHAR_MAX", "WINT_MIN", "WINT_MAX", "SIG_ATOMIC_MIN", "SIG_ATOMIC_MAX"})
+    limits.push_back(llvm::formatv("{0} __{0}__", name));
   addLimitMacros(limits, "CHAR", 8);
   addLimitMacros(limits, "SHRT", 16);
   addLimitMacros(limits, "INT", 32);
@@ -53,6 +118,17 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   headers["math.h"] = {"M_PI 3.14159265358979323846", "M_E 2.7182818284590452354"};
   headers["iso646.h"] = {"and &&", "or ||",   "not !",     "not_eq !=", "bitand &", "bitor |",
                          "xor ^",  "compl ~", "and_eq &=", "or_eq |=",  "xor_eq ^="};
+  llvm::append_range(headers[""], targetMacros());
+  for (std::string order : {"LITTLE_ENDIAN 1234", "BIG_ENDIAN 4321", "PDP_ENDIAN 3412", "BYTE_ORDER 1234"}) {
+    for (const char *name : {"endian.h", "sys/types.h", "stdlib.h", "ctype.h"})
+      headers[name].push_back("__" + order);
+    for (const char *name : {"endian.h", "sys/types.h"})
+      headers[name].push_back(order);
+  }
+  // The headers that come with the compiler, and not with glibc, do not tell the size of a word.
+  for (auto &header : headers)
+    if (!llvm::is_contained({"", "stddef.h", "stdarg.h", "stdbool.h", "float.h", "iso646.h"}, header.getKey()))
+      header.second.emplace_back("__WORDSIZE 64");
   return headers;
 }
 

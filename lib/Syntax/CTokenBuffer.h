@@ -10,7 +10,7 @@
 #include "tenon/Support/SourceSpan.h"
 #include "tenon/Syntax/AstC.h"
 
-#include "llvm/ADT/StringSet.h"
+#include "llvm/ADT/StringMap.h"
 
 #include <deque>
 #include <vector>
@@ -72,9 +72,6 @@ public:
   std::string getSourceName() const override { return {}; }
 
 private:
-  void markTypeNames();
-  void declareTypes(size_t typedefToken, llvm::StringSet<> &names);
-
   std::deque<CToken> storage;
   std::vector<CToken *> tokens; ///< Ends with one of type EOF.
   size_t position = 0;

@@ -25,6 +25,7 @@ struct CName {
   SourceSpan source;
 };
 
+struct CEnum;
 struct CExpr;
 struct CInitializer;
 struct CStruct;
@@ -36,11 +37,13 @@ struct CType {
   unsigned width = 32;
   bool isSigned = true;
   bool isConst = false;
-  bool isNamed = false;         ///< It comes from a `typedef`.
+  bool isDefinition = false;    ///< The braces of `record` or `enumeration` stand here.
+  const CType *alias = nullptr; ///< The type as its `typedef` has it, where its lengths are evaluated.
   llvm::SMRange range;          ///< Of the specifiers.
   const CType *inner = nullptr; ///< Of a pointer or an array.
   const CExpr *size = nullptr;  ///< Of an array; null: `[]`.
   const CStruct *record = nullptr;
+  const CEnum *enumeration = nullptr; ///< Its constants decide the width and sign of this Integer.
 };
 
 struct CExpr {
@@ -101,6 +104,9 @@ struct CDeclaration {
   llvm::SMRange range;
   llvm::ArrayRef<CDeclarator> items;
   bool isExtern = false, isStatic = false;
+  CType base = {}; ///< What the specifiers say. It may define a type, even if there are no items.
+  llvm::ArrayRef<const CType *> typedefs = {}; ///< The types that get a name here.
+  llvm::ArrayRef<CName> functions = {};        ///< Their prototypes are items of the file.
 };
 
 struct CStmt {
@@ -142,19 +148,20 @@ struct CFunction {
   bool isBad = false;          ///< It was reported as outside the subset, so its uses are not reported again.
 };
 
-/// `enum { NAME = e }`: a constant of type int.
+/// A constant in `enum { NAME = e }`.
 struct CConstant {
   CName name;
   const CExpr *value = nullptr; ///< Null: one more than that before.
-  bool isFirst = false;         ///< It is the first constant of its enum.
 };
 
-/// A top-level item of a file. One of the four members is set.
+struct CEnum {
+  llvm::ArrayRef<CConstant> constants;
+};
+
+/// A top-level item of a file. One of the two members is set.
 struct CExternal {
   std::optional<CFunction> function;
   std::optional<CDeclaration> declaration;
-  llvm::ArrayRef<CConstant> constants;
-  const CStruct *record = nullptr; ///< It is defined here.
 };
 
 struct CFile {

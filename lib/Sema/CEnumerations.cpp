@@ -1,0 +1,64 @@
+//===- CEnumerations.cpp - The values and types of enumerations of C ------===//
+//
+// C11 leaves the type of an enumeration open, and has no constants beyond `int`. Both are as in GCC 12 for x86-64.
+//
+//===----------------------------------------------------------------------===//
+
+#include "CElaborator.h"
+
+namespace tenon::seq {
+
+/// Whether a value of one type is the same number in another.
+static bool keepsValue(int64_t value, ScalarType from, ScalarType to) {
+  return Program::normalize(to, value) == value && (value >= 0 || from.isSigned == to.isSigned);
+}
+
+/// Until its enumeration is complete, a constant beyond `int` has the type of its expression.
+CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, const Symbol *previous) {
+  Symbol symbol;
+  symbol.kind = Symbol::Kind::Constant;
+  symbol.range = constant.name.source.range;
+  if (constant.value) {
+    if (std::optional<int64_t> given = constantValue(constant.value, "the value of an enumeration's constant")) {
+      symbol.value = *given;
+      symbol.type = valueType(typeOf(constant.value));
+    }
+  } else if (previous) {
+    symbol.type = previous->type;
+    auto last = static_cast<uint64_t>(previous->value);
+    if (last == llvm::maxUIntN(symbol.type.width - symbol.type.isSigned))
+      diagnostics.error(symbol.range, "the value of `" + constant.name.name + "` overflows `" +
+                                          spell(typeFor(symbol.type)) + "`, the type of the constant before it");
+    else
+      symbol.value = static_cast<int64_t>(last + 1);
+  }
+  if (keepsValue(symbol.value, symbol.type, ScalarType::integer()))
+    symbol.type = ScalarType::integer();
+  return symbol;
+}
+
+/// A definition is met again for each declarator and each reading of an expression, but is evaluated only once.
+void CElaborator::defineEnum(const ast::CEnum *definition) {
+  auto [entry, isNew] = enumerations.try_emplace(definition);
+  auto &[type, constants] = entry->second;
+  if (isNew) {
+    for (const ast::CConstant &constant : definition->constants) {
+      constants.push_back(enumerator(constant, constants.empty() ? nullptr : &constants.back()));
+      bind(innermostScope(), constant.name, constants.back());
+    }
+    type.isSigned = llvm::any_of(constants, [](const Symbol &one) { return one.type.isSigned && one.value < 0; });
+    for (const Symbol &constant : constants) {
+      if (!keepsValue(constant.value, constant.type, type))
+        type.width = 64;
+      if (!keepsValue(constant.value, constant.type, type))
+        diagnostics.error(constant.range, "no type holds both this constant and the negative ones of its enumeration");
+    }
+  }
+  for (auto [constant, symbol] : llvm::zip(definition->constants, constants)) {
+    if (symbol.type != ScalarType::integer())
+      symbol.type = type;
+    innermostScope()[constant.name.name] = symbol;
+  }
+}
+
+} // namespace tenon::seq
