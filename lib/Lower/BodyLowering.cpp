@@ -3,6 +3,7 @@
 #include "ComponentBuilder.h"
 
 #include "llvm/ADT/ScopeExit.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace tenon;
 
@@ -31,7 +32,7 @@ private:
   std::optional<Point> lower(const Statement &statement, Point at) {
     switch (statement.kind) {
     case Statement::Kind::Block:
-      return lowerBlock(statement, at);
+      return statement.callee.empty() ? lowerBlock(statement, at) : enterCall(statement, at);
     case Statement::Kind::Action:
       return lowerAction(statement, at);
     case Statement::Kind::Assert:
@@ -52,17 +53,15 @@ private:
 
     case Statement::Kind::Continue:
     case Statement::Kind::Return:
-      return jump(at, targetOf(statement.kind));
+      return jump(at, exits().targetOf(statement.kind, at));
     case Statement::Kind::Call:
       return lowerCall(statement, at);
     }
     llvm_unreachable("all kinds are listed");
   }
 
-  Point targetOf(Statement::Kind exit) const {
-    return exit == Statement::Kind::Return  ? returnTo.value_or(finish)
-           : exit == Statement::Kind::Break ? loop->breakTo
-                                            : loop->continueTo;
+  ComponentBuilder::Exits exits() const {
+    return {loop ? loop->breakTo : finish, loop ? loop->continueTo : finish, returnTo.value_or(finish)};
   }
 
   std::nullopt_t jump(Point from, Point to) {
@@ -86,7 +85,8 @@ private:
     if (statement.action.kind == DataAction::Kind::Constraint)
       builder.suggestName(at, "Assume", statement.range);
     builder.suggestName(at, "", statement.range);
-    builder.addAction(at, statement.action, next, [&](Statement::Kind exit) { return targetOf(exit); });
+    mayWait(at);
+    builder.addAction(at, statement.action, next, exits());
     return next;
   }
 
@@ -99,6 +99,7 @@ private:
   }
 
   std::optional<Point> lowerIf(const Statement &statement, Point at) {
+    mayWait(at);
     builder.suggestName(at, "If", statement.range);
     Point then = builder.newPoint(), otherwise = builder.newPoint();
     builder.addTest(at, statement, false, then);
@@ -161,9 +162,23 @@ private:
   }
 
   void addLoopTest(const Statement &statement, Point at, Point again, Point after) {
+    mayWait(at);
     builder.suggestName(at, "While", statement.range);
     builder.addTest(at, statement, false, again);
     builder.addTest(at, statement, true, after);
+  }
+
+  void mayWait(Point at) {
+    if (isInIdleCall)
+      builder.setIdle(at);
+  }
+
+  std::optional<Point> enterCall(const Statement &block, Point at) {
+    llvm::ArrayRef<StatementRef> arguments = llvm::ArrayRef(block.children).drop_back();
+    bool isIdle = block.children.front()->kind == Statement::Kind::Idle;
+    llvm::SaveAndRestore covers(isInIdleCall, isInIdleCall || isIdle);
+    arguments = arguments.drop_front(isIdle);
+    return lowerCall(*block.children.back(), arguments.empty() ? at : builder.passArguments(at, arguments));
   }
 
   std::optional<Point> lowerCall(const Statement &statement, Point at) {
@@ -184,6 +199,7 @@ private:
   Point finish = 0;
   std::optional<LoopTargets> loop;
   std::optional<Point> returnTo;
+  bool isInIdleCall = false;
 };
 
 } // namespace

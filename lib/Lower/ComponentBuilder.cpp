@@ -168,13 +168,20 @@ ProgramTransition ComponentBuilder::transitionOf(Point from, const AtomicStep &s
   return {from, step.action, to, source.range, text};
 }
 
+Point ComponentBuilder::Exits::targetOf(Statement::Kind exit, Point next) const {
+  return exit == Statement::Kind::Return     ? returnTo
+         : exit == Statement::Kind::Break    ? breakTo
+         : exit == Statement::Kind::Continue ? continueTo
+                                             : next;
+}
+
 void ComponentBuilder::addAction(Point from, const DataAction &source, Point to, Exits exits) {
+  points[leaderOf(from)].steps.push_back({&source, to, exits});
   bool communicates = source.kind == DataAction::Kind::Read || source.kind == DataAction::Kind::Write;
   if (source.body || !source.target.parts.empty() || (communicates && model.channels[source.channel].message)) {
     points[leaderOf(from)].hasTransitions = true;
     for (const AtomicStep &step : stepsOf(source))
-      transitions.push_back(
-          transitionOf(from, step, source, step.exit == Statement::Kind::Block ? to : exits(step.exit)));
+      transitions.push_back(transitionOf(from, step, source, exits.targetOf(step.exit, to)));
     return;
   }
   ProgramAction action;
@@ -226,6 +233,7 @@ static std::string negatedText(const DataExpr &condition) {
 }
 
 void ComponentBuilder::addTest(Point from, const Statement &statement, bool negated, Point to) {
+  points[leaderOf(from)].steps.push_back({&statement.action, to, {}, &statement, negated});
   const DataExpr &condition = *statement.condition;
   if (statement.action.body) {
     points[leaderOf(from)].hasTransitions = true;
@@ -240,10 +248,83 @@ void ComponentBuilder::addTest(Point from, const Statement &statement, bool nega
 }
 
 //===----------------------------------------------------------------------===//
+// Arguments
+//===----------------------------------------------------------------------===//
+
+Point ComponentBuilder::passArguments(Point from, llvm::ArrayRef<StatementRef> assignments) {
+  Point to = newPoint();
+  PointData &data = points[leaderOf(from)];
+  data.hasTransitions = true;
+  data.calls.push_back({assignments, to});
+  return to;
+}
+
+static DataAction asOneStep(std::vector<StatementRef> statements, llvm::SMRange range) {
+  auto block = std::make_shared<Statement>();
+  block->children = std::move(statements);
+  DataAction action;
+  action.kind = DataAction::Kind::Atomic;
+  action.range = range;
+  action.body = std::move(block);
+  return action;
+}
+
+void ComponentBuilder::addAfterArguments(Point from, std::vector<StatementRef> passed, const SourceStep &source) {
+  const DataExpr *condition = source.test ? source.test->condition.get() : nullptr;
+  bool onlyTests = condition && !source.action->body;
+  if (!onlyTests) {
+    auto statement = std::make_shared<Statement>();
+    statement->kind = Statement::Kind::Action;
+    statement->action = *source.action;
+    passed.push_back(std::move(statement));
+  }
+  DataAction whole = asOneStep(std::move(passed), onlyTests ? source.test->range : source.action->range);
+  for (const AtomicStep &step : stepsOf(whole, condition, !source.negated)) {
+    transitions.push_back(transitionOf(from, step, whole, source.exits.targetOf(step.exit, source.to)));
+    if (onlyTests)
+      transitions.back().text = "[" + (source.negated ? negatedText(*condition) : sourceText(condition->range)) + "]";
+  }
+}
+
+/// Gives `from` the steps and marks with which a call begins. `passed` has the arguments of the calls on the way to it.
+void ComponentBuilder::addFirstSteps(Point from, const Arguments &call, std::vector<StatementRef> passed,
+                                     llvm::DenseSet<const Arguments *> &entered) {
+  llvm::append_range(passed, call.assignments);
+  // A bad argument is an ERROR even if the first step has to wait.
+  DataAction passing = asOneStep(passed, call.assignments.front()->range);
+  for (AtomicStep &step : stepsOf(passing))
+    if (step.action.defined) {
+      step.action.guard = terms.boolean(false);
+      transitions.push_back(transitionOf(from, step, passing, from));
+    }
+  for (Point part : closureOf(call.to)) {
+    const PointData &data = points[part];
+    suggestName(from, data.name, data.range);
+    points[from].idle |= data.idle;
+    points[from].accepting |= data.accepting;
+    points[from].diverges |= data.diverges;
+    if (data.end)
+      points[from].continuesAt.push_back(part);
+    for (const SourceStep &step : data.steps)
+      addAfterArguments(from, passed, step);
+    for (const Arguments &next : data.calls)
+      if (entered.insert(&next).second)
+        addFirstSteps(from, next, passed, entered);
+      else
+        points[from].diverges = true;
+  }
+}
+
+//===----------------------------------------------------------------------===//
 // Locations
 //===----------------------------------------------------------------------===//
 
 Program ComponentBuilder::build(Point initial) {
+  for (Point point = 0; point < points.size(); ++point)
+    for (const Arguments &call : points[point].calls) {
+      llvm::DenseSet<const Arguments *> entered{&call};
+      addFirstSteps(point, call, {}, entered);
+    }
   std::vector<std::vector<uint32_t>> transitionsOf(points.size());
   for (uint32_t i = 0; i < transitions.size(); ++i)
     transitionsOf[leaderOf(transitions[i].from)].push_back(i);
@@ -322,12 +403,16 @@ void ComponentBuilder::buildLocation(Point point, llvm::ArrayRef<std::vector<uin
     location.accepting |= points[part].accepting;
     location.idle |= points[part].idle;
   }
+  auto isOnlyFailure = [&](const ProgramAction &action) {
+    return action.defined && action.guard == terms.boolean(false);
+  };
   auto ending = llvm::find_if(closure, [&](Point part) { return points[part].end; });
   if (ending != closure.end() && own.empty())
     location.end = true;
   else if (ending != closure.end())
     program.transitions.push_back({from, {}, locationOf.lookup(*ending), data.range, {}});
-  else if (own.empty() && llvm::any_of(closure, [&](Point part) { return points[part].diverges; }))
+  else if (llvm::all_of(own, [&](uint32_t i) { return isOnlyFailure(transitions[i].action); }) &&
+           llvm::any_of(closure, [&](Point part) { return points[part].diverges; }))
     program.transitions.push_back({from, {}, from, data.range, {}});
   program.locations.push_back(std::move(location));
 }

@@ -37,18 +37,36 @@ public:
   bool isOccupied(Point point) const;
 
   /// Where an `atomic` block goes by `break`, `continue` and `return`.
-  using Exits = llvm::function_ref<Point(Statement::Kind)>;
+  struct Exits {
+    Point breakTo, continueTo, returnTo;
+    /// `next` is where the block goes at its end.
+    Point targetOf(Statement::Kind exit, Point next) const;
+  };
   /// Adds what an action does; a set of labels is several transitions.
   void addAction(Point from, const DataAction &action, Point to, Exits exits = {});
   /// Adds the condition of the statement, or its negation, as a constraint.
   void addTest(Point from, const Statement &statement, bool negated, Point to);
   /// Control at `from` goes on at `to` without a step.
   void pass(Point from, Point to);
+  /// Returns a point at which control goes on without a step. The assignments become part of the next step from there.
+  Point passArguments(Point from, llvm::ArrayRef<StatementRef> assignments);
 
   /// The program that begins at `initial`. Points that nothing leads to are locations too.
   Program build(Point initial);
 
 private:
+  /// A step as the source has it, which is lowered again if arguments are passed on the way to it.
+  struct SourceStep {
+    const DataAction *action = nullptr;
+    Point to = 0;
+    Exits exits = {};
+    const Statement *test = nullptr;
+    bool negated = false;
+  };
+  struct Arguments {
+    llvm::ArrayRef<StatementRef> assignments;
+    Point to = 0;
+  };
   struct PointData {
     std::string name;
     llvm::SMRange range;
@@ -57,6 +75,8 @@ private:
     bool diverges = false;          ///< Control can go round here for ever without a step.
     Point mergedInto = ErrorPoint;  ///< Another point, or none.
     std::vector<Point> continuesAt; ///< Control here can also do what it can do there.
+    std::vector<SourceStep> steps;
+    std::vector<Arguments> calls;
   };
 
   Point leaderOf(Point point) const;
@@ -67,6 +87,9 @@ private:
   DefinedTerm indexOf(const DataTarget &target);
   ProgramTransition transitionOf(Point from, const AtomicStep &step, const DataAction &source, Point to) const;
   std::vector<AtomicStep> stepsOf(const DataAction &action, const DataExpr *test = nullptr, bool outcome = true);
+  void addFirstSteps(Point from, const Arguments &call, std::vector<StatementRef> passed,
+                     llvm::DenseSet<const Arguments *> &entered);
+  void addAfterArguments(Point from, std::vector<StatementRef> passed, const SourceStep &source);
   void addEverywhere();
   void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
   /// Leaders of the points whose transitions are those of `point`: its own and those where it continues.

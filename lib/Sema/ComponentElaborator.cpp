@@ -270,7 +270,11 @@ DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
       return nullptr;
     if (!symbol->isValue)
       return valueAt(wholeOf(symbol->variable, symbol->type, name.range));
-    return symbol->value;
+    if (!symbol->isArgument)
+      return symbol->value;
+    auto value = std::make_shared<DataExpr>(*symbol->value);
+    value->range = name.range;
+    return value;
   }
   bool found = false;
   DataExprRef constant = analyzer.constantNamed(name, found);
@@ -347,6 +351,7 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
   }
   if (symbol->isBroken)
     return std::nullopt;
+  assigned.insert(symbol->range.Start.getPointer());
   DataTarget target = wholeOf(symbol->variable, symbol->type, label.range);
   for (const ast::LabelPart &part : label.parts.drop_front()) {
     bool isElement = part.kind == ast::LabelPart::Kind::Index && !part.dotBefore &&

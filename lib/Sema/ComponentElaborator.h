@@ -33,7 +33,7 @@ public:
   }
 
 private:
-  /// A name in scope: a variable or, while a function is evaluated to an expression, a value.
+  /// A name in scope: a variable or, within a function, the value that stands for it.
   struct Symbol {
     llvm::StringRef name;
     llvm::SMRange range;
@@ -41,7 +41,8 @@ private:
     DataExprRef value; ///< Null for a variable.
     DataType type;     ///< As declared.
     bool isValue = false;
-    bool isBroken = false; ///< Its declaration has an error; what is said of it is not.
+    bool isBroken = false;   ///< Its declaration has an error; what is said of it is not.
+    bool isArgument = false; ///< Its value stands in statements, whose texts show the name.
   };
   /// Restores what is in scope when it ends.
   class Block {
@@ -169,6 +170,14 @@ private:
   /// A call that is a statement of its own, or the whole value of an assignment.
   Flow callStatement(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments,
                      llvm::SMRange range, const DataTarget *result);
+  /// The parameters that are `substituted` stand for their values. The others are variables.
+  Flow inlineBody(const ast::FunctionStatement &function, llvm::ArrayRef<DataExprRef> values,
+                  llvm::ArrayRef<bool> substituted, llvm::SMRange range, const DataTarget *result);
+  Flow writeOut(const ast::FunctionStatement &function, llvm::ArrayRef<DataExprRef> values, llvm::SMRange range,
+                const DataTarget *result);
+  bool canSubstitute(const ast::Formal &formal, const DataExpr &value);
+  /// Returns a function that takes back what is added to the component from now on.
+  std::function<void()> checkpoint();
   const ast::CallExpr *statementCall(const ast::Expr &e);
   bool isExpression(const ast::FunctionStatement &function);
   bool isExpression(llvm::ArrayRef<const ast::Statement *> items, llvm::StringSet<> &own);
@@ -193,6 +202,9 @@ private:
   size_t outermostSymbols = 0;          ///< Those that functions see too.
   std::vector<DataExprRef> constraints; ///< Of the automaton, by number.
   std::vector<LabelId> labels;
+  llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
+  bool substitutesArguments = true;
+  bool isIdleCall = false;
   bool isAtomic = false, isOffering = false;                ///< Within one step; within an operation.
   std::vector<LabelCase> prefixes;                          ///< Within `m.f()`: of all actions of the function.
   llvm::SetVector<const ast::FunctionStatement *> borrowed; ///< The functions of the file that it calls.

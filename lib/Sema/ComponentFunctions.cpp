@@ -1,7 +1,7 @@
 //===- ComponentFunctions.cpp - Functions: calls are inlined --------------===//
 //
 // A function that only computes a value becomes an expression where it is called. Any other may be called in a
-// statement of its own, `f(x);` or `y = f(x);`, and its statements stand there.
+// statement of its own, `f(x);` or `y = f(x);`, and its statements stand there. Passing arguments takes no step.
 //
 //===----------------------------------------------------------------------===//
 
@@ -167,18 +167,104 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
   }
   if (!enter(function, where))
     return {};
+  Flow flow = substitutesArguments ? writeOut(function, values, range, result)
+                                   : inlineBody(function, values, {}, range, result);
+  active.pop_back();
+  return flow;
+}
+
+ComponentElaborator::Flow ComponentElaborator::inlineBody(const ast::FunctionStatement &function,
+                                                          ArrayRef<DataExprRef> values, ArrayRef<bool> substituted,
+                                                          SMRange range, const DataTarget *result) {
   SaveAndRestore outerSymbols(symbols);
   SaveAndRestore outerLoops(loops, {});
   symbols.resize(visibleIn(function));
   std::vector<StatementRef> statements;
-  for (const auto &[value, formal] : zip(values, function.formals)) {
-    DataTarget parameter = addVariable(&formal, formal.name, analyzer.resolveType(formal.type, typer), true);
-    statements.push_back(makeAssign(parameter, value, value ? value->range : range));
+  if (isIdleCall && !isAtomic)
+    statements.push_back(makeStatement(Statement::Kind::Idle, range));
+  for (const auto &[i, value, formal] : enumerate(values, function.formals)) {
+    std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+    if (type && !substituted.empty() && substituted[i])
+      symbols.push_back(
+          {formal.name.name, formal.name.range, 0, value, *type, /*isValue=*/true, false, /*isArgument=*/true});
+    else
+      statements.push_back(
+          makeAssign(addVariable(&formal, formal.name, type, true), value, value ? value->range : range));
   }
   Flow body = bodyOf(function, result, /*mustReturn=*/false);
-  active.pop_back();
   statements.push_back(body.statement);
-  return {makeStatement(Statement::Kind::Block, range, std::move(statements)), body.completes};
+  std::shared_ptr<Statement> call = makeStatement(Statement::Kind::Block, range, std::move(statements));
+  if (!values.empty() || isIdleCall)
+    call->callee = function.name.name.str();
+  return {call, body.completes};
+}
+
+/// An argument can stand for its parameter if it cannot fail, and neither of them changes during the call.
+bool ComponentElaborator::canSubstitute(const ast::Formal &formal, const DataExpr &value) {
+  std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+  if (!type || type->isArray() || type->isCompound() || assigned.contains(formal.name.range.Start.getPointer()))
+    return false;
+  bool canBeInterrupted = !isAtomic && any_of(definition.items, [](const ast::Statement *item) {
+    const auto *function = dyn_cast<ast::FunctionStatement>(item);
+    return function && function->isOperation;
+  });
+  constexpr size_t MaxParts = 256; // Nested calls can double an argument at each level.
+  SmallVector<const DataExpr *> parts{&value};
+  for (size_t i = 0; i < parts.size(); ++i) {
+    const DataExpr &part = *parts[i];
+    bool canFail = is_contained({DataOp::Element, DataOp::Divide, DataOp::Remainder}, part.op) &&
+                   !part.operands.back()->isConstant();
+    if (canFail || parts.size() > MaxParts)
+      return false;
+    if ((part.op == DataOp::Variable || part.op == DataOp::Element) &&
+        (canBeInterrupted || assigned.contains(component.variable(part.variable.variable).range.Start.getPointer())))
+      return false;
+    for (const DataExprRef &operand : part.operands)
+      parts.push_back(operand.get());
+  }
+  return typer.staysWithin(value, *type);
+}
+
+std::function<void()> ComponentElaborator::checkpoint() {
+  auto lists = std::tie(component.variables, component.temporaries, component.received, component.reads,
+                        component.writes, labels);
+  auto sizes = std::apply([](auto &...list) { return std::array{list.size()...}; }, lists);
+  return [this, lists, sizes, variablesBefore = variableOf, inlinedBefore = inlined] {
+    size_t i = 0;
+    std::apply([&](auto &...list) { (list.resize(sizes[i++]), ...); }, lists);
+    variableOf = variablesBefore;
+    inlined = inlinedBefore;
+  };
+}
+
+/// Puts the arguments in the place of the parameters where that is possible, so that the call has the actions and steps
+/// of its body written out. A first reading with variables finds the mistakes, and what the body assigns. It also
+/// counts if the values make a statement illegal, such as `a[k]` behind a test of `k`.
+ComponentElaborator::Flow ComponentElaborator::writeOut(const ast::FunctionStatement &function,
+                                                        ArrayRef<DataExprRef> values, SMRange range,
+                                                        const DataTarget *result) {
+  auto withVariables = [&] {
+    SaveAndRestore nested(substitutesArguments, false);
+    return inlineBody(function, values, {}, range, result);
+  };
+  std::function<void()> takeBack = checkpoint();
+  assigned.clear();
+  Flow flow = withVariables();
+  if (diagnostics.hasErrors() || is_contained(values, nullptr))
+    return flow;
+  SmallVector<bool> substituted;
+  for (const auto &[value, formal] : zip(values, function.formals))
+    substituted.push_back(canSubstitute(formal, *value));
+  size_t mark = diagnostics.all().size(), callSites = component.calls.size();
+  takeBack();
+  flow.statement = inlineBody(function, values, substituted, range, result).statement;
+  if (diagnostics.hasErrors()) {
+    takeBack();
+    flow = withVariables();
+  }
+  diagnostics.takeSince(mark);
+  component.calls.resize(callSites);
+  return flow;
 }
 
 ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatement &statement) {
@@ -220,6 +306,7 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
 
 /// Every function is read once by itself, so that those nobody calls are checked too.
 void ComponentElaborator::checkFunction(const ast::FunctionStatement &function) {
+  SaveAndRestore plain(substitutesArguments, false);
   ComponentModel before = component;
   auto variablesBefore = variableOf;
   std::vector<LabelId> labelsBefore = labels;

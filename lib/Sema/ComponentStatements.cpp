@@ -3,6 +3,7 @@
 #include "ComponentElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -84,6 +85,8 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
   case Kind::Idle: {
     extend(statement.range);
     analyzer.model->hasIdle = true;
+    SaveAndRestore covers(isIdleCall,
+                          isa<ast::StepStatement, ast::DeclareStatement>(cast<ast::IdleStatement>(statement).marked));
     Flow idle = mark(Statement::Kind::Idle, statement.range),
          marked = this->statement(*cast<ast::IdleStatement>(statement).marked);
     return {makeStatement(Statement::Kind::Block, statement.range, {idle.statement, marked.statement}),
@@ -177,6 +180,9 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
 static bool mayBeIdle(const Statement &statement) {
   switch (statement.kind) {
   case Statement::Kind::Block: {
+    // What a call does can depend on its arguments. If it does nothing, the loop spins silently.
+    if (!statement.callee.empty())
+      return false;
     for (const StatementRef &child : statement.children) {
       if (child->kind == Statement::Kind::Continue)
         return true;

@@ -308,6 +308,13 @@ std::optional<std::vector<DataExprRef>> DataTyper::valuesOf(const DataExpr &e, i
   return values;
 }
 
+bool DataTyper::staysWithin(const DataExpr &e, const DataType &type) const {
+  if (type.kind != Kind::Range)
+    return true;
+  std::optional<Interval> all = bounds(e);
+  return all && all->low >= type.low && all->high <= type.high;
+}
+
 std::optional<DynamicAPInt> DataTyper::constant(const ast::Expr &e, const Twine &what) {
   DataExprRef value = convert(type(e), IntType, what, /*isNeeded=*/true);
   if (!value)

@@ -48,6 +48,8 @@ public:
   bool descend(DataTarget &place, const ast::PathStep &step, llvm::StringRef name);
   /// Constants for all values that an expression may have, if there are at most so many.
   std::optional<std::vector<DataExprRef>> valuesOf(const DataExpr &e, int64_t most) const;
+  /// Whether the ranges of the variables keep an expression within a type. Only a range can be left.
+  bool staysWithin(const DataExpr &e, const DataType &type) const;
   /// The value of an int that has to be known during compilation.
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
   /// `lhs op rhs` of typed operands, as an operator of the source at `opRange`.

@@ -23,12 +23,16 @@ Diagnostic &Diagnostic::note(const llvm::Twine &text) {
   return note(llvm::SMRange(), text);
 }
 
+/// Diagnostics with the same key are repetitions.
+static std::string repetitionKey(const Diagnostic &diagnostic) {
+  return std::to_string(static_cast<int>(diagnostic.severity)) + ":" +
+         llvm::utohexstr(reinterpret_cast<uintptr_t>(diagnostic.range.Start.getPointer())) + ":" +
+         llvm::utohexstr(reinterpret_cast<uintptr_t>(diagnostic.range.End.getPointer())) + ":" + diagnostic.message;
+}
+
 Diagnostic &DiagnosticEngine::add(Severity severity, llvm::SMRange where, const llvm::Twine &message) {
   Diagnostic diagnostic{severity, where, message.str(), {}};
-  std::string key = std::to_string(static_cast<int>(severity)) + ":" +
-                    llvm::utohexstr(reinterpret_cast<uintptr_t>(where.Start.getPointer())) + ":" +
-                    llvm::utohexstr(reinterpret_cast<uintptr_t>(where.End.getPointer())) + ":" + diagnostic.message;
-  if (!seen.insert(key).second) {
+  if (!seen.insert(repetitionKey(diagnostic)).second) {
     repeated = std::move(diagnostic);
     return repeated;
   }
@@ -41,13 +45,16 @@ std::vector<Diagnostic> DiagnosticEngine::takeSince(size_t mark) {
   std::vector<Diagnostic> taken(std::make_move_iterator(diagnostics.begin() + mark),
                                 std::make_move_iterator(diagnostics.end()));
   diagnostics.resize(mark);
-  for (const Diagnostic &diagnostic : taken)
+  for (const Diagnostic &diagnostic : taken) {
     errors -= diagnostic.severity == Severity::Error;
+    seen.erase(repetitionKey(diagnostic));
+  }
   return taken;
 }
 
 void DiagnosticEngine::add(const Diagnostic &diagnostic) {
   errors += diagnostic.severity == Severity::Error;
+  seen.insert(repetitionKey(diagnostic));
   diagnostics.push_back(diagnostic);
 }
 

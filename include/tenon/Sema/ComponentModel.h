@@ -140,8 +140,8 @@ struct Statement {
     Select,   ///< A choice of children: each begins where the whole does.
     Break,    ///< Leaves the innermost loop.
     Continue, ///< Goes to the end of the innermost loop's body.
-    Call,     ///< children[0]: the body of a function, inlined; `callee` is its name. Arguments and result are
-              ///< assignments before it and after it; those are actions as well.
+    Call,     ///< children[0]: the body of a function, inlined; `callee` is its name. If it ends a Block that has a
+              ///< `callee`, assignments there pass arguments without a step, and an Idle covers the whole call.
     Return,   ///< Leaves the innermost Call; outside of a call, the component ends as at END.
   };
   Kind kind = Kind::Block;
