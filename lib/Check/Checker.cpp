@@ -4,6 +4,7 @@
 
 #include "ProgramGoals.h"
 #include "Stopwatch.h"
+#include "WatchedVariables.h"
 
 #include "tenon/Check/CertifyRefinement.h"
 #include "tenon/Check/Review.h"
@@ -300,6 +301,8 @@ std::vector<CheckResult> Checker::run() {
   Review review(lowering, options);
   std::vector<CheckResult> all;
   auto answer = [&](const Goal *goal, const Target *target) {
+    if (refuseWatchedVariables(goal ? systemOf(*goal) : StringRef(target->name), goal, lowering))
+      return;
     // The warnings come first, because the slip that they name may be why the search uses up the budget.
     if (StringRef system = goal ? systemOf(*goal) : target->name; options.review && !system.empty())
       review.warnAbout(system);

@@ -1,5 +1,6 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
+#include "BoundedActions.h"
 #include "ProgramGoals.h"
 #include "Stopwatch.h"
 #include "SystemActions.h"
@@ -99,17 +100,20 @@ static ProgressSearch violatedBy(const SafetySearch::Finding &deadlock, const Se
   return search;
 }
 
-/// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent.
-static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, Lowering &lowering) {
+/// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent. Nor can
+/// bounded actions recur, but they are no excuse for a deadlock.
+static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, bool hasDeadlock,
+                                               Lowering &lowering) {
   std::vector<LabelId> labels = occurring.labels();
   if (!isProtocol(lowering.theModel(), name))
     return labels;
-  DenseSet<LabelId> messages;
-  if (std::optional<ProgramSystem> system = lowerSystem(*lowering.theModel().findSystem(name), lowering))
+  const SystemModel &data = *lowering.theModel().findSystem(name);
+  DenseSet<LabelId> exempt = hasDeadlock ? DenseSet<LabelId>() : boundedActions(data, lowering);
+  if (std::optional<ProgramSystem> system = lowerSystem(data, lowering))
     for (const Program &component : system->components)
       for (LabelId label : lowering.overValues(component.channels, occurring))
-        messages.insert(label);
-  erase_if(labels, [&](LabelId label) { return messages.contains(label); });
+        exempt.insert(label);
+  erase_if(labels, [&](LabelId label) { return exempt.contains(label); });
   return labels;
 }
 
@@ -127,7 +131,7 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
   if (tests.empty())
     requirements.push_back({false,
                             {},
-                            recurringByDefault(system, occurring, lowering),
+                            recurringByDefault(system, occurring, known && known->search.deadlock, lowering),
                             true,
                             isProtocol(lowering.theModel(), system) && known && !known->search.deadlock});
   bool isDecided = known && known->search.deadlock && !options.language.ltsa && none_of(requirements, holdsInDeadlock);

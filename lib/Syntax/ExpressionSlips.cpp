@@ -367,6 +367,14 @@ bool SyntaxErrorReporter::relabelSlips() {
 bool SyntaxErrorReporter::formulaSlips() {
   if (!inside(P::RuleFormulaDefinition))
     return false;
+  const char *aboutVariables =
+      "a `property` can test the variable of a component in a constraint: `[C.x == 1] -> ERROR`";
+  for (size_t i = 0; type(at) == T::Dot && i + 1 < tokens.last(); ++i)
+    if (type(i) == T::Component && text(i + 1) == text(at - 1)) {
+      error(at - 1, "a formula names actions and fluents, not the variables of '" + text(at - 1) + "'")
+          .note(aboutVariables);
+      return true;
+    }
   if (within({P::RuleFormulaAtom}) && wants(T::RightParen)) {
     if (is(at, {T::Ampersand, T::Bar})) {
       std::string twice = text(at).str() + text(at).str();
@@ -380,7 +388,9 @@ bool SyntaxErrorReporter::formulaSlips() {
       return true;
     }
     if (is(at, {T::EqualEqual, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual, T::Plus, T::Minus})) {
-      error(at, "values cannot be compared in a formula").note("`rigid (x == 1)` makes a formula of a value");
+      error(at, "values cannot be compared in a formula")
+          .note("`rigid (x == 1)` makes a formula of a value")
+          .note(aboutVariables);
       return true;
     }
     if (type(at) == T::Lower || type(at) == T::LeftParen || (isUpper(at) && !isDefinitionStart(tokens, at))) {

@@ -1,0 +1,86 @@
+//===- BoundedActions.cpp - Actions that are meant to cease ---------------===//
+
+#include "BoundedActions.h"
+
+#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/StrongComponents.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static std::optional<Lts> exploreAlone(const Program &program, Lowering &lowering) {
+  constexpr uint64_t MaxTransitions = 2'000'000;
+  Budget limits;
+  limits.inherit(lowering.theBudget());
+  limits.onProgress = [&](const SearchProgress &progress) {
+    if (progress.transitions > MaxTransitions)
+      limits.cancel();
+  };
+  return expectedToStdOptional(lowerToLts(program, lowering.theModel().labels, limits));
+}
+
+/// Returns the labels on cycles, or nothing if the LTS can end up among states that are neither idle nor END.
+static std::optional<DenseSet<LabelId>> recurringUntilIdle(const Lts &lts) {
+  Components cycles = findComponents(lts.stateCount(), [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
+    ArrayRef<Transition> steps = lts.successors(state);
+    if (i >= steps.size())
+      return std::nullopt;
+    return steps[i].target == ErrorState ? state : steps[i].target;
+  });
+  DenseSet<LabelId> recurring;
+  std::vector<bool> canLeave(cycles.count());
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &step : lts.successors(state))
+      if (step.target == ErrorState || cycles.of[step.target] != cycles.of[state])
+        canLeave[cycles.of[state]] = true;
+      else if (step.action != TauAction)
+        recurring.insert(lts.alphabet().label(step.action));
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    if (!canLeave[cycles.of[state]] && !lts.mayRest(state))
+      return std::nullopt;
+  return recurring;
+}
+
+static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lowering &lowering) {
+  TermContext terms;
+  Program program = lowerComponent(component, lowering.theModel(), terms);
+  if (findInfiniteVariable(program.variables) ||
+      none_of(program.locations, [](const ProgramLocation &location) { return location.idle; }))
+    return {};
+  std::optional<Lts> lts = exploreAlone(program, lowering);
+  std::optional<DenseSet<LabelId>> recurring = lts ? recurringUntilIdle(*lts) : std::nullopt;
+  if (!recurring)
+    return {};
+  // In a component that stays active, an action that never happens is more likely a fault than a bound of zero.
+  bool staysActive = any_of(component.alphabet, [&](LabelId label) { return recurring->contains(label); });
+  DenseSet<LabelId> done = labelsDoneBy(*lts, /*isProperty=*/false), bounded;
+  for (LabelId label : component.alphabet)
+    if (!recurring->contains(label) && (done.contains(label) || !staysActive))
+      bounded.insert(label);
+  return bounded;
+}
+
+DenseSet<LabelId> boundedActions(const SystemModel &system, Lowering &lowering) {
+  DenseSet<LabelId> all;
+  DenseMap<const ComponentModel *, DenseSet<LabelId>> known;
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (!leaf.component || leaf.component->alphabet.empty() || leaf.component->isBuffer)
+      continue;
+    auto [own, isNew] = known.try_emplace(leaf.component);
+    if (isNew)
+      own->second = boundedActionsOf(*leaf.component, lowering);
+    // Relabelling can merge a bounded action with one that recurs.
+    DenseSet<LabelId> bounded, others;
+    for (LabelId label : leaf.component->alphabet)
+      for (LabelId image : labelsInSystem(label, leaf, *lowering.theModel().labels))
+        (own->second.contains(label) ? bounded : others).insert(image);
+    for (LabelId label : bounded)
+      if (!others.contains(label))
+        all.insert(label);
+  }
+  return all;
+}
+
+} // namespace tenon
