@@ -7,9 +7,9 @@
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringMap.h"
 #include "llvm/Support/MathExtras.h"
 
 namespace tenon {
@@ -94,6 +94,11 @@ private:
     uint32_t acceptingEdges = 0, otherEdges = 0;
     llvm::StringRef where; ///< Where it is defined, else where it is used first.
   };
+  struct Alias {
+    llvm::StringRef begin; ///< The first token of its formula.
+    bool isBegun = false;
+    std::optional<Valuations> value = {};
+  };
   struct Edge {
     uint32_t from, to;
     uint32_t valuations; ///< Which of those below.
@@ -104,7 +109,10 @@ private:
   bool readHeaderItem(llvm::StringRef name, llvm::StringRef where);
   bool readPropositions(llvm::StringRef where);
   bool readStart(llvm::StringRef where);
-  bool readAlias();
+  bool skipHeaderItem();
+  bool noteAlias();
+  std::optional<Valuations> aliasValue(llvm::StringRef name, unsigned depth);
+  bool readDependentItems();
   bool readAcceptance(llvm::StringRef where);
   bool readBody();
   bool readState();
@@ -133,7 +141,7 @@ private:
   uint64_t acceptanceSets = 0, buchiSet = 0;
   std::vector<LabelId> propositions;
   llvm::DenseSet<LabelId> propositionSet;
-  llvm::StringMap<Valuations> aliases;
+  llvm::MapVector<llvm::StringRef, Alias> aliases;
   std::vector<State> states;
   bool marksStates = false; ///< Some state is in the acceptance set as a whole.
   std::vector<Edge> edges;
@@ -149,6 +157,30 @@ private:
 //===----------------------------------------------------------------------===//
 
 constexpr unsigned MaxFormulaDepth = 500;
+
+static bool endsHeaderItem(const HoaToken &token) {
+  return token.kind == HoaToken::Header || token.kind == HoaToken::Marker || token.kind == HoaToken::End;
+}
+
+/// The formula of an alias is read when it is first needed, because it may use headers that stand behind it.
+std::optional<Valuations> HoaReader::aliasValue(llvm::StringRef name, unsigned depth) {
+  auto *found = aliases.find(name);
+  if (found == aliases.end()) {
+    tokens.fail(name, "there is no alias '" + name + "'");
+    return std::nullopt;
+  }
+  Alias &alias = found->second;
+  if (alias.value)
+    return alias.value;
+  if (std::exchange(alias.isBegun, true)) {
+    tokens.fail(name, "the alias '" + name + "' is defined by itself");
+    return std::nullopt;
+  }
+  alias.value = tokens.moveTo(alias.begin) ? formula(depth + 1) : std::nullopt;
+  if (alias.value && !endsHeaderItem(tokens.current()))
+    tokens.failExpected("a header or '--BODY--'");
+  return !tokens.failed() && tokens.moveTo(name) ? alias.value : std::nullopt;
+}
 
 std::optional<Valuations> HoaReader::literal(unsigned depth) {
   const HoaToken &token = tokens.current();
@@ -173,12 +205,10 @@ std::optional<Valuations> HoaReader::literal(unsigned depth) {
     }
     result.set(static_cast<unsigned>(token.number));
   } else if (token.kind == HoaToken::Alias) {
-    auto alias = aliases.find(token.text);
-    if (alias == aliases.end()) {
-      tokens.fail(token.text, "there is no alias '" + token.text + "'");
+    std::optional<Valuations> value = aliasValue(token.text, depth);
+    if (!value)
       return std::nullopt;
-    }
-    result = alias->second;
+    result = std::move(*value);
   } else if (token.kind == HoaToken::Identifier && token.text == "t") {
     result.set();
   } else if (token.kind != HoaToken::Identifier || token.text != "f") {
@@ -280,20 +310,31 @@ bool HoaReader::readStart(llvm::StringRef where) {
   return start.has_value();
 }
 
-bool HoaReader::readAlias() {
+bool HoaReader::skipHeaderItem() {
+  while (!endsHeaderItem(tokens.current()))
+    if (!tokens.advance())
+      return false;
+  return true;
+}
+
+bool HoaReader::noteAlias() {
   if (tokens.current().kind != HoaToken::Alias)
     return tokens.failExpected("the name of an alias");
   llvm::StringRef name = tokens.current().text;
-  if (!hasPropositions)
-    return tokens.fail(name, "AP: has to stand before the aliases");
   if (!tokens.advance())
     return false;
-  std::optional<Valuations> meaning = formula(0);
-  if (!meaning)
-    return false;
-  if (!aliases.try_emplace(name, std::move(*meaning)).second)
+  if (!aliases.insert({name, {tokens.current().text}}).second)
     return tokens.fail(name, "the alias '" + name + "' stands here a second time");
-  return true;
+  return skipHeaderItem();
+}
+
+/// Headers come in any order, so the aliases and the first state are checked when all are known.
+bool HoaReader::readDependentItems() {
+  llvm::StringRef next = tokens.current().text;
+  for (llvm::StringRef name : llvm::make_first_range(aliases))
+    if (!aliasValue(name, 0))
+      return false;
+  return (!start || (tokens.moveTo(startText) && stateNumber())) && tokens.moveTo(next);
 }
 
 /// The condition is `t` or `Inf(n)`. Sets that it does not mention mean nothing.
@@ -308,8 +349,7 @@ bool HoaReader::readAcceptance(llvm::StringRef where) {
   if (!tokens.advance())
     return false;
   std::string condition;
-  while (tokens.current().kind != HoaToken::Header && tokens.current().kind != HoaToken::Marker &&
-         tokens.current().kind != HoaToken::End) {
+  while (!endsHeaderItem(tokens.current())) {
     end = tokens.current().text.end();
     condition += tokens.current().text;
     if (!tokens.advance())
@@ -339,16 +379,12 @@ bool HoaReader::readHeaderItem(llvm::StringRef name, llvm::StringRef where) {
   if (name == "AP")
     return readPropositions(where);
   if (name == "Alias")
-    return readAlias();
+    return noteAlias();
   if (name == "Acceptance")
     return readAcceptance(where);
   if (llvm::isUpper(name[0]))
     return tokens.fail(where, "the header '" + name + ":' may change what the automaton means, and is not known");
-  while (tokens.current().kind != HoaToken::Header && tokens.current().kind != HoaToken::Marker &&
-         tokens.current().kind != HoaToken::End)
-    if (!tokens.advance())
-      return false;
-  return true;
+  return skipHeaderItem();
 }
 
 bool HoaReader::readHeader() {
@@ -368,6 +404,8 @@ bool HoaReader::readHeader() {
     if (!tokens.advance() || !readHeaderItem(name, name))
       return false;
   }
+  if (!readDependentItems())
+    return false;
   if (!tokens.current().isMarker("--BODY--"))
     return tokens.failExpected("a header or '--BODY--'");
   if (!hasAcceptance)

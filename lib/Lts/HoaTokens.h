@@ -38,6 +38,11 @@ public:
   llvm::StringRef label() const;
   /// Moves over that.
   bool skipLabel();
+  /// Reads on from an earlier or later token, which has this text.
+  bool moveTo(llvm::StringRef text) {
+    cursor.moveTo(text.begin());
+    return advance();
+  }
   /// Says that something else was expected here.
   bool failExpected(const llvm::Twine &what);
 

@@ -231,7 +231,7 @@ TEST_F(ImportTest, HoaErrorsTellThePlace) {
   EXPECT_EQ(hoaError("HOA: v1 Start: 0 Start: 1"), "1:18: a second first state; a transition system has one");
   EXPECT_EQ(hoaError("HOA: v1 AP: 2 \"a\""), "1:13: AP: announces 2 propositions, but there are 1");
   EXPECT_EQ(hoaError("HOA: v1 AP: 2 \"a\" \"a\""), "1:19: the proposition \"a\" stands here a second time");
-  EXPECT_EQ(hoaError("HOA: v1 Alias: @a 0"), "1:16: AP: has to stand before the aliases");
+  EXPECT_EQ(hoaError("HOA: v1 Alias: @a 0"), "1:19: there is no proposition 0; AP: announces 0");
   EXPECT_EQ(hoaError("HOA: v1 AP: 1 \"a\" Alias: @a 0 Alias: @a 0"), "1:38: the alias '@a' stands here a second time");
   EXPECT_EQ(hoaError("HOA: v1 Acceptance: 2 Inf(0)&Inf(1) --BODY--"),
             "1:21: a transition system accepts all of its runs: only 't', and a single 'Inf' for safety, are read");
