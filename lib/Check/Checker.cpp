@@ -355,7 +355,8 @@ void Checker::checkTarget(const Target &target) {
     SMRange where = target.definition && target.definition->kind == DefinitionKind::Composite
                         ? model.composites[target.definition->index].name.range
                         : SMRange();
-    lowering.theDiagnostics().error(where, "'" + target.name + "' is composed of nothing");
+    lowering.theDiagnostics().error(where, target.definition ? "'" + target.name + "' is composed of nothing"
+                                                             : "there is nothing to check: the model has no process");
     return;
   } else {
     SafetyOptions safety;

@@ -154,6 +154,8 @@ CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal a
   result.reason = answer.reason;
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
+  if (answer.states > lowering.theBudget().stateLimit())
+    result.notes.emplace_back("--max-states does not apply to the engines for data");
   if (answer.verdict == Verdict::Holds && answer.reachesError)
     result.reason = "but some runs end in ERROR";
   if (answer.invariant)

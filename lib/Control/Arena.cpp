@@ -136,6 +136,8 @@ Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
   BitVector isQueued = lost;
   std::vector<Node> queue{initial};
   for (size_t next = 0; next < queue.size() && count > 0; ++next) {
+    if (!budget.allowsStates(statistics.states))
+      return Budget::Limit::Memory;
     if (next % 1024 == 1023) {
       budget.progress({statistics.states, statistics.transitions, 0});
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)

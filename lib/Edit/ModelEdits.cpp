@@ -114,6 +114,8 @@ public:
         made.kind = expression.isSize ? EditKind::Recast : made.kind;
         made.changesValues = hasData && !expression.isCondition &&
                              !(top && is_contained({"<", "<=", ">", ">=", "==", "!="}, spellingOf(top->opRange)));
+        if (expression.isCondition)
+          made.condition = editedPart(spellingOf(unwrapped(*expression.root).range), made.changes);
       }
       if (expression.isCondition)
         extend(expression);
@@ -151,6 +153,12 @@ private:
   void add(EditKind kind, std::vector<SourceEdit> changes, std::string description,
            std::optional<SourceEdit> probe = {}) {
     edits.push_back({kind, name, function, std::move(changes), std::move(description), std::move(probe)});
+  }
+  /// Returns a part of the text after changes that lie within it.
+  std::string editedPart(StringRef part, std::vector<SourceEdit> changes) const {
+    for (SourceEdit &change : changes)
+      change.offset -= static_cast<size_t>(part.begin() - words.text.begin());
+    return applyEdits(part, std::move(changes));
   }
   /// `shown` is a text around `old`, for the description.
   void replace(EditKind kind, StringRef old, const std::string &text, StringRef shown = {},
@@ -470,8 +478,8 @@ private:
     auto conjunct = [](StringRef part) {
       return part.contains("||") || part.contains('?') ? cat("(", part, ")") : part.str();
     };
-    size_t first = edits.size();
     for (const std::string &found : words.conditions.lookup(name)) {
+      size_t first = edits.size();
       // A condition about other variables has its own purpose, which no goal may tell.
       if (std::vector<TextToken> names = tokenize(found); all_of(tokenize(text), [&](const TextToken &old) {
             return old.kind != TextToken::Kind::LowerName || std::ranges::count(names, old.text, &TextToken::text) > 0;
@@ -480,13 +488,17 @@ private:
       replace(condition.hasOtherWay ? EditKind::Widen : EditKind::Narrow, text,
               cat(conjunct(text), " && ", conjunct(found)));
       replace(EditKind::Widen, text, cat(text, " || ", opposite(found)));
+      for (ModelEdit &made : drop_begin(edits, first)) {
+        made.isAbduced = true;
+        made.condition = found;
+      }
     }
-    for (ModelEdit &made : drop_begin(edits, first))
-      made.isAbduced = true;
     for (const std::string &more : conditionsIn(condition.scope)) {
       replace(condition.hasOtherWay ? EditKind::Widen : EditKind::Narrow, text,
               cat(conjunct(text), " && ", conjunct(more)));
+      edits.back().condition = more;
       replace(EditKind::Widen, text, cat(text, " || ", more));
+      edits.back().condition = edits.back().changes.front().text;
     }
   }
 
@@ -549,6 +561,7 @@ private:
         changes.push_back(edit(spellingOf(row.alternative->range).take_back(0), ")"));
       add(givenEvents.contains(step.plain) ? EditKind::Turns : EditKind::Guard, changes,
           cat(quote(isOperation ? function : step.plain), " gets the guard ", quote(condition)), probe);
+      edits.back().condition = condition;
       edits.back().isAbduced = is_contained(words.conditions.lookup(name), condition);
     }
   }
@@ -620,9 +633,11 @@ private:
       }
       if (step.text.starts_with("if") && !row.alternative && !step.isSimple)
         replace(EditKind::Operand, step.text.take_front(2), "while", step.text);
-      if (step.text.starts_with("assume") && !step.isSimple && row.steps[at + 1].isSimple)
-        replace(EditKind::Guard, between(step.text.begin(), row.steps[at + 1].text.begin()),
-                cat("when ", step.text.drop_front(strlen("assume")).trim("; "), " "));
+      if (step.text.starts_with("assume") && !step.isSimple && row.steps[at + 1].isSimple) {
+        StringRef guard = step.text.drop_front(strlen("assume")).trim("; ");
+        replace(EditKind::Guard, between(step.text.begin(), row.steps[at + 1].text.begin()), cat("when ", guard, " "));
+        edits.back().condition = guard.starts_with("(") ? guard.drop_front().drop_back() : guard;
+      }
       if (!step.isSimple)
         continue;
       for (auto [one, other] : {std::pair("++", "--"), {"--", "++"}, {"+=", "-="}, {"-=", "+="}})

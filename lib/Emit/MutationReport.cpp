@@ -3,6 +3,7 @@
 #include "tenon/Emit/MutationReport.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Edit/FileDiff.h"
 #include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Support/Budget.h"
 
@@ -73,6 +74,13 @@ static std::string othersOf(const MutationReport &report, const seq::MutationRep
   return text;
 }
 
+static std::string diffOfProgram(ArrayRef<seq::SourceFile> files, ArrayRef<std::string> texts) {
+  std::vector<FileChange> changes;
+  for (auto [file, text] : zip(files, texts))
+    changes.push_back({file.name, file.text, text});
+  return diffOfFiles(changes);
+}
+
 MutationReport reportOf(const seq::Program &program, const MutationRepairResult &result,
                         ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
                         const Budget &budget) {
@@ -94,9 +102,7 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   for (const seq::ProgramRepair &repair : result.repairs) {
     std::vector<std::string> texts =
         repair.written.texts.empty() ? applyRepair(program, result.mutations, repair, files) : repair.written.texts;
-    std::string diff;
-    for (auto [file, text] : zip(files, texts))
-      diff += unifiedDiff(file.text, text, file.name);
+    std::string diff = diffOfProgram(files, texts);
     auto places = placesOf(map_range(repair.patch, [&](size_t mutation) { return result.mutations[mutation].unit; }));
     report.repairs.push_back(
         {repair.patch.size(), repair.sameRuns, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
@@ -136,8 +142,7 @@ MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult
     shown.size = repair.lines.size();
     shown.sameRuns = shown.runs = result.tests - result.failing;
     shown.source = repair.texts.front();
-    for (auto [file, text] : zip(files, repair.texts))
-      shown.diff += unifiedDiff(file.text, text, file.name);
+    shown.diff = diffOfProgram(files, repair.texts);
     for (auto [file, line] : repair.lines)
       addPlace(shown.places, files[file].name, line);
   }
@@ -186,7 +191,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
                               whole(repair.runs.kept + repair.runs.lost),
                               "",
                               repair.text,
-                              unifiedDiff(text, repair.text, file),
+                              diffOfFiles(FileChange{file, text, repair.text}),
                               {},
                               repair.costs});
     for (const FoundRepair::Change &change : repair.changes)

@@ -11,6 +11,7 @@
 #include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -51,8 +52,12 @@ static bool readPoints(StringRef text, double &points) {
 void Exercise::readDirective(StringRef text, SMRange place) {
   DiagnosticEngine &diagnostics = written->frontend().diagnosticEngine();
   StringRef word = getToken(text).first, rest = getToken(text).second.trim();
-  if (word == "system" && !rest.empty() && system.empty()) {
-    system = rest;
+  if (word == "system" && !rest.empty() && systems.empty()) {
+    SmallVector<StringRef> names;
+    SplitString(rest, names, ", \t");
+    for (StringRef name : names)
+      if (std::ranges::count(systems, name.str(), &GradedSystem::name) == 0)
+        systems.emplace_back().name = name;
     systemPlace = place;
   } else if (word == "actions" && !rest.empty() && actions.empty()) {
     actions = rest;
@@ -84,14 +89,62 @@ Error Exercise::refuse(SMRange place, const Twine &message) {
   return written->failure();
 }
 
+/// Returns what a check examines, and what that is measured against.
+static std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
+  if (goal.kind == Goal::Kind::Simulates)
+    return {goal.property.text, goal.subject.text};
+  return {goal.subject.text, goal.property.text};
+}
+
+static bool isAbout(const Goal &goal, const StringSet<> &names) {
+  return goal.kind <= Goal::Kind::Simulates &&
+         (names.contains(goal.subject.text) || names.contains(goal.property.text));
+}
+
+/// A goal that is about none of the systems so far adds one. Students are not asked for the teacher's own means: the
+/// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
+void Exercise::chooseSystems() {
+  const Model &model = written->theModel();
+  if (systems.empty())
+    systems.emplace_back().name = model.goals.empty() ? "" : systemOf(model.goals.front());
+  Mentions mentions(*written);
+  StringSet<> covered, means;
+  auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
+  auto cover = [&](StringRef system) {
+    addTo(covered, mentions.usersOf(system));
+    addTo(means, mentions.partsOf(system));
+  };
+  for (const GradedSystem &system : systems)
+    cover(system.name);
+  for (const Goal &goal : model.goals) {
+    addTo(means, mentions.partsOf(sidesOf(goal).second));
+    if (systemPlace.isValid() && isAbout(goal, covered))
+      addTo(means, mentions.partsOf(sidesOf(goal).first));
+  }
+  for (const Goal &goal : model.goals)
+    if (StringRef name = sidesOf(goal).first; goal.kind <= Goal::Kind::Simulates && !isAbout(goal, covered) &&
+                                              !means.contains(name) && written->definitionOf(name))
+      cover(systems.emplace_back().name = name);
+  for (GradedSystem &system : systems) {
+    const ProcessModel *process = model.findProcess(system.name);
+    const CompositeModel *composite = model.findComposite(system.name);
+    system.isProperty = process ? process->modifiers.property : composite && composite->modifiers.property;
+    system.labels = model.labels;
+  }
+}
+
 Error Exercise::loadJudge(const Budget &budget) {
-  const ast::Definition *definition = written->definitionOf(system);
-  if (!definition)
-    return refuse(systemPlace,
-                  "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
-  StringRef old = spellingOf(definition->range);
-  std::string text =
-      applyEdits(written->text(), {{size_t(old.begin() - written->text().begin()), old.size(), system + " = STOP."}});
+  std::vector<SourceEdit> blanks;
+  for (const GradedSystem &system : systems) {
+    const ast::Definition *definition = written->definitionOf(system.name);
+    if (!definition)
+      return refuse(systemPlace,
+                    "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
+    StringRef old = spellingOf(definition->range);
+    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP."});
+  }
+  std::string text = applyEdits(written->text(), blanks);
+  size_t lastLine = StringRef(text).count('\n') + 1;
   // A menu has the actions evaluated. Another process takes the values of -D, which may have been for the system alone.
   if (!actions.empty())
     text += "\nmenu Counted_ = " + actions.str();
@@ -100,48 +153,77 @@ Error Exercise::loadJudge(const Budget &budget) {
   judge = std::make_unique<LoadedModel>(text, path, settings, budget);
   for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
     if (error.severity == "error") {
-      if (error.begin.line > written->text().count('\n') - old.count('\n') + 1)
+      if (error.begin.line > lastLine)
         return refuse(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
-      return refuse(definition->name.range,
+      return refuse(written->definitionOf(mainSystem())->name.range,
                     "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
-  users = Mentions(*judge).usersOf(system);
+  Mentions mentions(*judge);
+  for (GradedSystem &system : systems) {
+    system.users = mentions.usersOf(system.name);
+    users.insert(system.users.keys().begin(), system.users.keys().end());
+  }
   return Error::success();
 }
 
-Error Exercise::chooseActions(const Lts &whole) {
-  const LabelTable &labels = *settings.sema.labels;
-  std::vector<LabelId> all = whole.alphabet().labels(),
-                       named = actions.empty() ? all : judge->theModel().menus.back().labels;
-  for (LabelId name : actions.empty() ? ArrayRef<LabelId>() : ArrayRef(named))
-    if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
-      return refuse(actionsPlace, system + " has no action '" + labels.text(name) + "'");
-  listed = LabelMatcher(settings.sema.labels, named);
+/// If the system has none of the named actions, all of its actions count.
+static void takeReference(GradedSystem &system, const Lts &whole, const std::vector<LabelId> &named) {
+  std::vector<LabelId> all = whole.alphabet().labels();
+  system.listed = LabelMatcher(system.labels, named);
+  if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
+    system.listed = LabelMatcher(system.labels, all);
   for (LabelId label : all)
-    families.insert(familyOf(labels.text(label)));
+    system.families.insert(familyOf(system.labels->text(label)));
   for (LabelId label : all)
-    if (listed.matches(label))
-      watched.insert(label);
+    if (system.listed.matches(label))
+      system.watched.insert(label);
     else
-      families.erase(familyOf(labels.text(label)));
-  reference = visiblePart(whole);
+      system.families.erase(familyOf(system.labels->text(label)));
+  system.reference = system.visiblePart(whole);
+}
+
+Error Exercise::chooseActions(ArrayRef<LtsRef> wholes) {
+  const LabelTable &labels = *settings.sema.labels;
+  std::vector<LabelId> all, named;
+  if (!actions.empty())
+    named = judge->theModel().menus.back().labels;
+  for (auto [system, whole] : zip(systems, wholes)) {
+    append_range(all, whole->alphabet().labels());
+    takeReference(system, *whole, named);
+  }
+  for (LabelId name : named)
+    if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
+      return refuse(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
+                                      labels.text(name) + "'");
   return Error::success();
+}
+
+void Exercise::leaveUngraded(size_t number) {
+  const Goal &goal = written->theModel().goals[number];
+  StringRef name = sidesOf(goal).first;
+  std::string why = "only 'check' goals are graded";
+  if (goal.kind <= Goal::Kind::Simulates) {
+    why = "students are not asked to define " + name.str();
+    if (written->definitionOf(name))
+      why += formatv("; '// grade: system {0}, {1}' asks them",
+                     join(map_range(systems, std::mem_fn(&GradedSystem::name)), ", "), name);
+  }
+  if (goalPoints.contains(number))
+    written->frontend().diagnosticEngine().error(goal.range, "this goal has points, but " + why);
+  notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
 void Exercise::chooseGoals(Lowering &lowering) {
   const Model &model = judge->theModel();
   for (auto [number, goal] : enumerate(model.goals)) {
-    if (goal.kind > Goal::Kind::Simulates ||
-        !(users.contains(goal.subject.text) || users.contains(goal.property.text))) {
-      if (goalPoints.contains(number))
-        written->frontend().diagnosticEngine().error(written->theModel().goals[number].range,
-                                                     "this goal has points, but is no check of " + system);
+    if (!isAbout(goal, users)) {
+      leaveUngraded(number);
       continue;
     }
     goals.emplace_back(goal).method.clear();
     goals.back().range = written->theModel().goals[number].range;
     std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
-    if (goal.subject.text != system)
+    if (goal.subject.text != mainSystem())
       name += goal.subject.text.str() + " ";
     RepairQuestion question{goal.subject.text.str(), "", goal.property.text.str(), goal.kind};
     name += question.aim();
@@ -155,7 +237,9 @@ void Exercise::chooseGoals(Lowering &lowering) {
     else if (LtsRef property =
                  model.findDefinition(goal.property.text) ? judge->lowering().ltsNamed(goal.property.text) : nullptr)
       labels = property->alphabet().labels();
-    watched.insert(labels.begin(), labels.end());
+    for (GradedSystem &system : systems)
+      if (isAbout(goal, system.users))
+        system.watched.insert(labels.begin(), labels.end());
     if (LabelMatcher own(model.labels, labels); doesAnyOf(lowering.ltsNamed(goal.subject.text), own))
       concerns[{goal.subject.text, goal.property.text}] = own;
   }
@@ -180,26 +264,21 @@ Error Exercise::load(StringRef file, const Budget &budget) {
   for (const ast::Comment &comment : written->frontend().files().back().comments)
     if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
       readDirective(words, comment.range);
-  const Model &model = written->theModel();
-  if (system.empty() && !model.goals.empty())
-    system = systemOf(model.goals.front());
+  chooseSystems();
   if (Error error = loadJudge(budget))
     return error;
-  const ProcessModel *process = model.findProcess(system);
-  const CompositeModel *composite = model.findComposite(system);
-  isProperty = process ? process->modifiers.property : composite && composite->modifiers.property;
-  Lowering lowering = unwatched(written->lowering());
-  LtsRef whole = lowering.ltsNamed(system);
-  if (whole)
+  Lowering lowering = unwatched(written->lowering(), systems.front());
+  std::vector<LtsRef> wholes = composeSystems(lowering, systems.front());
+  if (!wholes.empty())
     chooseGoals(lowering);
   if (lowering.theDiagnostics().hasErrors())
     return written->failure();
-  if (!whole)
+  if (wholes.empty())
     return createStringError(make_error_code(std::errc::operation_canceled),
                              "the reference is undecided: " + lowering.describeLimit());
-  if (Error error = chooseActions(*whole))
+  if (Error error = chooseActions(wholes))
     return error;
-  for (std::vector<Mark> marks = checkGoals(*whole, lowering); auto [goal, mark] : zip(goals, marks))
+  for (std::vector<Mark> marks = checkGoals(wholes, lowering); auto [goal, mark] : zip(goals, marks))
     if (!mark.holds())
       return refuse(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
   return Error::success();
@@ -209,21 +288,40 @@ Error Exercise::load(StringRef file, const Budget &budget) {
 // Judging
 //===----------------------------------------------------------------------===//
 
-Lowering Exercise::unwatched(Lowering &lowering) const {
+Lowering Exercise::unwatched(Lowering &lowering, const GradedSystem &system) const {
   lowering.setMaxStates(options.maxStates);
-  if (isProperty)
+  if (system.isProperty)
     return {lowering.theModel(), lowering.theDiagnostics(), lowering.theBudget(), settings.sema.language};
   return lowering.withoutProperties(lowering.theDiagnostics(), lowering.theBudget());
 }
 
-bool Exercise::counts(LabelId label) const {
-  return listed.matches(label) || families.contains(familyOf(settings.sema.labels->text(label)));
+std::vector<LtsRef> Exercise::composeSystems(Lowering &lowering, const GradedSystem &system) const {
+  std::vector<LtsRef> wholes;
+  for (const GradedSystem &one : systems) {
+    LtsRef &whole = wholes.emplace_back();
+    if (!lowering.theModel().findDefinition(one.name))
+      continue;
+    if (one.isProperty == system.isProperty) {
+      whole = lowering.ltsNamed(one.name);
+    } else {
+      Lowering other = unwatched(lowering, one);
+      whole = other.ltsNamed(one.name);
+      lowering.setLimit(other.limit());
+    }
+    if (!whole)
+      return {};
+  }
+  return wholes;
 }
 
-Lts Exercise::visiblePart(const Lts &whole) const {
+bool GradedSystem::counts(LabelId label) const {
+  return listed.matches(label) || families.contains(familyOf(labels->text(label)));
+}
+
+Lts GradedSystem::visiblePart(const Lts &whole) const {
   std::vector<LabelId> counted = whole.alphabet().labels();
   erase_if(counted, [&](LabelId label) { return !counts(label); });
-  return hidden(whole, {LabelMatcher(settings.sema.labels, counted), /*expose=*/true});
+  return hidden(whole, {LabelMatcher(labels, counted), /*expose=*/true});
 }
 
 /// A shortest run to a deadlock or to ERROR, of a system that has one.
@@ -238,7 +336,7 @@ static Mark runToFailure(const Lts &lts, bool isDeadlock) {
   return mark;
 }
 
-Mark Exercise::compare(const Lts &visible) const {
+Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   ComparisonResult runs = cantFail(compareLts(visible, reference, Equivalence::Trace, Budget()));
   if (!runs.equivalent && runs.endsInError)
     return {"violated", runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
@@ -258,6 +356,22 @@ Mark Exercise::compare(const Lts &visible) const {
   return {"holds"};
 }
 
+static Mark markOfMissing(const GradedSystem &system) {
+  return {.verdict = "violated", .reason = system.name + " is not defined"};
+}
+
+Mark Exercise::compareAll(ArrayRef<LtsRef> wholes) const {
+  for (auto [system, whole] : zip(systems, wholes)) {
+    if (!whole)
+      return markOfMissing(system);
+    if (Mark mark = compare(system.visiblePart(*whole), system.reference); !mark.holds()) {
+      mark.reason += systems.size() > 1 ? " (" + system.name + ")" : "";
+      return mark;
+    }
+  }
+  return {"holds"};
+}
+
 static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> steps) {
   std::vector<std::string> actions;
   for (const Counterexample::Step &step : steps)
@@ -267,7 +381,16 @@ static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> st
 }
 
 /// The reasons of the checker are not passed on, because they quote the exercise.
-Mark Exercise::checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering) const {
+Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lowering) const {
+  LtsRef erring;
+  for (auto [system, whole] : zip(systems, wholes)) {
+    if (!isAbout(goal, system.users))
+      continue;
+    if (!whole)
+      return markOfMissing(system);
+    if (whole->hasError() && !system.reference.hasError())
+      erring = whole;
+  }
   CheckOptions check;
   check.goal = goal;
   check.review = false;
@@ -279,10 +402,9 @@ Mark Exercise::checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering)
     return {"unknown"};
   auto result = find_if_not(results, std::mem_fn(&CheckResult::asWanted));
   // An ERROR violates every property, so it does not show that what is expected can happen.
-  if (whole.hasError() && !reference.hasError() &&
-      (goal.expectation == Goal::Expectation::Violated ||
-       (result != results.end() && result->verdict == Verdict::Unknown)))
-    return runToFailure(whole, /*isDeadlock=*/false);
+  if (erring && (goal.expectation == Goal::Expectation::Violated ||
+                 (result != results.end() && result->verdict == Verdict::Unknown)))
+    return runToFailure(*erring, /*isDeadlock=*/false);
   if (result == results.end()) {
     auto own = concerns.find({goal.subject.text, goal.property.text});
     if (own != concerns.end() && !doesAnyOf(lowering.ltsNamed(goal.subject.text), own->second))
@@ -300,7 +422,8 @@ Mark Exercise::checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering)
   else if (result->kind == CheckKind::Progress || !run->cycle.empty())
     mark.reason = mark.cycle.empty() ? "then nothing happens any more" : "";
   else
-    mark.reason = run->culprit == system ? "then it is in ERROR" : "the last step is not allowed";
+    mark.reason = std::ranges::count(systems, run->culprit, &GradedSystem::name) > 0 ? "then it is in ERROR"
+                                                                                     : "the last step is not allowed";
   return mark;
 }
 
@@ -318,16 +441,18 @@ static Lts withLabelsOf(const Lts &lts, const Lts &other) {
   return builder.build(lts.name());
 }
 
-std::vector<Mark> Exercise::checkGoals(const Lts &whole, const Lowering &origin) {
+std::vector<Mark> Exercise::checkGoals(ArrayRef<LtsRef> wholes, const Lowering &origin) {
   DiagnosticEngine unheard(judge->frontend().sourceManager());
   Budget unlimited;
   Lowering lowering(judge->theModel(), unheard, unlimited, settings.sema.language);
   lowering.reuse(judge->lowering(), users);
-  lowering.substitute(system, withLabelsOf(whole, reference), origin);
+  for (auto [system, whole] : zip(systems, wholes))
+    if (whole)
+      lowering.substitute(system.name, withLabelsOf(*whole, system.reference), origin);
   std::vector<Mark> marks;
   marks.reserve(criteria.size());
   for (const Goal &goal : goals)
-    marks.push_back(checkGoal(goal, whole, lowering));
+    marks.push_back(checkGoal(goal, wholes, lowering));
   return marks;
 }
 

@@ -10,6 +10,22 @@
 
 namespace tenon {
 
+/// A system that students define, with the teacher's version of it.
+struct GradedSystem {
+  bool counts(LabelId label) const;
+  /// A system in which all that does not count is hidden.
+  Lts visiblePart(const Lts &whole) const;
+
+  std::string name;
+  bool isProperty = false;
+  std::shared_ptr<LabelTable> labels;
+  Lts reference;                   ///< Its visible part.
+  llvm::DenseSet<LabelId> watched; ///< What counts, and what goals look at.
+  llvm::StringSet<> users;         ///< The system, and all that is made of it.
+  LabelMatcher listed;
+  llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
+};
+
 /// Judges systems of other models that have its table of labels. Nothing in it asks a budget, because the process that
 /// grades a submission is ended from outside.
 class Exercise {
@@ -19,48 +35,52 @@ public:
   llvm::Error load(llvm::StringRef file, const Budget &budget);
 
   /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
-  Lowering unwatched(Lowering &lowering) const;
-  bool counts(LabelId label) const;
-  /// A system in which all that does not count is hidden.
-  Lts visiblePart(const Lts &whole) const;
+  Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
+  /// Composes a model's version of each system, or gives null for one that it does not define. `lowering` is unwatched
+  /// for `system`. After an error or at a limit, which the lowering tells, the result is empty.
+  std::vector<LtsRef> composeSystems(Lowering &lowering, const GradedSystem &system) const;
   /// The mark of a visible part for its behavior, with the first difference.
-  Mark compare(const Lts &visible) const;
-  /// The marks of a system for the goals.
-  std::vector<Mark> checkGoals(const Lts &whole, const Lowering &origin);
+  Mark compare(const Lts &visible, const Lts &reference) const;
+  /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
+  Mark compareAll(llvm::ArrayRef<LtsRef> wholes) const;
+  /// The marks of the systems for the goals.
+  std::vector<Mark> checkGoals(llvm::ArrayRef<LtsRef> wholes, const Lowering &origin);
+  /// A file is a submission if it defines this system.
+  const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
 
   const GradeOptions &options;
   RepairSettings settings;
-  std::string system;
+  std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
-  Lts reference;                         ///< Its visible part.
-  llvm::DenseSet<LabelId> watched;       ///< What counts, and what goals look at.
+  std::vector<std::string> notes;        ///< As in Gradebook.
+  std::vector<std::string> handedIn;     ///< The real paths of all files that are graded.
   std::set<llvm::StringRef> numbers;     ///< Those in the text.
   std::vector<std::string> files;        ///< The real paths of all that belongs to it.
   llvm::StringMap<std::string> handouts; ///< Texts that submissions may include, by the names of their files.
 
 private:
   void readDirective(llvm::StringRef text, llvm::SMRange place);
+  void chooseSystems();
+  void leaveUngraded(size_t number);
   llvm::Error loadJudge(const Budget &budget);
-  llvm::Error chooseActions(const Lts &whole);
+  llvm::Error chooseActions(llvm::ArrayRef<LtsRef> wholes);
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
-  Mark checkGoal(const Goal &goal, const Lts &whole, Lowering &lowering) const;
+  Mark checkGoal(const Goal &goal, llvm::ArrayRef<LtsRef> wholes, Lowering &lowering) const;
 
   std::string path;
   std::unique_ptr<LoadedModel> written;
-  std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of the system.
-  llvm::StringSet<> users;            ///< The system, and all that is made of it.
+  std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of each system.
+  llvm::StringSet<> users;            ///< The systems, and all that is made of them.
   std::vector<Goal> goals;
   /// By subject and property, the actions of a goal, if the reference does one of them.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
   std::map<size_t, double> goalPoints; ///< By the position among all goals of the file.
   double behaviorPoints = 1;
-  bool isWeak = false, isProperty = false;
+  bool isWeak = false;
   llvm::StringRef actions;
   llvm::SMRange systemPlace, actionsPlace;
-  LabelMatcher listed;
-  llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
 };
 
 /// The last part of a label that is no number: `enter` for `car.enter.3`.

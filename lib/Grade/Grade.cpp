@@ -52,7 +52,7 @@ struct Parcel {
   }
   void carry(Submission &s) {
     all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,
-        s.lacksSystem);
+        s.inputs, s.lacksSystem);
   }
 };
 
@@ -94,6 +94,7 @@ static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<
     for (; next < files.size() && running.size() < exercise.options.jobs; ++next) {
       std::unique_ptr<Worker> worker = Worker::start([&] {
         Submission result = markWithinLimits(exercise, files[next], level);
+        result.inputs = inputPaths();
         Parcel parcel;
         parcel.carry(result);
         return parcel.bytes;
@@ -112,20 +113,21 @@ static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<
       running.erase(running.begin() + ptrdiff_t(*ended));
     }
   }
-  for (auto [file, result] : zip(files, results))
+  for (auto [file, result] : zip(files, results)) {
     result.file = file.path;
+    // The report is written by this process, which must not replace what its workers have read.
+    noteInput(file.path);
+    for_each(std::exchange(result.inputs, {}), noteInput);
+  }
   return results;
 }
 
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
   StringMap<std::string> includers;
-  for (const Submission &submission : all) {
-    book.inputs.push_back(submission.file);
-    append_range(book.inputs, submission.includes);
+  for (const Submission &submission : all)
     for (const std::string &part : submission.includes)
       if (!submission.lacksSystem)
         includers.try_emplace(part, submission.file);
-  }
   StringMap<size_t> numbers;
   for (Submission &submission : all) {
     if (std::string includer = includers.lookup(realPathOf(submission.file));
@@ -152,10 +154,12 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   Exercise exercise(options);
   if (Error error = exercise.load(exerciseFile, loading))
     return error;
-  Gradebook book{exerciseFile.str(), exercise.system, options.hints, exercise.criteria, {}, {}, exercise.files};
+  Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {}, exercise.notes};
   std::vector<HandedFile> files, failed;
-  if (Error error = findSubmissions(paths, book).moveInto(files))
+  if (Error error = findSubmissions(paths, exercise.files, book).moveInto(files))
     return error;
+  for (const HandedFile &file : files)
+    exercise.handedIn.push_back(realPathOf(file.path));
   std::vector<Submission> all, hinted;
   if (Error error = markApart(exercise, files, std::min(options.hints, HintLevel::Run), budget).moveInto(all))
     return error;

@@ -33,7 +33,7 @@ private:
 
 class HintSearch {
 public:
-  explicit HintSearch(Exercise &exercise) : exercise(exercise) {}
+  HintSearch(Exercise &exercise, const GradedSystem &system) : exercise(exercise), system(system) {}
 
   std::optional<MendedText> run(LoadedModel &submission, StringRef file) {
     constexpr size_t MaxSecondTries = 4;
@@ -69,7 +69,7 @@ private:
         edit.changes.push_back({size_t(place.begin() - words.text.begin()), place.size(), text.str()});
     };
     std::set<StringRef> wanted;
-    for (LabelId label : exercise.reference.alphabet().labels())
+    for (LabelId label : system.reference.alphabet().labels())
       wanted.insert(lastWordOf(exercise.settings.sema.labels->text(label)));
     std::map<StringRef, std::vector<StringRef>> names, numbers;
     for (const ast::Definition *definition : words.system)
@@ -94,10 +94,10 @@ private:
   }
 
   std::vector<ModelEdit> editsFor(LoadedModel &base, const Mentions &mentions) const {
-    EditWords words = cantFail(wordsFor(base, mentions, {exercise.system, "", ""}, {}));
+    EditWords words = cantFail(wordsFor(base, mentions, {system.name, "", ""}, {}));
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
-      for (LabelId label : exercise.reference.alphabet().labels())
+      for (LabelId label : system.reference.alphabet().labels())
         if (StringRef word = lastWordOf(base.theModel().labels->text(label));
             none_of(entry.second, [&](StringRef known) { return lastWordOf(known) == word; }))
           entry.second.push_back(word.str());
@@ -116,22 +116,22 @@ private:
         return true;
       for (const StateSpace::Edge &edge : space.edges(state))
         if (bool isNext = space.labels->text(edge.label) == trace[done];
-            edge.target != ErrorState && (isNext || !exercise.counts(edge.label)))
+            edge.target != ErrorState && (isNext || !system.counts(edge.label)))
           seen.insert({edge.target, done + size_t(isNext)});
     }
     return false;
   }
 
   void keepDifference(const Mark &mark) {
-    ComposedSpace wanted(exercise.reference);
+    ComposedSpace wanted(system.reference);
     differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
   }
 
   /// Most versions are ruled out without being composed. One that only differs later than `first` does may be good for
   /// a second edit, as long as there is work to spare.
   bool differsAsKnown(Lowering &lowering, const Mark &first) {
-    bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(exercise.system);
-    std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(exercise.system, lowering, {}) : nullptr;
+    bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.name);
+    std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.name, lowering, {}) : nullptr;
     if (!space)
       return false;
     bool differs = any_of(differences, [&](const auto &difference) {
@@ -143,16 +143,22 @@ private:
     return differs;
   }
 
+  bool passes(Lowering &lowering) {
+    std::vector<LtsRef> wholes = exercise.composeSystems(lowering, system);
+    return !wholes.empty() && all_of(exercise.checkGoals(wholes, lowering), std::mem_fn(&Mark::holds)) &&
+           (!exercise.needsSameBehavior() || exercise.compareAll(wholes).holds());
+  }
+
   /// The first version that behaves as the reference does and meets all goals.
   std::optional<MendedText> tryEdits(LoadedModel &base, ArrayRef<GradeHint> earlier) {
     constexpr uint64_t MaxGrowth = 4;
-    Lowering before = exercise.unwatched(base.lowering());
-    LtsRef original = before.ltsNamed(exercise.system);
+    Lowering before = exercise.unwatched(base.lowering(), system);
+    LtsRef original = before.ltsNamed(system.name);
     if (!original)
       return std::nullopt;
-    Mark known = exercise.compare(exercise.visiblePart(*original));
+    Mark known = exercise.compare(system.visiblePart(*original), system.reference);
     keepDifference(known);
-    uint64_t maxStates = MaxGrowth * std::max(original->stateCount(), exercise.reference.stateCount());
+    uint64_t maxStates = MaxGrowth * std::max(original->stateCount(), system.reference.stateCount());
     Mentions mentions(base);
     for (const ModelEdit &edit : editsFor(base, mentions)) {
       // Two large edits are no slip, but another solution.
@@ -161,28 +167,28 @@ private:
       ModelVersion version(base, mentions, edit.changes, exercise.settings, unlimited, maxStates);
       if (!version.lowering())
         continue;
-      Lowering lowering = exercise.unwatched(*version.lowering());
+      Lowering lowering = exercise.unwatched(*version.lowering(), system);
       lowering.reuse(before, version.changed);
-      LtsRef whole = differsAsKnown(lowering, known) ? nullptr : lowering.ltsNamed(exercise.system);
+      LtsRef whole = differsAsKnown(lowering, known) ? nullptr : lowering.ltsNamed(system.name);
       work += version.work + (whole ? whole->transitionCount() : 0);
       if (!whole || !version.lowering())
         continue;
       MendedText mended{applyEdits(base.text(), edit.changes), earlier};
       mended.hints.push_back(
           {int(base.text().take_front(edit.changes.front().offset).count('\n') + 1), edit.description});
-      Lts visible = exercise.visiblePart(*whole);
-      Mark mark = exercise.compare(visible);
+      Lts visible = system.visiblePart(*whole);
+      Mark mark = exercise.compare(visible, system.reference);
       keepDifference(mark);
       bool mayPass =
           mark.holds() || (!passing && !exercise.needsSameBehavior() &&
-                           set_is_subset(labelsDoneBy(exercise.reference, false), labelsDoneBy(visible, false)));
-      if (mayPass && all_of(exercise.checkGoals(*whole, lowering), std::mem_fn(&Mark::holds))) {
+                           set_is_subset(labelsDoneBy(system.reference, false), labelsDoneBy(visible, false)));
+      if (mayPass && passes(lowering)) {
         if (mark.holds())
           return mended;
         passing = std::move(mended);
       } else if (earlier.empty() && edit.kind <= EditKind::Widen && mark.trace.size() >= known.trace.size() &&
                  mark.trace != known.trace) {
-        ComposedSpace wanted(exercise.reference), found(visible);
+        ComposedSpace wanted(system.reference), found(visible);
         RunCounts runs = compareRuns(wanted, found, known.trace.size() + RunCounts::Length);
         work += found.work;
         closer.try_emplace({~mark.trace.size(), runs.lost + runs.added}, std::move(mended));
@@ -192,6 +198,7 @@ private:
   }
 
   Exercise &exercise;
+  const GradedSystem &system;
   Budget unlimited;
   uint64_t work = 0;
   /// Runs in which some version has differed, the shortest first, and whether the reference has them.
@@ -203,8 +210,9 @@ private:
 
 } // namespace
 
-std::optional<MendedText> findHints(Exercise &exercise, LoadedModel &submission, StringRef file) {
-  return HintSearch(exercise).run(submission, file);
+std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+                                    StringRef file) {
+  return HintSearch(exercise, system).run(submission, file);
 }
 
 } // namespace tenon

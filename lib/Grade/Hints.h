@@ -14,7 +14,8 @@ struct MendedText {
 
 /// Tries the edits of a repair, the commonest slips first, and then a second edit on the versions that come closest.
 /// Unlike a repair it has a reference, so it needs no order of preference. The limit counts work, not time.
-std::optional<MendedText> findHints(Exercise &exercise, LoadedModel &submission, llvm::StringRef file);
+std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+                                    llvm::StringRef file);
 
 } // namespace tenon
 

@@ -4,6 +4,7 @@
 
 #include "Hints.h"
 
+#include "tenon/Edit/FileDiff.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
@@ -22,7 +23,9 @@ namespace {
 
 class Marking {
 public:
-  Marking(Exercise &exercise, const HandedFile &file, HintLevel level) : exercise(exercise), file(file), level(level) {}
+  Marking(Exercise &exercise, const HandedFile &file, HintLevel level) : exercise(exercise), file(file), level(level) {
+    limits.setMaxStates(exercise.options.searchStates);
+  }
 
   Submission run() {
     if (Error error = readSavedText(file.path).moveInto(result.text))
@@ -48,7 +51,24 @@ private:
     other.overlay = [](StringRef) { return "//"; };
     other.parseText(text, "");
     return any_of(other.files().back().definitions,
-                  [&](const ast::Definition *one) { return one->name.name == exercise.system; });
+                  [&](const ast::Definition *one) { return one->name.name == exercise.mainSystem(); });
+  }
+
+  /// A loose file has no folder of its own where other submissions lie: a file beside it may belong to any that is
+  /// graded with it, and a folder beside it to anybody.
+  bool isOwn(StringRef real) const {
+    if (!isWithin(real, file.home) || is_contained(exercise.files, real))
+      return false;
+    if (!file.isLoose)
+      return true;
+    bool isBeside = sys::path::parent_path(real) == file.home;
+    return none_of(
+        isBeside ? exercise.handedIn : modelsBelow(file.home, exercise.files), [&](const std::string &other) {
+          if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
+            return false;
+          std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
+          return StringRef(text).contains(exercise.mainSystem()) && definesSystem(text);
+        });
   }
 
   /// A file that may not be read is replaced by a comment, so that no message can quote it.
@@ -59,7 +79,7 @@ private:
     std::string real = realPathOf(path);
     if (real.empty() && !sys::fs::exists(path))
       return std::nullopt;
-    if (real.starts_with(file.home + "/") && !is_contained(exercise.files, real))
+    if (isOwn(real))
       if (std::optional<std::string> text = expectedToStdOptional(readSavedText(real)); text && !definesSystem(*text)) {
         result.includes.push_back(real);
         return text;
@@ -75,33 +95,34 @@ private:
       if (isa<ast::IncludeDefinition, ast::ImportDefinition>(definition) &&
           spellingOf(definition->range).contains(sys::path::filename(refused.front())))
         place = definition->range;
-    diagnostics().error(place, "a submission may read only handouts, and files of its own folder that do not define " +
-                                   exercise.system);
+    diagnostics().error(place, "a submission may read only handouts, and files that do not define " +
+                                   exercise.mainSystem() + " in a folder that is its own alone");
   }
 
   bool load() {
     auto overlay = [this](StringRef path) { return readIncluded(path); };
-    loaded = std::make_unique<LoadedModel>(result.text, file.path, exercise.settings, unlimited, overlay);
+    loaded = std::make_unique<LoadedModel>(result.text, file.path, exercise.settings, limits, overlay);
     if (!loaded->isGood()) {
       // The student's own goals do not count, so neither do mistakes in them.
       std::string text = result.text;
       for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
         for (const char &c : isa<ast::GoalDefinition>(definition) ? spellingOf(definition->range) : "")
           text[&c - loaded->text().begin()] = c == '\n' ? c : ' ';
-      loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, unlimited, overlay);
+      loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
     }
-    result.lacksSystem = !(loaded->isGood() ? loaded->theModel().findDefinition(exercise.system).has_value()
-                                            : StringRef(result.text).contains(exercise.system));
+    result.lacksSystem = !(loaded->isGood() ? loaded->theModel().findDefinition(exercise.mainSystem()).has_value()
+                                            : StringRef(result.text).contains(exercise.mainSystem()));
     if (!refused.empty())
       reportRefused();
     else if (loaded->isGood() && result.lacksSystem)
       diagnostics().error(loaded->definitions().back()->name.range,
-                          "the system has to be called '" + exercise.system + "'");
+                          Twine(loaded->theModel().definitions.empty() ? "the file has no process; " : "") +
+                              "the system has to be called '" + exercise.mainSystem() + "'");
     return !diagnostics().hasErrors();
   }
 
   /// No goal can object to what it does not see.
-  void refuseHiding(const Lts &whole, ArrayRef<Participant> participants) {
+  void refuseHiding(const GradedSystem &system, const Lts &whole, ArrayRef<Participant> participants) {
     const Model &model = loaded->theModel();
     for (const Participant &who : participants) {
       std::vector<LabelId> written;
@@ -110,7 +131,7 @@ private:
       if (const ProcessModel *process = model.findProcess(who.leaf.definition); process && process->hiding) {
         ProcessModel open = *process;
         open.hiding.reset();
-        if (LtsRef lts = exercise.unwatched(loaded->lowering()).process(open, who.leaf.arguments))
+        if (LtsRef lts = exercise.unwatched(loaded->lowering(), system).process(open, who.leaf.arguments))
           written = lts->alphabet().labels();
       }
       SystemLeaf leaf = who.leaf;
@@ -118,7 +139,7 @@ private:
       for (LabelId own : written)
         for (LabelId label : labelsInSystem(own, leaf, *model.labels))
           if (StringRef name = model.labels->text(label);
-              exercise.watched.contains(label) && !whole.alphabet().contains(label) &&
+              system.watched.contains(label) && !whole.alphabet().contains(label) &&
               none_of(whole.alphabet().labels(),
                       [&](LabelId shown) { return isLabelPrefix(name, model.labels->text(shown)); })) {
             diagnostics().error(placeOfAction(who, own, model),
@@ -145,29 +166,34 @@ private:
   std::string digestOfRuns(const Lts &visible) const {
     std::string text;
     raw_string_ostream os(text);
-    writeAut(cantFail(minimized(visible, Equivalence::Trace, unlimited)), os);
+    writeAut(cantFail(minimized(visible, Equivalence::Trace, Budget())), os);
     return toHex(SHA256::hash(arrayRefFromStringRef(text)));
   }
 
   void judge() {
-    Lowering lowering = exercise.unwatched(loaded->lowering());
-    LtsRef whole = lowering.ltsNamed(exercise.system);
+    Lowering lowering = exercise.unwatched(loaded->lowering(), exercise.systems.front());
+    std::vector<LtsRef> wholes = exercise.composeSystems(lowering, exercise.systems.front());
     std::vector<Participant> participants;
-    if (whole)
-      refuseHiding(*whole, participants = participantsOf(exercise.system, lowering));
+    for (auto [system, whole] : zip(exercise.systems, wholes))
+      if (whole) {
+        std::vector<Participant> own = participantsOf(system.name, lowering);
+        refuseHiding(system, *whole, own);
+        append_range(participants, own);
+      }
     if (diagnostics().hasErrors())
       return;
-    if (!whole) {
+    if (wholes.empty()) {
       result.status = "undecided";
       result.reason = lowering.describeLimit();
       return;
     }
-    Lts visible = exercise.visiblePart(*whole);
-    result.marks = exercise.checkGoals(*whole, lowering);
-    result.marks.push_back(exercise.compare(visible));
+    result.marks = exercise.checkGoals(wholes, lowering);
+    result.marks.push_back(exercise.compareAll(wholes));
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
     result.status = passes ? "passed" : "failed";
-    result.likeness = result.marks.back().holds() ? "" : digestOfRuns(visible);
+    if (!result.marks.back().holds())
+      for (auto [system, whole] : zip(exercise.systems, wholes))
+        result.likeness += whole ? digestOfRuns(system.visiblePart(*whole)) : "missing";
     for (auto [criterion, mark] : zip(exercise.criteria, result.marks)) {
       result.points += mark.holds() ? criterion.points : 0;
       result.likeness += mark.verdict;
@@ -177,24 +203,29 @@ private:
         if (!result.lines.contains(action))
           findLines(action, participants);
     }
-    if (!passes && level >= HintLevel::Place)
-      addHints();
+    if (!passes && level >= HintLevel::Place && !is_contained(wholes, nullptr))
+      addHints(wholes);
   }
 
-  void addHints() {
-    std::optional<MendedText> mended = findHints(exercise, *loaded, file.path);
+  void addHints(ArrayRef<LtsRef> wholes) {
+    // Where the behavior has to be the same and is not, only a system that differs is worth editing.
+    bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
+    std::optional<MendedText> mended;
+    for (auto [system, whole] : zip(exercise.systems, wholes))
+      if (!mended && (isAnySuspect || !exercise.compare(system.visiblePart(*whole), system.reference).holds()))
+        mended = findHints(exercise, system, *loaded, file.path);
     if (!mended)
       return;
     for (const GradeHint &hint : mended->hints)
       result.hints.push_back({hint.line, level == HintLevel::Edit ? hint.edit : ""});
     if (level == HintLevel::Edit)
-      result.diff = unifiedDiff(loaded->text(), mended->text, file.path);
+      result.diff = diffOfFiles(FileChange{file.path, loaded->text(), mended->text});
   }
 
   Exercise &exercise;
   const HandedFile &file;
   HintLevel level;
-  Budget unlimited;
+  Budget limits;
   std::unique_ptr<LoadedModel> loaded;
   std::vector<std::string> refused;
   Submission result;

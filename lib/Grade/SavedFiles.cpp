@@ -14,11 +14,6 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string realPathOf(StringRef path) {
-  SmallString<128> real;
-  return sys::fs::real_path(path, real) ? "" : real.str().str();
-}
-
 static std::string asUtf8(std::string bytes) {
   // A model begins with ASCII, so a zero tells the order of bytes where there is no mark.
   if (bytes.size() > 1 && (bytes[0] == 0) != (bytes[1] == 0))
@@ -41,6 +36,7 @@ Expected<std::string> readSavedText(StringRef path) {
   if (sys::fs::file_status status;
       !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxMegabytes << 20))
     return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxMegabytes) + " MiB");
+  noteInput(path); // readInput() would take bytes of UTF-16 for line ends.
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
@@ -54,8 +50,8 @@ Expected<std::string> readSavedText(StringRef path) {
 }
 
 /// Each folder right below the one that was named is the home of all that it holds.
-static void addFolder(const std::string &folder, const std::string &home, Gradebook &book,
-                      std::vector<HandedFile> &found) {
+static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
+                      Gradebook &book, std::vector<HandedFile> &found) {
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     const std::string &path = entry->path();
@@ -64,31 +60,68 @@ static void addFolder(const std::string &folder, const std::string &home, Gradeb
     if (sys::fs::is_symlink_file(path))
       book.skipped[path] = "it is a link";
     else if (sys::fs::is_directory(path))
-      addFolder(path, home.empty() ? realPathOf(path) : home, book, found);
-    else if (is_contained(book.inputs, realPathOf(path)))
+      addFolder(path, home.empty() ? realPathOf(path) : home, ofExercise, book, found);
+    else if (is_contained(ofExercise, realPathOf(path)))
       book.skipped[path] = "it belongs to the exercise";
     else if (!is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower()))
       book.skipped[path] = "it does not end in .fsp, .lts or .txt";
     else
-      found.push_back({path, home.empty() ? realPathOf(folder) : home});
+      found.push_back({path, home.empty() ? realPathOf(folder) : home, home.empty()});
   }
   if (error)
     book.skipped[folder] = error.message();
 }
 
-Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, Gradebook &book) {
+std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
+  Gradebook unused;
+  std::vector<HandedFile> found;
+  addFolder(folder, "", ofExercise, unused, found);
+  std::vector<std::string> paths;
+  transform(found, std::back_inserter(paths), std::mem_fn(&HandedFile::path));
+  return paths;
+}
+
+/// A shell expands `class/*` to whatever students have handed in, so a path of the command line is not trusted either.
+/// The teacher's own links to folders lie beside the exercise or on the way to it, or lead to some other place than
+/// that of the exercise or of the submissions.
+static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
+  std::string solution = realPathOf(exercise);
+  for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {
+    if (!sys::fs::is_symlink_file(link) || isWithin(exercise, link))
+      continue;
+    if (!sys::fs::is_directory(link))
+      return true;
+    std::string target = realPathOf(link),
+                folder = realPathOf(sys::path::has_parent_path(link) ? sys::path::parent_path(link) : ".");
+    if (!isWithin(solution, folder) &&
+        (isWithin(target, folder) || isWithin(folder, target) || isWithin(solution, target)))
+      return true;
+    if (any_of(named, [&](StringRef other) { return !isWithin(other, link) && isWithin(realPathOf(other), target); }))
+      return true;
+  }
+  return false;
+}
+
+Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, ArrayRef<std::string> ofExercise,
+                                                  Gradebook &book) {
   std::vector<HandedFile> found;
   for (const std::string &path : paths) {
+    if (passesStudentsLink(path, book.exercise, paths)) {
+      book.skipped[path] = "it is a link";
+      continue;
+    }
     if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Exist))
       return problem("cannot read '" + path + "': " + error.message());
     if (sys::fs::is_directory(path))
-      addFolder(path, "", book, found);
+      addFolder(path, "", ofExercise, book, found);
     else
-      found.push_back({path, sys::path::parent_path(realPathOf(path)).str()});
+      found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*isLoose=*/true});
   }
   std::ranges::stable_sort(found, {}, &HandedFile::path);
   StringSet<> seen;
   erase_if(found, [&](const HandedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
+  if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
+    return problem("there are no submissions: '" + paths.front() + "' is skipped: " + book.skipped[paths.front()]);
   if (found.empty())
     return problem("there are no submissions: no file ends in .fsp, .lts or .txt");
   return found;

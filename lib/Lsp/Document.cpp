@@ -2,6 +2,8 @@
 
 #include "Document.h"
 
+#include "tenon/Support/Input.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
@@ -55,12 +57,13 @@ json::Value jsonText(StringRef text) {
 
 ForeignText::ForeignText(StringRef text, const std::string &path, InputFormat inputFormat)
     : format(inputFormat), diagnostics(sources) {
-  sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text, path), SMLoc());
+  sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(withLineFeeds(text), path), SMLoc());
 }
 
 ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overlay overlay) {
   if (isC) {
     program = std::make_unique<CFrontend>();
+    program->onHeaderLookup = [this](StringRef header) { dependencies.add(header, /*isInEditor=*/false); };
     program->parseText(text, path);
     symbols = collectSymbols(program->files());
     return;
@@ -70,8 +73,21 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overla
     return;
   }
   model = std::make_unique<Frontend>();
-  model->overlay = std::move(overlay);
+  model->overlay = [this, overlay = std::move(overlay)](StringRef file) {
+    std::optional<std::string> edited = overlay ? overlay(file) : std::nullopt;
+    dependencies.add(file, edited.has_value());
+    return edited;
+  };
   model->parseText(text, path);
+  // Imports are read only by workers, whose notes would be lost.
+  for (const ast::SourceFile &file : model->files())
+    for (const ast::Definition *definition : file.definitions)
+      if (const auto *imported = dyn_cast<ast::ImportDefinition>(definition)) {
+        SmallString<128> target = imported->file.name;
+        sys::fs::make_absolute(sys::path::parent_path(sources().getMemoryBuffer(file.bufferId)->getBufferIdentifier()),
+                               target);
+        model->overlay(target);
+      }
   symbols = collectSymbols(model->files());
 }
 
@@ -140,17 +156,9 @@ ParsedText &Document::parsed(const Overlay &overlay) {
   return *parse;
 }
 
-bool Document::includes(StringRef path) const {
-  if (!parse)
-    return false;
-  for (unsigned buffer = 2; buffer <= parse->sources().getNumBuffers(); ++buffer) {
-    SmallString<128> name(parse->sources().getMemoryBuffer(buffer)->getBufferIdentifier());
-    sys::fs::make_absolute(name);
-    sys::path::remove_dots(name, /*remove_dot_dot=*/true);
-    if (name == path)
-      return true;
-  }
-  return false;
+const Dependencies &Document::dependencies() const {
+  static const Dependencies None;
+  return parse ? parse->dependencies : None;
 }
 
 //===----------------------------------------------------------------------===//

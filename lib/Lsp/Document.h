@@ -3,6 +3,8 @@
 #ifndef TENON_LIB_LSP_DOCUMENT_H
 #define TENON_LIB_LSP_DOCUMENT_H
 
+#include "Dependencies.h"
+
 #include "tenon/Lsp/Positions.h"
 #include "tenon/Lsp/Symbols.h"
 #include "tenon/Sema/CFrontend.h"
@@ -40,6 +42,8 @@ struct ForeignText {
 class ParsedText {
 public:
   ParsedText(llvm::StringRef text, const std::string &path, bool isC, Overlay overlay);
+  ParsedText(const ParsedText &) = delete;
+  ParsedText &operator=(const ParsedText &) = delete;
 
   bool isC() const { return program != nullptr; }
   bool isForeign() const { return foreign != nullptr; }
@@ -62,6 +66,7 @@ public:
   bool isInLibrary(llvm::SMLoc place) const;
 
   SymbolTable symbols;
+  Dependencies dependencies;
   std::unique_ptr<Frontend> model;      ///< Of a model.
   std::unique_ptr<CFrontend> program;   ///< Of a C program.
   std::unique_ptr<ForeignText> foreign; ///< Of what is neither.
@@ -82,8 +87,8 @@ public:
   /// Parsed when it is first asked for after a change.
   ParsedText &parsed(const Overlay &overlay);
   bool isParsed() const { return parse != nullptr; }
-  /// Whether the text, as it was parsed last, includes a file; `path` is absolute.
-  bool includes(llvm::StringRef path) const;
+  /// Returns the files that the last parse has asked for. A text that is not parsed has none.
+  const Dependencies &dependencies() const;
   /// What includes a file that has changed is to be parsed again.
   void forgetParse() { parse.reset(); }
 

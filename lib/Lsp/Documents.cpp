@@ -3,9 +3,6 @@
 #include "Session.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
-#include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -14,12 +11,8 @@ namespace tenon::lsp {
 /// After the last edit: then diagnostics of the analysis, and those of lowering.
 static constexpr std::chrono::milliseconds AnalysisDelay(15), LoweringDelay(400);
 
-static std::string normalized(StringRef path) {
-  SmallString<128> absolute(path);
-  sys::fs::make_absolute(absolute);
-  sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
-  return absolute.str().str();
-}
+/// The server looks at included files itself, because not every editor reports changes, and none outside its workspace.
+static constexpr std::chrono::milliseconds DiskInterval(500);
 
 Session::OpenDocument *Session::findUri(StringRef uri) {
   auto document = documents.find(uri.str());
@@ -68,7 +61,7 @@ void Session::didOpen(const Params &params) {
   std::optional<StringRef> text = item ? item->getString("text") : std::nullopt;
   if (!uri || !text)
     return log("didOpen without a text");
-  bool isC = item->getString("languageId") == StringRef("c") || uri->ends_with(".c");
+  bool isC = item->getString("languageId") == StringRef("c") || isCFile(*uri);
   auto document =
       std::make_unique<Document>(uri->str(), text->str(), isC, item->getInteger("version").value_or(0), encoding);
   documents.erase(uri->str());
@@ -115,10 +108,23 @@ void Session::touch(OpenDocument &open) {
 void Session::touchIncluders(StringRef path) {
   std::string changed = normalized(path);
   for (auto &[uri, open] : documents)
-    if (normalized(open.document->path) != changed && open.document->includes(changed)) {
-      open.document->forgetParse();
-      touch(open);
-    }
+    if (normalized(open.document->path) != changed && open.document->dependencies().contains(changed))
+      reread(open);
+}
+
+void Session::noticeChangesOnDisk() {
+  for (auto &[uri, open] : documents)
+    if (!isShutDown && open.document->dependencies().haveChanged())
+      reread(open);
+}
+
+/// The editor has seen no edit of this text, so it has to be told that the verdicts in its lenses are gone.
+void Session::reread(OpenDocument &open) {
+  bool hasVerdicts = !open.goals.empty();
+  open.document->forgetParse();
+  touch(open);
+  if (hasVerdicts)
+    refreshLenses();
 }
 
 //===----------------------------------------------------------------------===//
@@ -128,6 +134,8 @@ void Session::touchIncluders(StringRef path) {
 int Session::schedule() {
   Clock::time_point now = Clock::now(), next = Clock::time_point::max();
   for (auto &[uri, open] : documents) {
+    if (!open.document->dependencies().empty())
+      next = std::min(next, now + DiskInterval);
     if (!open.needsAnalysis && !open.needsLowering)
       continue;
     Clock::time_point due = open.edited + (open.needsAnalysis ? AnalysisDelay : LoweringDelay);

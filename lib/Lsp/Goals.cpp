@@ -21,6 +21,7 @@ namespace tenon::lsp {
 static void limit(Budget &budget, const ServerOptions &options) {
   budget.setTimeout(options.checkSeconds);
   budget.setMaxMemory(options.maxMemory);
+  budget.setMaxStates(options.searchStates);
 }
 
 static std::string reportOf(const Snapshot &snapshot, const CheckResult &result) {

@@ -157,6 +157,7 @@ void Session::handleRequest(StringRef method, const Params &params, const Reques
     abandonAll([](const Job &) { return true; }, ErrorCode::RequestCancelled, "the server shuts down");
     return reply(request, nullptr);
   }
+  noticeChangesOnDisk();
   if (method == "workspace/executeCommand")
     return executeCommand(params, request);
   if (method == "codeAction/resolve")
@@ -362,6 +363,7 @@ void Session::poll() {
     }
   if (::poll(descriptors.data(), descriptors.size(), wait) < 0)
     return;
+  noticeChangesOnDisk();
   for (auto job = jobs.begin(); job != jobs.end();) {
     auto current = job++;
     if (!current->worker)

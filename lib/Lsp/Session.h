@@ -105,6 +105,8 @@ private:
   void didClose(const Params &params);
   void touch(OpenDocument &open);
   void touchIncluders(llvm::StringRef path);
+  void noticeChangesOnDisk();
+  void reread(OpenDocument &open);
   OpenDocument *find(const Params &params);
   OpenDocument *findUri(llvm::StringRef uri);
   ParsedText &parsed(OpenDocument &open);

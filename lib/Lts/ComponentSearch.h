@@ -351,9 +351,12 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, const LivenessOption
     } else {
       if (met > maxStates)
         return Budget::Limit::States;
+      if (!budget.allowsStates(met))
+        return Budget::Limit::Memory;
       if (visited % CheckInterval == 0) {
         budget.progress({states.size(), transitions, frames.size()});
-        if (Budget::Limit limit = lookAhead(visitor, maxStates); stopped || limit != Budget::Limit::None)
+        if (Budget::Limit limit = lookAhead(visitor, std::min(maxStates, budget.stateLimit()));
+            stopped || limit != Budget::Limit::None)
           return limit;
       }
       if (!visit(next, visitor))
@@ -435,7 +438,7 @@ Budget::Limit PathSearch<Words>::run(StateId start, Function enter) {
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
         return limit;
     }
-    if (!collectEdges(first, last) || order.size() >= FirstOfGroup)
+    if (!collectEdges(first, last) || order.size() >= FirstOfGroup || !budget.allowsStates(order.size()))
       return Budget::Limit::Memory;
     if (seen.size() < states.bound())
       seen.resize(states.bound() + states.bound() / 2);

@@ -328,6 +328,10 @@ std::optional<Lts> CompositionalReducer::composed(Group &group, size_t maxStates
       totalTransitions += transitions.size();
       return std::nullopt;
     }
+    if (!budget.allowsStates(states.size())) {
+      reached = Budget::Limit::Memory;
+      return std::nullopt;
+    }
     auto l = static_cast<StateId>(states[next] >> 32), r = static_cast<StateId>(states[next]);
     expandPair(left.lts, right.lts, shared, l, r, [&](Action action, bool, bool, StateId toLeft, StateId toRight) {
       StateId target = ErrorState;

@@ -281,6 +281,11 @@ typename Explorer<Store>::Phase Explorer<Store>::supervise(Visitor &visitor) {
     }
     if (states.states().size() == statesBefore)
       return Phase::Done;
+    // Only between levels is the count the same for any number of threads.
+    if (!budget.allowsStates(states.states().size())) {
+      halt(Budget::Limit::Memory);
+      return Phase::Done;
+    }
     beginLevel();
     if (jobs() == 1 || levelTotal >= LevelForMany)
       return Phase::Level;

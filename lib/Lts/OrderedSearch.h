@@ -250,6 +250,8 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
   };
   auto atExit = llvm::make_scope_exit(dismiss);
   for (size_t nextCheck = 0; !frontier.queue.empty();) {
+    if (!budget.allowsStates(frontier.found))
+      return Budget::Limit::Memory;
     if (frontier.visited >= nextCheck) {
       nextCheck = frontier.visited + CheckInterval;
       budget.progress({frontier.found, frontier.transitions, frontier.depth});

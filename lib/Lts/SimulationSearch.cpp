@@ -113,10 +113,10 @@ private:
   void relax();
   void collectStatistics(SearchStatistics &statistics) const;
   bool isOver(size_t count) {
-    if (count % CheckInterval != CheckInterval - 1)
+    if (count % CheckInterval != CheckInterval - 1 && budget.allowsStates(table.size()))
       return false;
     budget.progress({table.size(), moves, 0});
-    limit = budget.exceeded();
+    limit = budget.exceededWith(table.size());
     return limit != Budget::Limit::None;
   }
 

@@ -6,6 +6,7 @@
 #include "ErrorSearch.h"
 #include "RepairText.h"
 
+#include "tenon/Edit/FileDiff.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Problem.h"
@@ -86,6 +87,25 @@ private:
     task(limits);
   }
 
+  /// Returns the steps of a counterexample in which the copy of a definition that moves last takes part. If no copy
+  /// moves under its own name, as inside a composite that is built first, it returns all steps.
+  static std::string partOfRun(const CheckResult &violation, StringRef definition) {
+    if (!violation.counterexample)
+      return "";
+    std::vector<Counterexample::Step> steps = violation.counterexample->trace;
+    append_range(steps, violation.counterexample->cycle);
+    std::string copy;
+    for (const Counterexample::Step &step : steps)
+      for (const std::string &mover : step.movers)
+        if (definitionName(mover) == definition)
+          copy = mover;
+    std::vector<std::string> own;
+    for (const Counterexample::Step &step : steps)
+      if (copy.empty() || is_contained(step.movers, copy))
+        own.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
+    return join(own, ", ");
+  }
+
   Expected<RepairAttempt> search(bool onlyRestricts) {
     RepairSearchOptions options;
     options.alternatives = settings.alternatives;
@@ -110,6 +130,10 @@ private:
       attempt.outcome = best.counts ? Outcome::Repaired : Outcome::Trivial;
       attempt.report.component = best.changes.front().definition;
       attempt.result.iterations = best.changes.size() + 1;
+      for (const FoundRepair::Change &change : best.changes)
+        if (!change.condition.empty())
+          attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
+                                          change.condition, formatv("{0}, line {1}", change.definition, change.line)});
     } else if (found->undecided > 0) {
       attempt.result.reason = "some changes might help, but none could be proved";
     } else {
@@ -300,7 +324,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   RepairReport::Alternative describe(const FoundRepair &repair) const {
-    RepairReport::Alternative result{repair.text, unifiedDiff(text, repair.text, file), {}, repair.costs};
+    RepairReport::Alternative result{repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs};
     for (const FoundRepair::Change &change : repair.changes)
       result.changes.push_back("in " + change.definition + ", " + change.description);
     return result;

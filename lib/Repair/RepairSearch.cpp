@@ -623,7 +623,7 @@ private:
     child.repair.changes.push_back({edit.definition.str(), edit.description,
                                     static_cast<unsigned>(head.count('\n') + 1),
                                     static_cast<unsigned>(head.size() - head.rfind('\n')),
-                                    text.substr(first.offset, first.length).str(), first.text});
+                                    text.substr(first.offset, first.length).str(), first.text, edit.condition});
     child.kind = std::max(parent.kind, edit.kind);
     child.familiarity = parent.familiarity + edit.familiarity;
     child.place = parent.place + " " +

@@ -67,8 +67,7 @@ Error LoadedModel::failure() const {
 // Systems
 //===----------------------------------------------------------------------===//
 
-/// The definition that a component of a network stems from: `P` for `a:b.P(2)`.
-static StringRef definitionName(StringRef componentName) {
+StringRef definitionName(StringRef componentName) {
   StringRef name = componentName.take_until([](char c) { return c == '('; });
   return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
 }

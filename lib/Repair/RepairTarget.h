@@ -45,6 +45,9 @@ std::optional<Program> withOwnLabels(const Program &program, const Program &lowe
 /// The system's variables with the names that the component itself uses.
 std::vector<ProgramVariable> withOwnNames(const ProgramSystem &system, uint32_t component);
 
+/// Returns the definition that a component of a network stems from: `P` for `a:b.P(2)`.
+llvm::StringRef definitionName(llvm::StringRef componentName);
+
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_REPAIRTARGET_H

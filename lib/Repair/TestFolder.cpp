@@ -1,6 +1,7 @@
 //===- TestFolder.cpp - Inputs and expected outputs in files --------------===//
 
 #include "tenon/Repair/TestRepair.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -36,15 +37,15 @@ static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> so
   }
   for (const std::string &name : sorted) {
     StringRef stem = name;
-    bool isInput = stem.consume_back(".in");
+    bool isInput = stem.consume_back_insensitive(".in");
     std::string key = withWordsMasked(name, {"in", "inp", "input", "inputs", "stdin"});
     if (!key.empty() && outputs.contains(key))
       pairs[name] = outputs[key];
-    for (const char *ending : {".ans", ".a", ".expected", ".out"})
+    for (const char *ending : {".ans", ".a", ".expected", ".out", ".ANS", ".A", ".EXPECTED", ".OUT"})
       if (binary_search(sorted, stem.str() + ending) && (isInput || !sys::path::has_extension(name)))
         pairs.try_emplace(name, stem.str() + ending);
     if (isInput ||
-        (sys::path::filename(key).starts_with("*") && is_contained({"", ".txt"}, sys::path::extension(name))))
+        (sys::path::filename(key).starts_with("*") && is_contained({"", ".txt"}, sys::path::extension(name).lower())))
       pairs.try_emplace(name);
   }
   return pairs;
@@ -74,8 +75,7 @@ Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
   for (const auto &[inputName, outputName] : pairTestFiles(names)) {
     if (outputName.empty())
       return problem("the input '" + inputName + "' in '" + folder + "' has no expected output");
-    auto input = MemoryBuffer::getFile(folder + "/" + inputName),
-         output = MemoryBuffer::getFile(folder + "/" + outputName);
+    auto input = readInput((folder + "/" + inputName).str()), output = readInput((folder + "/" + outputName).str());
     if (!input || !output)
       return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) + "'");
     std::string written = plainTestText((*output)->getBuffer()), expected;

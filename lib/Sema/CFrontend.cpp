@@ -2,6 +2,8 @@
 
 #include "tenon/Sema/CFrontend.h"
 
+#include "tenon/Support/Input.h"
+
 #include "CElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -13,7 +15,7 @@ using namespace llvm;
 namespace tenon {
 
 bool CFrontend::parse(StringRef path) {
-  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFileOrSTDIN(path, /*IsText=*/false);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
   if (std::error_code error = buffer.getError()) {
     diagnostics.error(SMRange(), "cannot read '" + path + "': " + error.message());
     return false;
@@ -43,9 +45,11 @@ std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place) {
     for (const auto &[known, text] : included)
       if (known == path || sys::fs::equivalent(known, path))
         return text;
+    if (onHeaderLookup)
+      onHeaderLookup(path);
     if (!sys::fs::is_regular_file(path))
       continue;
-    if (auto buffer = MemoryBuffer::getFile(path); buffer && !(*buffer)->getBuffer().contains('\0')) {
+    if (auto buffer = readInput(path); buffer && !(*buffer)->getBuffer().contains('\0')) {
       provideHeader((*buffer)->getBuffer(), path);
       return included[std::string(path)];
     }

@@ -27,7 +27,7 @@ bool Frontend::parse(StringRef path) {
     diagnostics.error(SMRange(), "cannot read '" + path + "': it is a directory");
     return false;
   }
-  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFileOrSTDIN(path, /*IsText=*/false);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
   if (std::error_code error = buffer.getError()) {
     diagnostics.error(SMRange(), "cannot read '" + path + "': " + error.message());
     return false;
@@ -132,13 +132,14 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> Frontend::read(StringRef path) const {
   if (overlay)
     if (std::optional<std::string> text = overlay(path))
       return MemoryBuffer::getMemBufferCopy(*text, path);
-  return MemoryBuffer::getFile(path, /*IsText=*/false);
+  return readInput(path == "-" ? "./-" : path); // Only the command line can name standard input.
 }
 
 /// A file of the library as a buffer called `<name>`; null, with an error, if there is none of this name.
 static std::unique_ptr<MemoryBuffer> libraryFile(const ast::Identifier &file, DiagnosticEngine &diagnostics) {
   static const std::map<StringRef, StringRef> Library = {
 #include "tenon/Sema/Library.inc"
+#include "tenon/Support/Input.h"
   };
   if (auto found = Library.find(file.name); found != Library.end())
     return MemoryBuffer::getMemBufferCopy(found->second, "<" + file.name + ">");

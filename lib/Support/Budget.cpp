@@ -44,6 +44,7 @@ void Budget::setMaxMemory(double gib) {
 void Budget::inherit(const Budget &outer, double memoryShare) {
   deadline = outer.deadline;
   timeoutSeconds = outer.timeoutSeconds;
+  maxStates = outer.maxStates;
   if (outer.maxBytes)
     maxBytes = static_cast<size_t>(static_cast<double>(*outer.maxBytes) * memoryShare);
   // Workers share a container as they share the machine.
@@ -87,6 +88,13 @@ bool Budget::allows(size_t bytes) const {
   return false;
 }
 
+bool Budget::allowsStates(uint64_t states) const {
+  if (!maxStates || states <= *maxStates)
+    return true;
+  noteShortage(Shortage::States);
+  return false;
+}
+
 std::string Budget::describe(Limit limit) const {
   char buffer[128];
   switch (limit) {
@@ -96,6 +104,8 @@ std::string Budget::describe(Limit limit) const {
     std::snprintf(buffer, sizeof buffer, "the time limit of %g s was reached; --timeout raises it", timeoutSeconds);
     return buffer;
   case Limit::Memory:
+    if (maxStates && lastShortage() == Shortage::States)
+      return "the state limit of " + std::to_string(*maxStates) + " was reached; --max-states raises it";
     if (!maxBytes)
       return "the system has no more memory for this process";
     if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)

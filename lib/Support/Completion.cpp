@@ -13,7 +13,7 @@ namespace tenon {
 namespace {
 
 /// `text` between single quotes, for any of the shells.
-std::string quoted(StringRef text, bool isFish = false) {
+std::string shellQuoted(StringRef text, bool isFish = false) {
   std::string result = "'";
   for (char c : text) {
     if (c == '\'')
@@ -117,14 +117,14 @@ void writeZshOption(const OptionEntry &option, raw_ostream &os) {
       spec += " ";
     }
   }
-  os << "      " << quoted(spec) << " \\\n";
+  os << "      " << shellQuoted(spec) << " \\\n";
 }
 
 void writeZsh(const ProgramEntry &program, raw_ostream &os) {
   os << "#compdef " << program.name << "\n\n_" << program.name << "() {\n"
      << "  local context state line\n  typeset -A opt_args\n  local -a commands\n  commands=(\n";
   for (const CommandEntry &entry : program.commands)
-    os << "    " << quoted((entry.command->getName() + ":" + entry.command->getDescription()).str()) << '\n';
+    os << "    " << shellQuoted((entry.command->getName() + ":" + entry.command->getDescription()).str()) << '\n';
   os << "  )\n  _arguments -C '--help[show the commands and options]' '--version[show the version]' \\\n"
      << "    '1: :->command' '*:: :->arguments'\n"
      << "  case $state in\n"
@@ -135,9 +135,9 @@ void writeZsh(const ProgramEntry &program, raw_ostream &os) {
     for (const OptionEntry &option : optionEntries(program, *entry.command))
       writeZshOption(option, os);
     if (entry.words.empty())
-      os << "      " << quoted(("*:file:_files -g \"*.(" + program.extensions + ")\"").str()) << " ;;\n";
+      os << "      " << shellQuoted(("*:file:_files -g \"*.(" + program.extensions + ")\"").str()) << " ;;\n";
     else
-      os << "      " << quoted("1:value:(" + entry.words + ")") << " ;;\n";
+      os << "      " << shellQuoted("1:value:(" + entry.words + ")") << " ;;\n";
   }
   os << "    esac ;;\n  esac\n}\n\n_" << program.name << " \"$@\"\n";
 }
@@ -147,20 +147,20 @@ void writeFish(const ProgramEntry &program, raw_ostream &os) {
      << "complete -c " << program.name << " -n __fish_use_subcommand -f\n";
   for (const CommandEntry &entry : program.commands)
     os << "complete -c " << program.name << " -n __fish_use_subcommand -f -a " << entry.command->getName() << " -d "
-       << quoted(entry.command->getDescription(), true) << '\n';
+       << shellQuoted(entry.command->getDescription(), true) << '\n';
   for (const CommandEntry &entry : program.commands) {
     std::string start = ("complete -c " + program.name + " -n " +
-                         quoted(("__fish_seen_subcommand_from " + entry.command->getName()).str(), true))
+                         shellQuoted(("__fish_seen_subcommand_from " + entry.command->getName()).str(), true))
                             .str();
     if (!entry.words.empty())
-      os << start << " -f -a " << quoted(entry.words, true) << '\n';
+      os << start << " -f -a " << shellQuoted(entry.words, true) << '\n';
     for (const OptionEntry &option : optionEntries(program, *entry.command)) {
-      os << start << (option.isShort() ? " -s " : " -l ") << option.name << " -d " << quoted(option.text, true);
+      os << start << (option.isShort() ? " -s " : " -l ") << option.name << " -d " << shellQuoted(option.text, true);
       if (!option.choices.empty()) {
         std::string words;
         for (const auto &[value, text] : option.choices)
-          words += value.str() + "\\t" + quoted(text, true) + " "; // fish takes the quotes off once more
-        os << " -x -a " << quoted(words, true);
+          words += value.str() + "\\t" + shellQuoted(text, true) + " "; // fish takes the quotes off once more
+        os << " -x -a " << shellQuoted(words, true);
       } else if (!option.isFlag) {
         os << (takesFile(option) ? " -r" : " -x");
       }

@@ -17,14 +17,12 @@ static llvm::StringRef skipBlanksAndComments(llvm::StringRef text) {
   text.consume_front("\xef\xbb\xbf"); // The mark that some editors put first.
   for (;;) {
     text = text.ltrim(Blanks);
-    size_t end;
     if (text.starts_with("//") || text.starts_with("#"))
-      end = text.find('\n');
-    else if (text.starts_with("/*"))
-      end = text.find("*/", 2);
+      text = text.split('\n').second;
+    else if (text.consume_front("/*"))
+      text = text.split("*/").second;
     else
       return text;
-    text = text.drop_front(std::min(end == llvm::StringRef::npos ? end : end + 2, text.size()));
   }
 }
 
@@ -54,8 +52,13 @@ static InputFormat formatByContent(llvm::StringRef text) {
   return InputFormat::Source;
 }
 
+bool isCFile(llvm::StringRef path) {
+  return path.ends_with_insensitive(".c");
+}
+
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text) {
-  auto known = llvm::StringSwitch<std::optional<InputFormat>>(llvm::sys::path::extension(path))
+  std::string extension = llvm::sys::path::extension(path).lower();
+  auto known = llvm::StringSwitch<std::optional<InputFormat>>(extension)
                    .Cases(".fsp", ".lts", InputFormat::Source)
                    .Case(".aut", InputFormat::Aut)
                    .Cases(".dot", ".gv", InputFormat::Dot)

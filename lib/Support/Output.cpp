@@ -2,6 +2,9 @@
 
 #include "tenon/Support/Output.h"
 
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Problem.h"
+
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
 
@@ -37,7 +40,13 @@ static Error writeDirectly(StringRef path, function_ref<Error(raw_ostream &)> wr
   return writeTo(os, "'" + path + "'", write);
 }
 
-Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write) {
+Error checkReplaceable(StringRef path, StringRef source) {
+  if (path == "-" || !isInput(path) || fileIdentity(path) == fileIdentity(source))
+    return Error::success();
+  return problem("'" + path + "' would be replaced, which is a file that is read");
+}
+
+static Error writeGuarded(StringRef path, StringRef source, function_ref<Error(raw_ostream &)> write) {
   if (path == "-") {
     raw_fd_ostream os(STDOUT_FILENO, /*shouldClose=*/false);
     return writeTo(os, "standard output", write);
@@ -59,6 +68,8 @@ Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write) {
     return failure("'" + path + "'", errorToErrorCode(temporary.takeError()));
   raw_fd_ostream os(temporary->FD, /*shouldClose=*/false);
   Error problem = writeTo(os, "'" + path + "'", write);
+  if (!problem) // This comes last, because `write` may read further files.
+    problem = checkReplaceable(path, source);
   if (!problem && permissions)
     (void)sys::fs::setPermissions(temporary->FD, *permissions);
   if (problem) {
@@ -70,6 +81,17 @@ Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write) {
     return failure("'" + path + "'", error);
   }
   return Error::success();
+}
+
+Error writeOutput(StringRef path, function_ref<Error(raw_ostream &)> write) {
+  return writeGuarded(path, "", write);
+}
+
+Error writeNewVersion(StringRef path, StringRef source, StringRef text) {
+  return writeGuarded(path, source, [&](raw_ostream &os) {
+    os << text;
+    return Error::success();
+  });
 }
 
 } // namespace tenon

@@ -107,7 +107,11 @@ static void tellShares(const Session &session, const ClusterSearch &found, Strin
 static SafetySearch searchTogether(Session &session, const Network &network, const SafetyOptions &options,
                                    const Budget &budget) {
   job.isTogether = true;
-  ClusterSearch found = searchOnCluster(*job.ranks, network, options, budget);
+  SafetyOptions limited = options; // The other ranks get the options, but not the budget.
+  limited.maxStates = std::min(options.maxStates != 0 ? options.maxStates : UINT64_MAX, budget.stateLimit());
+  ClusterSearch found = searchOnCluster(*job.ranks, network, limited, budget);
+  if (found.search.limit == Budget::Limit::States && !budget.allowsStates(job.states))
+    found.search.limit = Budget::Limit::Memory;
   job.isTogether = job.hasWarned = false;
   tellShares(session, found, network.name);
   if (found.search.limit == Budget::Limit::Cancelled && budget.exceeded() != Budget::Limit::Cancelled)

@@ -7,6 +7,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -40,12 +41,11 @@ template <typename Event> std::string describeWithMovers(const Event &event) {
 /// Reads commands line by line, and answers.
 class Console {
 public:
-  Console(Session &session, const Frontend &frontend, Lowering &lowering, std::string name,
-          std::unique_ptr<Animation> steps, llvm::raw_ostream &out)
-      : session(session), frontend(frontend), lowering(lowering), system(std::move(name)), animation(std::move(steps)),
-        os(out) {}
+  Console(Session &session, Lowering &lowering, std::string name, std::unique_ptr<Animation> steps,
+          llvm::raw_fd_ostream &out)
+      : session(session), lowering(lowering), system(std::move(name)), animation(std::move(steps)), os(out) {}
 
-  /// False if a command failed and nobody is there to correct it.
+  /// False if a command failed and nobody is there to correct it, or if the last `save` failed.
   bool run();
 
 private:
@@ -78,11 +78,10 @@ private:
   void showTrace();
 
   Session &session;
-  const Frontend &frontend;
   Lowering &lowering;
   std::string system;
   std::unique_ptr<Animation> animation;
-  llvm::raw_ostream &os;
+  llvm::raw_fd_ostream &os;
   const Menu *menu = nullptr;
   bool isLoading = false;
   std::vector<std::string> plan; ///< Commands of the run that was loaded, one a step.
@@ -90,7 +89,7 @@ private:
   /// end.
   std::vector<std::vector<std::string>> watching;
   std::string violated, howViolated;
-  bool isOver = false;
+  bool isOver = false, isUnsaved = false;
 };
 
 //===----------------------------------------------------------------------===//
@@ -423,6 +422,18 @@ Error Console::execute(StringRef line) {
   return executeWord(word, rest);
 }
 
+/// Reads a line of standard input, which may end in LF, CR LF or CR.
+static bool readCommand(std::string &line) {
+  line.clear();
+  char c = 0;
+  while (std::cin.get(c) && c != '\n' && c != '\r')
+    line += c;
+  bool isRead = std::cin || !line.empty();
+  if (c == '\r' && std::cin.peek() == '\n')
+    std::cin.ignore();
+  return isRead;
+}
+
 bool Console::run() {
   bool isTerminal = isatty(STDIN_FILENO);
   os << system << ", " << static_cast<uint64_t>(animation->states().size()) << " component"
@@ -433,7 +444,7 @@ bool Console::run() {
   while (!isOver) {
     os << "> ";
     os.flush();
-    if (!std::getline(std::cin, line))
+    if (os.has_error() || !readCommand(line))
       break;
     if (StringRef(line).split("//").first.trim().empty()) {
       os << (isTerminal ? "" : "\n");
@@ -455,7 +466,7 @@ bool Console::run() {
   }
   os << (isOver ? "" : "\n");
   os.flush();
-  return isGood || isTerminal;
+  return (isGood || isTerminal) && !isUnsaved;
 }
 
 //===----------------------------------------------------------------------===//
@@ -504,7 +515,8 @@ ExitCode runAnimate(Session &session) {
     return ExitCode::BadInput;
   if (!animation)
     return session.undecided(lowering, name);
-  bool isGood = Console(session, frontend, lowering, name, std::move(animation), outs()).run();
+  noteInput("-");
+  bool isGood = Console(session, lowering, name, std::move(animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
 }
 
@@ -617,15 +629,15 @@ std::string Console::commandOf(size_t step) const {
 Error Console::save(StringRef file) {
   if (file.empty())
     return problem("save needs the name of a file");
-  if (Session::isRead(frontend, file))
-    return problem("'" + file + "' would be replaced, which is a file that is read");
-  return writeOutput(file.str(), [&](raw_ostream &out) {
+  Error error = writeOutput(file.str(), [&](raw_ostream &out) {
     for (const Valuation &value : animation->initialChoices())
       out << "set " << value.variable << ' ' << value.text() << '\n';
     for (size_t i = 0; i < animation->trace().size(); ++i)
       out << commandOf(i) << '\n';
     return Error::success();
   });
+  isUnsaved = static_cast<bool>(error);
+  return error;
 }
 
 Error Console::load(StringRef file) {
@@ -638,7 +650,7 @@ Error Console::load(StringRef file) {
   if (!sys::fs::is_regular_file(status) || status.getSize() > Largest)
     return problem("'" + file + "' has no steps: it is " +
                    (sys::fs::is_regular_file(status) ? "larger than 64 MiB" : "no regular file"));
-  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(file, /*IsText=*/true);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(file);
   if (!buffer)
     return problem("cannot read '" + file + "': " + buffer.getError().message());
   animation->goBack(0);

@@ -70,10 +70,6 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
 }
 
 /// Files in C are one program.
-static bool isC(StringRef file) {
-  return file.ends_with(".c");
-}
-
 static bool checkProgram(Session &session, ArrayRef<std::string> files, FileReport &report) {
   report.file = join(files, " ");
   CFrontend frontend(session.options().definitions, session.options().headerFolders);
@@ -93,7 +89,7 @@ ExitCode runCheck(Session &session) {
   bool good = true;
   std::vector<std::string> programFiles;
   for (const std::string &file : options.arguments)
-    if (isC(file)) {
+    if (isCFile(file)) {
       programFiles.push_back(file);
     } else {
       good &= checkFile(session, file, reports.emplace_back());

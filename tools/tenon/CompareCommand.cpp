@@ -81,7 +81,7 @@ static Error chooseIn(LoadedFile &file, const std::string &wanted, Side &side) {
     return unknown ? problem("'" + file.path + "': " + toString(std::move(unknown))) : Error::success();
   }
   if (model.definitions.empty())
-    return problem("'" + file.path + "' has no definition to compare");
+    return problem("'" + file.path + "' has no process to compare");
   if (model.definitions.size() > 1)
     return problem("'" + file.path + "' has " + Twine(model.definitions.size()) +
                    " definitions: --system NAME says which one is to be compared");

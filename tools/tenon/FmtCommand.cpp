@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Syntax/Printer.h"
 
@@ -26,7 +27,7 @@ static std::optional<std::string> formatted(Session &session, const std::string 
   std::string text;
   raw_string_ostream os(text);
   printSource(source, frontend.sourceManager(), os);
-  changed = text != frontend.sourceManager().getMemoryBuffer(source.bufferId)->getBuffer();
+  changed = text != withSavedLineEnds(file, frontend.sourceManager().getMemoryBuffer(source.bufferId)->getBuffer());
   return text;
 }
 
@@ -48,11 +49,7 @@ ExitCode runFmt(Session &session) {
     }
     if (options.inPlace && !changed)
       continue;
-    Error problem = writeOutput(options.inPlace ? StringRef(file) : StringRef(options.output), [&](raw_ostream &os) {
-      os << *text;
-      return Error::success();
-    });
-    if (problem)
+    if (Error problem = writeNewVersion(options.inPlace ? file : options.output, file, *text))
       return session.fail(std::move(problem));
   }
   if (!good)

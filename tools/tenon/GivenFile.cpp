@@ -22,6 +22,8 @@ static std::string shouted(StringRef name) {
 }
 
 static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file, StringRef wanted) {
+  if (model.definitions.empty())
+    return problem("'" + file + "' has no process");
   std::vector<DefinitionRef> properties;
   for (const DefinitionRef &definition : model.definitions) {
     StringRef name = model.definitionName(definition);

@@ -3,9 +3,6 @@
 #include "Session.h"
 
 #include "tenon/Grade/Grade.h"
-#include "tenon/Support/Problem.h"
-
-#include "llvm/Support/FileSystem.h"
 
 using namespace llvm;
 
@@ -20,6 +17,7 @@ static GradeOptions gradeOptions(const Session &session) {
   if (options.memoryEach > 0)
     how.memory = options.memoryEach;
   how.maxStates = options.maxStates;
+  how.searchStates = options.searchStates;
   how.jobs = options.jobs;
   how.fair = options.fair;
   how.sema.language = session.language();
@@ -33,10 +31,10 @@ ExitCode runGrade(Session &session) {
                                    gradeOptions(session), session.budget());
   if (!book)
     return session.fail(book.takeError());
-  if (any_of(book->inputs, [&](const std::string &file) { return sys::fs::equivalent(file, options.output); })) {
-    session.outcome().protectOutput();
-    return session.fail(problem("-o '" + options.output + "' would replace a file that is read"));
-  }
+  if (!session.checkOutputs())
+    return ExitCode::BadInput;
+  for (const std::string &note : book->notes)
+    errs() << "tenon: " << note << '\n';
   if (Error error = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
     return session.fail(std::move(error));
   Error error = session.outcome().write([&](raw_ostream &os) {

@@ -19,6 +19,7 @@ ExitCode runLsp(Session &session) {
     server.maxMemory = options.maxMemory;
   server.jobs = options.jobs;
   server.maxStates = options.maxStates;
+  server.searchStates = options.searchStates;
   return lsp::serve(STDIN_FILENO, STDOUT_FILENO, server) ? ExitCode::Success : ExitCode::Failure;
 }
 

@@ -6,6 +6,7 @@
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lts/Formats.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
@@ -114,6 +115,8 @@ static ExitCode emitSource(Session &session, Frontend &frontend) {
 
 /// Where no definition is named: the only one.
 static Expected<StringRef> onlyName(const Model &model) {
+  if (model.definitions.empty())
+    return problem("the model has no process");
   if (model.definitions.size() == 1)
     return model.definitionName(model.definitions.front());
   return createStringError(make_error_code(std::errc::invalid_argument),

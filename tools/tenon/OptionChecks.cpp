@@ -3,7 +3,10 @@
 #include "OptionChecks.h"
 
 #include "tenon/Support/CommandManual.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Output.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -62,7 +65,7 @@ static bool checkMutations(const Options &options) {
 }
 
 static bool checkProgramRepair(const Options &options) {
-  if (!all_of(options.arguments, [](StringRef file) { return file.ends_with(".c"); }))
+  if (!all_of(options.arguments, isCFile))
     return usageError("C programs, files that end in .c, are repaired without other files");
   if (options.repairMethod)
     return usageError("--method=" + repairMethodName(*options.repairMethod) +
@@ -95,9 +98,20 @@ static bool isSameFile(StringRef a, StringRef b) {
          (sys::path::filename(a) == sys::path::filename(b) && sys::fs::equivalent(folder(a), folder(b)));
 }
 
-/// What would be lost is the model.
+Error checkOutputsSpareInputs(const Options &options) {
+  StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
+  bool isReport = options.diff || options.json || options.isMutation || options.isProgramRepair();
+  bool isRepair = options.command == Command::Repair;
+  bool isSource = options.command == Command::Fmt || (isRepair && !isReport);
+  if (Error error = checkReplaceable(options.output, isSource ? source : ""))
+    return problem(toString(std::move(error)) +
+                   (isRepair && isReport ? "; --emit-source writes the repaired source" : ""));
+  if (Error error = checkReplaceable(options.emitSource, source))
+    return error;
+  return checkReplaceable(options.emitAssumption);
+}
+
 static bool checkOutput(const Options &options) {
-  bool mayReplace = options.command == Command::Fmt || options.command == Command::Repair;
   bool isAssumption = !options.emitAssumption.empty() && options.emitAssumption != "-";
   if (isAssumption && isSameFile(options.emitAssumption, options.output))
     return usageError("-o and --emit-assumption name the same file");
@@ -105,15 +119,14 @@ static bool checkOutput(const Options &options) {
     return usageError("--emit-source names the file that the report goes to; -o gives the report another one");
   if (!options.emitSource.empty() && isSameFile(options.emitSource, options.emitAssumption))
     return usageError("--emit-source and --emit-assumption name the same file");
-  if (options.output != "-" && sys::fs::equivalent(options.output, options.assumptionFile))
-    return usageError("-o '" + options.output + "' would replace a file that is read");
-  for (const std::string &file : options.arguments) {
-    if (options.output != "-" && !mayReplace && sys::fs::equivalent(options.output, file))
-      return usageError("-o '" + options.output + "' would replace a file that is read");
-    if (isAssumption && sys::fs::equivalent(options.emitAssumption, file))
-      return usageError("--emit-assumption '" + options.emitAssumption + "' would replace a file that is read");
-  }
-  return true;
+  // A run that ends early has not read these yet, and still writes a report.
+  for_each(options.arguments, noteInput);
+  noteInput(options.assumptionFile);
+  noteInput(options.given);
+  if (options.json) // The session refuses the call instead, so that the JSON tells why.
+    return true;
+  Error error = checkOutputsSpareInputs(options);
+  return !error || usageError(toString(std::move(error)));
 }
 
 static bool checkFiles(const Options &options) {
@@ -162,7 +175,7 @@ static bool checkAnimate(const Options &options) {
     return usageError("a file is needed, and possibly the name of a definition");
   if (options.arguments.front() == "-")
     return usageError("standard input is for commands; the model has to be in a file");
-  if (StringRef file = options.arguments.front(); file.ends_with(".c"))
+  if (StringRef file = options.arguments.front(); isCFile(file))
     return usageError("C programs are not stepped through by hand: 'tenon view " + file +
                       " -o report.html' shows a failing run line by line");
   return true;
@@ -172,7 +185,7 @@ static bool checkView(const Options &options) {
   size_t count = options.arguments.size();
   if (count == 0)
     return usageError("a file is needed ('-' is standard input)");
-  if (count > 1 && !all_of(options.arguments, [](StringRef file) { return file.ends_with(".c"); }))
+  if (count > 1 && !all_of(options.arguments, isCFile))
     return usageError("a page is about one model, or about one program, which may be several files in C");
   if (options.output == "-" && !options.json && isatty(STDOUT_FILENO))
     return usageError("a page is nothing to read in a terminal: -o report.html writes it to a file");

@@ -16,6 +16,10 @@ bool usageError(const llvm::Twine &message);
 /// printed.
 bool checkArguments(const Options &options);
 
+/// Fails if an output would replace one of the inputs that are known so far. Writing it would fail, too
+/// (Support/Output.h), but only after the work is done and other outputs are written.
+llvm::Error checkOutputsSpareInputs(const Options &options);
+
 } // namespace tenon::driver
 
 #endif // TENON_TOOLS_TENON_OPTIONCHECKS_H

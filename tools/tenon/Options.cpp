@@ -105,10 +105,11 @@ cl::opt<double>
     maxMemory("max-memory",
               cl::desc("Limit resident memory (default: 85% of RAM; grade: 1 a submission; lsp: 4 a check)"),
               cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<uint64_t>
-    maxStates("max-states",
-              cl::desc("Limit the states of a component with data (default: 1000000) or a graph in view (100000)"),
-              cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<uint64_t> maxStates("max-states",
+                            cl::desc("Limit the states of a search (default: no limit), a component with data "
+                                     "(1000000) or a graph in view (100000)"),
+                            cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
+                            cl::cat(category));
 cl::opt<unsigned> jobs("jobs", cl::desc("Run N threads or tasks at a time (default: 1)"), cl::value_desc("N"),
                        cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
@@ -390,6 +391,8 @@ cl::opt<std::string> pages("pages",
                            cl::desc("Write index.html and a page for each group here, replacing earlier pages"),
                            cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
 
+cl::opt<bool> stdio("stdio", cl::desc("Use standard input and output, as without it; many editors add this option"),
+                    cl::sub(lspCommand), cl::cat(category));
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
 cl::opt<bool> checkFormat("check",
                           cl::desc("Only list the files that need formatting, and exit with 1 if there are any"),
@@ -558,7 +561,7 @@ static void readCommonOptions(Options &options) {
   options.maxMemory = std::min<double>(maxMemory, LargestMemory);
   options.maxStates = maxStates;
   if (maxStates.getNumOccurrences())
-    options.pageStates = maxStates;
+    options.searchStates = maxStates;
   // Under ulimit, the stacks and buffers of the threads have to leave most of the memory to the search.
   constexpr size_t BytesForJob = size_t(64) << 20;
   size_t mostJobs = std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1,

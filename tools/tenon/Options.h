@@ -11,6 +11,7 @@
 #include "tenon/Lts/Simulation.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Repair/RepairGoals.h"
+#include "tenon/Support/InputFormat.h"
 
 #include <algorithm>
 #include <map>
@@ -50,10 +51,10 @@ struct Options {
 
   bool json = false, quiet = false, verbose = false;
   std::string output = "-";
-  double timeout = 0;                 ///< Seconds; 0: none.
-  double maxMemory = 0;               ///< GiB; 0: most of the machine's.
-  uint64_t maxStates = 0;             ///< Of a component with data, as a transition system.
-  std::optional<uint64_t> pageStates; ///< View: of a transition system in the page, too; none: the default.
+  double timeout = 0;                   ///< Seconds; 0: none.
+  double maxMemory = 0;                 ///< GiB; 0: most of the machine's.
+  uint64_t maxStates = 0;               ///< Of a component with data, as a transition system.
+  std::optional<uint64_t> searchStates; ///< The same, if it was given. It also limits searches, or the graphs of view.
   unsigned jobs = 1;
   SafetyEngine engine; ///< Its `jobs` is the one above.
   bool ltsa = false;
@@ -113,9 +114,7 @@ struct Options {
   double secondsEach = 0, memoryEach = 0; ///< Grade: the limits are those of each submission, not of the run.
 
   /// Repair: of C programs, by mutation.
-  bool isProgramRepair() const {
-    return std::any_of(arguments.begin(), arguments.end(), [](llvm::StringRef file) { return file.ends_with(".c"); });
-  }
+  bool isProgramRepair() const { return std::any_of(arguments.begin(), arguments.end(), isCFile); }
 };
 
 /// Parses the command line. Help, the version and errors are printed here; the exit code is then in `exitCode`.

@@ -2,6 +2,7 @@
 
 #include "Outcome.h"
 
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -89,7 +90,7 @@ std::vector<FileReport> Outcome::knownReports() const {
   bool hasNames = options.command == Command::Lts || options.command == Command::Synthesize ||
                   (options.command == Command::Compare && options.arguments.size() > 2);
   for (const std::string &file : ArrayRef(options.arguments).take_front(hasNames ? 1 : options.arguments.size()))
-    if (options.command == Command::Check && !file.ends_with(".c"))
+    if (options.command == Command::Check && !isCFile(file))
       all.push_back({file, {}});
     else
       together.push_back(file);
@@ -105,7 +106,7 @@ std::vector<FileReport> Outcome::knownReports() const {
 /// A run that ends early may not have seen all that its model includes. So it replaces only an earlier report, which
 /// begins as no input does.
 bool Outcome::mayReplaceOutput() const {
-  if (any_of(options.arguments, [&](const std::string &file) { return sys::fs::equivalent(file, options.output); }))
+  if (isInput(options.output))
     return false;
   if (!sys::fs::is_regular_file(options.output))
     return true;

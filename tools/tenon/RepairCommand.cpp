@@ -4,7 +4,7 @@
 #include "Session.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Edit/SourceEdit.h"
+#include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/DataRule.h"
@@ -24,18 +24,18 @@ namespace tenon::driver {
 //===----------------------------------------------------------------------===//
 
 /// As a shell reads it.
-static std::string quoted(StringRef word) {
+static std::string shellQuoted(StringRef word) {
   bool isPlain = all_of(word, [](char c) { return llvm::isAlnum(c) || StringRef("_-./").contains(c); });
   return isPlain ? word.str() : "'" + word.str() + "'";
 }
 
 static Error writeAssumptions(ArrayRef<CheckResult> results, const Options &options) {
   StringRef file = options.emitAssumption;
-  std::string model = quoted(options.arguments[0]);
+  std::string model = shellQuoted(options.arguments[0]);
   if (!options.emitSource.empty() && options.emitSource != "-")
-    model = quoted(options.emitSource);
+    model = shellQuoted(options.emitSource);
   else if (options.output != "-" && !options.diff && !options.json)
-    model = quoted(options.output);
+    model = shellQuoted(options.output);
   for (const CheckResult &result : results)
     for (const AssumptionReport &assumption : result.assumptions)
       if (assumption.automaton.source.empty())
@@ -52,8 +52,8 @@ static Error writeAssumptions(ArrayRef<CheckResult> results, const Options &opti
       for (const AssumptionReport &assumption : result.assumptions) {
         os << separator << "// What " << result.system << " needs of " << assumption.about << " to satisfy "
            << result.property << ".\n// Another version is checked by: tenon verify " << model << " --system "
-           << quoted(result.system) << " --property " << quoted(result.property) << " --assume "
-           << quoted(assumption.about) << " --assumption " << (file == "-" ? "FILE" : quoted(file)) << "\n"
+           << shellQuoted(result.system) << " --property " << shellQuoted(result.property) << " --assume "
+           << shellQuoted(assumption.about) << " --assumption " << (file == "-" ? "FILE" : shellQuoted(file)) << "\n"
            << assumption.automaton.source;
         separator = "\n";
       }
@@ -79,8 +79,10 @@ static Error writeAll(const Session &session, const FileReport &report, StringRe
   // A file that was asked for is there, also where there is nothing to repair.
   if ((!isRepaired && !(isFine && options.output != "-")) || (!isAsked && !options.emitSource.empty()))
     return Error::success();
+  if (!options.diff)
+    return writeSource(options, options.output, after);
   return writeOutput(options.output, [&](raw_ostream &os) {
-    os << (options.diff ? unifiedDiff(before, after, options.arguments[0]) : after.str());
+    os << diffOfFiles(FileChange{options.arguments[0], before, after});
     return Error::success();
   });
 }
@@ -90,7 +92,7 @@ static ExitCode writeRepairs(const Session &session, const FileReport &report, S
   ExitCode code = exitCodeOf(report.results);
   auto writeFiles = [&]() -> Error {
     if (after != before || code == ExitCode::Success)
-      if (Error error = writeSource(options, after))
+      if (Error error = writeSource(options, options.emitSource, after))
         return error;
     return options.emitAssumption.empty() ? Error::success() : writeAssumptions(report.results, options);
   };
@@ -175,6 +177,8 @@ ExitCode runRepair(Session &session) {
                                   "choose among them, --method says the same for all"));
     if (!options.emitAssumption.empty())
       return session.fail(problem("--emit-assumption: mutations are proved without an assumption"));
+    if (Error error = checkReplaceable(options.output)) // It would get a list of repairs, not source.
+      return session.fail(std::move(error));
     return runMutations(session, frontend, *model, before, *tasks);
   }
   if (!options.forMutations.empty())

@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Repair/RepairedText.h"
 #include "tenon/Support/Problem.h"
@@ -76,13 +77,15 @@ static Error writeFirstAsSource(const Options &options, ArrayRef<MutationReport>
       texts.push_back(report.repairs.front().source);
   if (const MutationReport &first = reports.front();
       first.files.size() > 1 && !texts.empty() &&
-      first.repairs.front().diff != unifiedDiff(first.files.front().text, texts.front(), first.files.front().name))
+      first.repairs.front().diff !=
+          diffOfFiles(FileChange{first.files.front().name, first.files.front().text, texts.front()}))
     return problem("--emit-source: the repair changes a header; --diff has the changes of several files");
   if (!all_equal(texts))
     return problem("--emit-source: the goals have different repairs; --component, --system and --property choose one");
   if (!texts.empty())
-    return writeSource(options, texts.front());
-  return code == ExitCode::Success ? writeSource(options, reports.front().files.front().text) : Error::success();
+    return writeSource(options, options.emitSource, texts.front());
+  return code == ExitCode::Success ? writeSource(options, options.emitSource, reports.front().files.front().text)
+                                   : Error::success();
 }
 
 ExitCode writeMutations(const Session &session, ArrayRef<MutationReport> reports) {
@@ -131,6 +134,8 @@ ExitCode runRepairProgram(Session &session) {
     Expected<std::vector<seq::ProgramTest>> tests = seq::readTests(*options.tests);
     if (!tests)
       return session.fail(tests.takeError());
+    if (!session.checkOutputs())
+      return ExitCode::BadInput;
     seq::TestRepairResult result = seq::repairByTests(frontend, *tests, reading, search, session.budget());
     return writeMutations(session, reportOf(program, result, files, session.budget()));
   }

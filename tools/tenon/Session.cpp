@@ -2,14 +2,17 @@
 
 #include "Session.h"
 
+#include "OptionChecks.h"
+
 #include "tenon/Check/Review.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/PrintedDiagnostics.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Process.h"
 #include "llvm/Support/raw_ostream.h"
@@ -93,6 +96,8 @@ Session::Session(const Options &options) : settings(options), known(options) {
   if (options.timeout > 0 && options.command != Command::Lsp) // There it is that of each check.
     limits.setTimeout(options.timeout);
   limits.setMaxMemory(options.maxMemory > 0 ? options.maxMemory : defaultMaxMemory());
+  if (options.command != Command::View) // There it limits the graphs, and leaves the verdicts alone.
+    limits.setMaxStates(options.searchStates);
   showProgress(limits);
 }
 
@@ -119,21 +124,17 @@ const Model *Session::load(Frontend &frontend, StringRef file, bool isModel, std
     known.keep(frontend.diagnosticEngine());
   else
     printDiagnostics(frontend);
-  return checkOutputs(frontend, file) ? model : nullptr;
+  return checkOutputs() ? model : nullptr;
 }
 
-/// A repair may replace the model itself; OptionChecks.cpp knows of the files that are named.
-bool Session::checkOutputs(const Frontend &frontend, StringRef file) const {
-  for (const std::string &path : {settings.output, settings.emitAssumption, settings.emitSource}) {
-    if (path.empty() || path == "-" || !isRead(frontend, path) ||
-        (settings.command == Command::Repair && sys::fs::equivalent(path, file)))
-      continue;
-    if (path == settings.output)
-      known.protectOutput();
-    fail(createStringError("'" + path + "' would be replaced, which is a file that is read"));
-    return false;
-  }
-  return true;
+bool Session::checkOutputs() const {
+  Error error = checkOutputsSpareInputs(settings);
+  if (!error)
+    return true;
+  if (isInput(settings.output))
+    known.protectOutput();
+  fail(std::move(error));
+  return false;
 }
 
 const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> files) const {
@@ -145,7 +146,7 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   constexpr unsigned MaxErrors = 2000;
   frontend.diagnosticEngine().print(errs(), MaxErrors);
   known.keep(frontend.diagnosticEngine());
-  return program;
+  return checkOutputs() ? program : nullptr;
 }
 
 void Session::review(Frontend &frontend, const Model &model, Goal::Kind kind, CheckResult &result,
@@ -164,14 +165,6 @@ void Session::review(Frontend &frontend, const Model &model, Goal::Kind kind, Ch
   std::vector<CheckResult> results{result};
   reviewer.run(results, &goal);
   result = std::move(results.front());
-}
-
-bool Session::isRead(const Frontend &frontend, StringRef path) {
-  const SourceMgr &sources = frontend.sourceManager();
-  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    if (sys::fs::equivalent(path, sources.getMemoryBuffer(id)->getBufferIdentifier()))
-      return true;
-  return false;
 }
 
 bool Session::printDiagnostics(Frontend &frontend) const {
@@ -242,13 +235,9 @@ ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Erro
   return error ? session.fail(std::move(error)) : code;
 }
 
-Error writeSource(const Options &options, StringRef text) {
-  if (options.emitSource.empty())
-    return Error::success();
-  return writeOutput(options.emitSource, [&](raw_ostream &os) {
-    os << text;
-    return Error::success();
-  });
+Error writeSource(const Options &options, StringRef path, StringRef text) {
+  StringRef source = options.arguments.front();
+  return path.empty() ? Error::success() : writeNewVersion(path, source, withSavedLineEnds(source, text));
 }
 
 ExitCode exitCodeOf(ArrayRef<CheckResult> results) {
@@ -267,6 +256,8 @@ ExitCode exitCodeOf(ArrayRef<CheckResult> results) {
 Expected<DefinitionRef> findDefinition(const Model &model, StringRef name) {
   if (std::optional<DefinitionRef> definition = model.findDefinition(name))
     return *definition;
+  if (model.definitions.empty())
+    return problem("the model has no process");
   std::vector<StringRef> known;
   for (const DefinitionRef &definition : model.definitions)
     known.push_back(model.definitionName(definition));

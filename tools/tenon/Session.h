@@ -44,8 +44,8 @@ public:
   /// Reviews a result that no Checker has given (Check/Review.h). Unless it is about the model as written, there are
   /// only warnings.
   void review(Frontend &frontend, const Model &model, Goal::Kind kind, CheckResult &result, bool isAsWritten) const;
-  /// Whether a path names one of the files that `frontend` has read, those that were included among them.
-  static bool isRead(const Frontend &frontend, llvm::StringRef path);
+  /// Returns false, with an error printed, if an output would replace a file that has been read so far.
+  bool checkOutputs() const;
   /// Prints the diagnostics to standard error; whether there were errors.
   bool printDiagnostics(Frontend &frontend) const;
   /// Prints `tenon: message` to standard error, and keeps it for the JSON.
@@ -57,8 +57,6 @@ public:
   [[noreturn]] void exit(ExitCode code) const;
 
 private:
-  bool checkOutputs(const Frontend &frontend, llvm::StringRef file) const;
-
   const Options &settings;
   Budget limits;
   mutable Outcome known;
@@ -108,8 +106,8 @@ llvm::Error writeReport(const Session &session, llvm::ArrayRef<FileReport> repor
 /// Writes a report and the files that options ask for beside it. The result is `code`, unless one of the two fails.
 ExitCode writeWithFiles(const Session &session, ExitCode code, llvm::function_ref<llvm::Error()> report,
                         llvm::function_ref<llvm::Error()> files);
-/// Writes the file of --emit-source, if there is one.
-llvm::Error writeSource(const Options &options, llvm::StringRef text);
+/// Writes a repaired version of the first file of the call, with its line ends, unless `path` is empty.
+llvm::Error writeSource(const Options &options, llvm::StringRef path, llvm::StringRef text);
 
 /// The definition of that name, a process before a composite of the same name; an error with a suggestion otherwise.
 llvm::Expected<DefinitionRef> findDefinition(const Model &model, llvm::StringRef name);

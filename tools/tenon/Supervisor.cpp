@@ -110,7 +110,12 @@ static void prepareForShortage() {
 }
 
 [[noreturn]] static void *runCommand(void *) {
-  supervised.session->exit(supervised.command(*supervised.session));
+  Session &session = *supervised.session;
+  ExitCode code = supervised.command(session);
+  llvm::outs().flush();
+  if (std::error_code error = llvm::outs().error())
+    code = session.fail(llvm::createStringError(error, "cannot write standard output: " + error.message()));
+  session.exit(code);
 }
 
 /// Recursion follows the nesting of the model, which may be thousands deep. Only what is used of a stack takes memory,

@@ -5,6 +5,7 @@
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/DataRule.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -64,7 +65,7 @@ static DataRuleOptions dataRuleOptions(const Options &options) {
 /// An assumption about a component with data, read beside the model.
 static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const Model &model, const Goal &goal) {
   const Options &options = session.options();
-  ErrorOr<std::unique_ptr<MemoryBuffer>> given = MemoryBuffer::getFile(options.assumptionFile);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
   const SourceMgr &sources = frontend.sourceManager();

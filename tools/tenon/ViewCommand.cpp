@@ -30,8 +30,8 @@ static ModelPageOptions optionsOf(const Session &session) {
   VerifyOptions rules;
   rules.jobs = options.jobs;
   ModelPageOptions page;
-  if (options.pageStates)
-    page.maxStates = *options.pageStates;
+  if (options.searchStates)
+    page.maxStates = *options.searchStates;
   page.check.system = options.system;
   page.check.reading = options.reading;
   page.check.engine = options.engine;

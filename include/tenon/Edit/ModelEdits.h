@@ -67,6 +67,8 @@ struct ModelEdit {
   int familiarity = 0;
   bool changesValues = false; ///< Something else is stored or sent.
   bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
+  /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.
+  std::string condition = {};
 
   unsigned weight() const { return weightOf(isAbduced ? EditKind::Guard : kind); }
 };

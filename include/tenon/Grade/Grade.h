@@ -16,9 +16,10 @@ enum class HintLevel { Goals, Run, Place, Edit };
 
 struct GradeOptions {
   HintLevel hints = HintLevel::Run;
-  double seconds = 10;    ///< The processor time for each submission. Its hint gets as much again.
-  double memory = 1;      ///< GiB for each submission.
-  uint64_t maxStates = 0; ///< The state limit for a component with data.
+  double seconds = 10;                  ///< The processor time for each submission. Its hint gets as much again.
+  double memory = 1;                    ///< GiB for each submission.
+  uint64_t maxStates = 0;               ///< The state limit for a component with data.
+  std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
   bool fair = true;
   SemaOptions sema;
@@ -59,6 +60,7 @@ struct Submission {
   std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
   std::string likeness;                          ///< The key by which submissions are grouped.
   std::vector<std::string> includes;             ///< Real paths.
+  std::vector<std::string> inputs;               ///< All files that its process has read.
   bool lacksSystem = false;
 };
 
@@ -70,12 +72,12 @@ struct Gradebook {
   /// The largest comes first.
   std::vector<std::vector<Submission>> groups;
   std::map<std::string, std::string> skipped; ///< Files that are not submissions, and why.
-  std::vector<std::string> inputs;            ///< All files that were read.
+  std::vector<std::string> notes;             ///< They tell the teacher which goals are not graded, and why.
 };
 
 /// Grades files, and the models below folders (docs/teaching.md). Each is a model of its own in a process of its own,
-/// whose system is composed in full and then takes the place of the reference. Fails if the exercise is wrong, if there
-/// are no submissions, or if the budget ends.
+/// whose systems are composed in full and then take the place of the references. Fails if the exercise is wrong, if
+/// there are no submissions, or if the budget ends.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 

@@ -17,6 +17,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 namespace tenon::lsp {
@@ -29,6 +30,7 @@ struct ServerOptions {
   double maxMemory = 4;   ///< GiB, of one worker.
   unsigned jobs = 1;      ///< Threads of a check.
   uint64_t maxStates = 0; ///< The state limit for a component with data.
+  std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 
 /// Serves until the client says `exit` or closes its end. Returns false if that was without `shutdown`.

@@ -10,6 +10,7 @@
 #include "llvm/Support/SourceMgr.h"
 
 #include <deque>
+#include <functional>
 #include <memory>
 
 namespace tenon {
@@ -30,6 +31,8 @@ public:
   bool parseText(llvm::StringRef text, llvm::StringRef name);
   /// Gives a header this text, instead of that on the disk. `path` is as in headers().
   void provideHeader(llvm::StringRef text, llvm::StringRef path);
+  /// This is called with each path at which a header is looked for, whether or not it is there.
+  std::function<void(llvm::StringRef path)> onHeaderLookup;
   /// Checks all files parsed so far; null if errors were reported. What the parser has reported does not hide other
   /// mistakes; a syntax error leaves those constructs that are outside the subset.
   const seq::Program *analyze(bool isMath);

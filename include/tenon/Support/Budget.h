@@ -54,6 +54,10 @@ public:
   void setTimeout(double seconds);
   /// The process may use `gib` GiB of resident memory.
   void setMaxMemory(double gib);
+  /// Each search or composition may store this many states. To need more is to reach Limit::Memory, as it is when a
+  /// table cannot grow: that search ends, and the next one starts afresh.
+  void setMaxStates(std::optional<uint64_t> states) { maxStates = states; }
+  uint64_t stateLimit() const { return maxStates.value_or(UINT64_MAX); }
   /// Takes the limits of another budget over, with this share of its memory.
   void inherit(const Budget &outer, double memoryShare = 1);
   /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
@@ -63,11 +67,15 @@ public:
   /// The limit that has been reached, if any. Costs a clock read and, where a memory limit is set, a read of the
   /// process's resident size: call it every thousand steps, not at each.
   Limit exceeded() const;
+  /// Returns the same for a search that has stored this many states.
+  Limit exceededWith(uint64_t states) const { return allowsStates(states) ? exceeded() : Limit::Memory; }
   /// Why an algorithm failed just now: exceeded(), or else Memory, because a table that would not fit was not
   /// allocated.
   Limit causeOfFailure() const;
   /// Whether `bytes` more may be allocated (asked before a table grows).
   bool allows(size_t bytes) const;
+  /// Says whether one search may store this many states. It is cheap enough to ask at each state.
+  bool allowsStates(uint64_t states) const;
 
   /// A sentence for the user: which limit, and which option raises it.
   std::string describe(Limit limit) const;
@@ -94,6 +102,7 @@ private:
   std::optional<Clock::time_point> deadline;
   double timeoutSeconds = 0;
   std::optional<size_t> maxBytes;
+  std::optional<uint64_t> maxStates;
   std::atomic<bool> cancelled{false};
 };
 

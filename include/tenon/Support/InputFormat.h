@@ -20,10 +20,13 @@ constexpr bool isAutomaton(InputFormat format) {
   return format == InputFormat::Aut || format == InputFormat::Dot || format == InputFormat::Hoa;
 }
 
-/// The format of a file: by its extension (`.fsp`, `.lts`, `.aut`, `.dot`, `.gv`, `.hoa`, `.agr`, in small letters),
+/// The format of a file: by its extension (`.fsp`, `.lts`, `.aut`, `.dot`, `.gv`, `.hoa`, `.agr`, in any case),
 /// and if that is another or none, by how the text begins behind blanks and comments: `des (`, `digraph`, `HOA:`, or a
 /// number and then a line that begins with `[`. Everything else is source.
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text);
+
+/// Says whether a file is a C program, which is so if its name ends in `.c` or `.C`.
+bool isCFile(llvm::StringRef path);
 
 /// The name of a process for the system in a file: the file's name without folder and extension, with `_` in place of
 /// what an identifier cannot contain, and an upper-case letter first: `AbpSender` for `tests/abpSender.aut`.

@@ -13,7 +13,15 @@ namespace tenon {
 /// Writes through `write` to a file or, for `-`, to standard output. A regular file is replaced only after the new
 /// content is complete, and keeps its permissions; devices and pipes are written directly. A failure (a full disk, a
 /// closed pipe, a directory) is an error that names the file, and leaves an existing file as it was.
+///
+/// A file that the run has read is not replaced, as checkReplaceable() says.
 llvm::Error writeOutput(llvm::StringRef path, llvm::function_ref<llvm::Error(llvm::raw_ostream &)> write);
+
+/// Writes a repaired or formatted version of the file `source`. This is the only output that may replace that file.
+llvm::Error writeNewVersion(llvm::StringRef path, llvm::StringRef source, llvm::StringRef text);
+
+/// Fails if `path` is, by whatever name or link, an input of this run (Input.h) other than `source`.
+llvm::Error checkReplaceable(llvm::StringRef path, llvm::StringRef source = "");
 
 } // namespace tenon
 

@@ -37,7 +37,7 @@ const SystemLimits &systemLimits();
 size_t containerMemory(const std::string &root = "");
 
 /// The reason why a request for more memory or threads was refused.
-enum class Shortage { Unknown, Budget, Container, Allocation, Threads };
+enum class Shortage { Unknown, Budget, States, Container, Allocation, Threads };
 
 /// Keeps the latest refusal. Workers (Worker.h) that are started after the first call share it with their parent.
 void noteShortage(Shortage shortage);

@@ -1,0 +1,41 @@
+//===- tenon/Support/Input.h - The files that a run reads -----------------===//
+
+#ifndef TENON_SUPPORT_INPUT_H
+#define TENON_SUPPORT_INPUT_H
+
+#include "llvm/Support/FileSystem/UniqueID.h"
+#include "llvm/Support/MemoryBuffer.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+/// Reads a text file, or standard input for `-`, and notes it as an input. Its line ends are as withLineFeeds() makes
+/// them, so no parser has to know about others.
+llvm::ErrorOr<std::unique_ptr<llvm::MemoryBuffer>> readInput(llvm::StringRef path);
+
+/// Notes that this process reads a file, so that no output replaces it (Output.h). Any thread may call this.
+void noteInput(llvm::StringRef path);
+/// Says whether the file was noted, under this or any other name.
+bool isInput(llvm::StringRef path);
+/// Returns one name for each file that was noted, in alphabetical order.
+std::vector<std::string> inputPaths();
+
+/// Returns what all names and links of a regular file have in common, and nothing for any other path. `-` is the file
+/// that standard input comes from.
+std::optional<llvm::sys::fs::UniqueID> fileIdentity(llvm::StringRef path);
+/// Returns the absolute path without links and dots, which is empty if there is no such file.
+std::string realPathOf(llvm::StringRef path);
+/// Says whether a real path is that of the folder or of something below it.
+bool isWithin(llvm::StringRef path, llvm::StringRef folder);
+
+/// Replaces each CR that ends a line by itself with LF. CR LF stays, so all offsets stay. The time is linear.
+std::string withLineFeeds(llvm::StringRef text);
+/// Gives a version of a file's text the line ends back that readInput() has replaced. The time is linear.
+std::string withSavedLineEnds(llvm::StringRef path, llvm::StringRef text);
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_INPUT_H

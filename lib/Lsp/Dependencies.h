@@ -1,0 +1,37 @@
+//===- Dependencies.h - The files that a text needs -----------------------===//
+
+#ifndef TENON_LIB_LSP_DEPENDENCIES_H
+#define TENON_LIB_LSP_DEPENDENCIES_H
+
+#include "llvm/ADT/StringRef.h"
+
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace tenon::lsp {
+
+/// Returns the absolute path without dots, by which the server compares files.
+std::string normalized(llvm::StringRef path);
+
+/// Remembers the files that a text includes or imports, also the missing ones, to notice when they change on disk.
+class Dependencies {
+public:
+  /// Call this before the file is read. The disk does not matter for a file whose text comes from the editor.
+  void add(llvm::StringRef path, bool isInEditor);
+  bool empty() const { return stamps.empty(); }
+  bool contains(llvm::StringRef path) const;
+  /// Says whether a file was written, replaced, created or removed since it was added. It reads no contents.
+  bool haveChanged() const;
+
+private:
+  using Stamp = std::array<int64_t, 4>;
+  static Stamp stampOf(const std::string &path);
+
+  std::map<std::string, std::optional<Stamp>> stamps;
+};
+
+} // namespace tenon::lsp
+
+#endif // TENON_LIB_LSP_DEPENDENCIES_H

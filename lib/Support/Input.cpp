@@ -1,0 +1,115 @@
+//===- Input.cpp - The files that a run reads -----------------------------===//
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+
+#include <algorithm>
+#include <map>
+#include <mutex>
+#include <unistd.h>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+struct NotedInputs {
+  std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
+  std::map<sys::fs::UniqueID, std::string> paths;
+  std::map<std::string, std::string> savedTexts; ///< By path, for the files whose line ends were replaced.
+};
+
+} // namespace
+
+static NotedInputs &notedInputs() {
+  static NotedInputs inputs;
+  return inputs;
+}
+
+std::optional<sys::fs::UniqueID> fileIdentity(StringRef path) {
+  sys::fs::file_status status;
+  std::error_code error = path == "-" ? sys::fs::status(STDIN_FILENO, status) : sys::fs::status(path, status);
+  if (error || !sys::fs::is_regular_file(status))
+    return std::nullopt;
+  return status.getUniqueID();
+}
+
+std::string realPathOf(StringRef path) {
+  SmallString<128> real;
+  return sys::fs::real_path(path, real) ? "" : real.str().str();
+}
+
+bool isWithin(StringRef path, StringRef folder) {
+  return path.consume_front(folder.rtrim('/')) && (path.empty() || path.front() == '/');
+}
+
+void noteInput(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  if (std::optional<sys::fs::UniqueID> identity = fileIdentity(path))
+    notedInputs().paths.try_emplace(*identity, path.str());
+}
+
+bool isInput(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  std::optional<sys::fs::UniqueID> identity = fileIdentity(path);
+  return identity && notedInputs().paths.contains(*identity);
+}
+
+std::vector<std::string> inputPaths() {
+  std::scoped_lock lock(notedInputs().mutex);
+  std::vector<std::string> paths;
+  for (const auto &[identity, path] : notedInputs().paths)
+    paths.push_back(path);
+  std::ranges::sort(paths);
+  return paths;
+}
+
+ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
+  noteInput(path);
+  // A file is copied rather than mapped, because an editor may write to it while its text is in use.
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer =
+      path == "-" ? MemoryBuffer::getSTDIN()
+                  : MemoryBuffer::getFile(path, /*IsText=*/false, /*RequiresNullTerminator=*/true, /*IsVolatile=*/true);
+  StringRef saved = buffer ? (*buffer)->getBuffer() : "";
+  if (saved.count('\r') == saved.count("\r\n"))
+    return buffer;
+  std::scoped_lock lock(notedInputs().mutex);
+  notedInputs().savedTexts[path.str()] = saved;
+  return MemoryBuffer::getMemBufferCopy(withLineFeeds(saved), (*buffer)->getBufferIdentifier());
+}
+
+std::string withLineFeeds(StringRef text) {
+  std::string result = text.str();
+  // A file that was converted twice ends each line with CR CR LF, which is one line end.
+  bool isBeforeFeed = false;
+  for (size_t i = result.size(); i-- > 0;)
+    if (result[i] != '\r')
+      isBeforeFeed = result[i] == '\n';
+    else if (!isBeforeFeed)
+      result[i] = '\n';
+  return result;
+}
+
+std::string withSavedLineEnds(StringRef path, StringRef text) {
+  std::scoped_lock lock(notedInputs().mutex);
+  auto found = notedInputs().savedTexts.find(path.str());
+  if (found == notedInputs().savedTexts.end())
+    return text.str();
+  // A file may mix line ends. Its unchanged beginning and end keep theirs, and the rest gets the most common kind.
+  StringRef saved = found->second;
+  std::string read = withLineFeeds(saved);
+  size_t head = 0, tail = 0, shared = std::min(read.size(), text.size());
+  while (head < shared && read[head] == text[head])
+    ++head;
+  while (head + tail < shared && read[read.size() - 1 - tail] == text[text.size() - 1 - tail])
+    ++tail;
+  std::string changed = text.drop_front(head).drop_back(tail).str();
+  if (StringRef(read).count('\n') > 2 * saved.count('\n'))
+    std::ranges::replace(changed, '\n', '\r');
+  return (saved.take_front(head) + changed + saved.take_back(tail)).str();
+}
+
+} // namespace tenon
