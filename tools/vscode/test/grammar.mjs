@@ -103,10 +103,11 @@ assert.equal(scopeOf(after, 'while'), 'variable.other.fsp');
 const lexer = fs.readFileSync(path.join(here, '../../../grammar/TenonLexer.g4'), 'utf8');
 const reserved = [...lexer.matchAll(/^[A-Z]\w*\s*: '([a-z]+)' ;$/gm)].map((match) => match[1]);
 assert.ok(reserved.length > 20 && reserved.includes('deterministic'), String(reserved));
-const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !name.includes('Mark'))
+// A token that ends in Mark has no text, and one that ends in Word stands for several words.
+const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !/Mark|Word/.test(name))
   .map((name) => name.trim().toLowerCase().replace(/type$/, ''));
 assert.ok(contextual.includes('deadlockfree') && contextual.includes('bits'), String(contextual));
-const known = new Set(grammarText.match(/[a-z]+/g));
+const known = new Set(grammarText.match(/[a-z]\w*/g).map((word) => word.toLowerCase().replace('_', '')));
 for (const word of [...reserved, ...contextual]) {
   assert.ok(known.has(word), `the keyword '${word}' is not in the grammar for highlighting`);
 }
