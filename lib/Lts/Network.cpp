@@ -1,6 +1,6 @@
 //===- Network.cpp - The rules of a network, seen from outside ------------===//
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Lts/Network.h"
 
 namespace tenon {
 

@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Lts/Network.h"
 
 #include "tenon/Lts/Formats.h"
 

@@ -3,7 +3,7 @@
 #include "Explorer.h"
 #include "Refinement.h"
 
-#include "tenon/Lts/Simulation.h"
+#include "tenon/Lts/SimulationSearch.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -511,6 +511,23 @@ SimulationSearch searchSimulation(const LtsRef &left, const Lts &right, const Si
   network.table = left->alphabet().table();
   network.components.push_back({left->name(), left});
   return searchSimulation(network, right, options, budget);
+}
+
+llvm::Expected<ComparisonResult> compareBySimulation(const Lts &left, const Lts &right, const Budget &budget) {
+  ComparisonResult result;
+  for (bool leftHas : {true, false}) {
+    SimulationSearch search =
+        searchSimulation(std::make_shared<const Lts>(leftHas ? left : right), leftHas ? right : left, {}, budget);
+    if (search.limit != Budget::Limit::None)
+      return budgetError(budget, search.limit, "simulation");
+    if (search.simulated)
+      continue;
+    result.equivalent = false;
+    result.leftHas = leftHas;
+    result.tree = std::move(search.tree);
+    return result;
+  }
+  return result;
 }
 
 } // namespace tenon

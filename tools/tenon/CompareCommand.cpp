@@ -6,7 +6,7 @@
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Relations.h"
+#include "tenon/Lts/SimulationSearch.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -213,7 +213,10 @@ ExitCode runCompare(Session &session) {
       return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);
   }
   printDiagnostics(session, files);
-  Expected<ComparisonResult> comparison = compareLts(*systems[0], *systems[1], options.relation, session.budget());
+  Expected<ComparisonResult> comparison =
+      options.relation == Equivalence::Simulation
+          ? compareBySimulation(*systems[0], *systems[1], session.budget())
+          : compareLts(*systems[0], *systems[1], options.relation, session.budget());
   if (!comparison)
     return session.fail(comparison.takeError(), ExitCode::Undecided);
   CheckResult result = describe(*comparison, options.relation, left, right);

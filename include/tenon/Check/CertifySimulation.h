@@ -8,7 +8,7 @@
 #ifndef TENON_CHECK_CERTIFYSIMULATION_H
 #define TENON_CHECK_CERTIFYSIMULATION_H
 
-#include "tenon/Lts/Simulation.h"
+#include "tenon/Lts/SimulationSearch.h"
 #include "tenon/Lts/TreeAutomaton.h"
 
 #include "llvm/ADT/StringSet.h"

@@ -10,9 +10,9 @@
 #ifndef TENON_LTS_FORMATS_H
 #define TENON_LTS_FORMATS_H
 
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/LabelNames.h"
 #include "tenon/Lts/Lts.h"
+#include "tenon/Lts/Network.h"
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Support/InputFormat.h"
 

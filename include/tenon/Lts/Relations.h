@@ -35,9 +35,9 @@ struct ComparisonResult {
 };
 
 /// Compares two LTSs over their labels by text: trace equivalence (ERROR counts as an observation after which nothing
-/// is distinguished), strong, weak or branching bisimilarity, or simulation of each by the other. Alphabets need not be
-/// equal; only behavior is compared. Trace equivalence is exponential in the worst case and ends with an error when the
-/// budget does.
+/// is distinguished), or strong, weak or branching bisimilarity. For simulation there is compareBySimulation().
+/// Alphabets need not be equal; only behavior is compared. Trace equivalence is exponential in the worst case and ends
+/// with an error when the budget does.
 llvm::Expected<ComparisonResult> compareLts(const Lts &left, const Lts &right, Equivalence equivalence,
                                             const Budget &budget);
 

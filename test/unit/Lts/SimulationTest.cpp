@@ -4,7 +4,7 @@
 
 #include "tenon/Check/CertifySimulation.h"
 #include "tenon/Lts/Relations.h"
-#include "tenon/Lts/Simulation.h"
+#include "tenon/Lts/SimulationSearch.h"
 
 #include <gtest/gtest.h>
 
@@ -75,7 +75,7 @@ TEST(Simulation, minimizationIsEquivalentAndMinimal) {
     options.maxStates *= 2;
     Lts lts = random.lts(options);
     Lts minimal = llvm::cantFail(minimizedBySimulation(lts, budget));
-    EXPECT_TRUE(llvm::cantFail(compareLts(lts, minimal, Equivalence::Simulation, budget)).equivalent) << seed;
+    EXPECT_TRUE(llvm::cantFail(compareBySimulation(lts, minimal, budget)).equivalent) << seed;
     EXPECT_EQ(*certifySimulation(lts, minimal, {}, budget) && *certifySimulation(minimal, lts, {}, budget), true);
     EXPECT_TRUE(identical(minimal, llvm::cantFail(minimizedBySimulation(minimal, budget)))) << seed;
     auto pairs = naivePreorder(minimal);
