@@ -5,7 +5,7 @@
 #include "RuleReport.h"
 
 #include "tenon/Check/Certify.h"
-#include "tenon/Lts/Compositional.h"
+#include "tenon/Search/Compositional.h"
 #include "tenon/Support/Worker.h"
 
 #include "llvm/ADT/STLExtras.h"

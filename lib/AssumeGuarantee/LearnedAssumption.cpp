@@ -5,8 +5,8 @@
 #include "ReplicatedLabels.h"
 #include "WordAutomaton.h"
 
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/LegalLanguage.h"
+#include "tenon/Search/Compose.h"
 
 #include "llvm/ADT/STLExtras.h"
 

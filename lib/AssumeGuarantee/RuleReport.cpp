@@ -5,7 +5,7 @@
 #include "WordAutomaton.h"
 
 #include "tenon/Check/Certify.h"
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -4,9 +4,9 @@
 #define TENON_LIB_ASSUMEGUARANTEE_WORDAUTOMATON_H
 
 #include "tenon/Learn/Learner.h"
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/LegalLanguage.h"
 #include "tenon/Lts/Lts.h"
+#include "tenon/Search/Compose.h"
 
 #include <optional>
 

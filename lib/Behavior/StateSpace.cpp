@@ -3,9 +3,9 @@
 #include "tenon/Behavior/StateSpace.h"
 
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Interpreter.h"
 #include "tenon/Program/FiniteStates.h"
 #include "tenon/Program/Replay.h"
+#include "tenon/Search/Interpreter.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"

@@ -4,9 +4,9 @@
 
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/StateNames.h"
-#include "tenon/Lts/ComposedStates.h"
-#include "tenon/Lts/Interpreter.h"
 #include "tenon/Program/TraceFormula.h"
+#include "tenon/Search/ComposedStates.h"
+#include "tenon/Search/Interpreter.h"
 
 #include "Enabling.h"
 #include "llvm/ADT/DynamicAPInt.h"

@@ -3,7 +3,7 @@
 #include "tenon/Check/ControlCheck.h"
 
 #include "tenon/Check/LivenessMethod.h"
-#include "tenon/Lts/LazyProduct.h"
+#include "tenon/Search/LazyProduct.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/BitVector.h"

@@ -7,7 +7,7 @@
 #ifndef TENON_CHECK_CONFIGURATIONGRAPH_H
 #define TENON_CHECK_CONFIGURATIONGRAPH_H
 
-#include "tenon/Lts/Interpreter.h"
+#include "tenon/Search/Interpreter.h"
 #include "tenon/Support/Budget.h"
 
 #include <deque>

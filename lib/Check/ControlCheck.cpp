@@ -5,8 +5,8 @@
 #include "Stopwatch.h"
 
 #include "tenon/Check/Checker.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/StateNames.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/StringExtras.h"

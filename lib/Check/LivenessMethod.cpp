@@ -4,7 +4,7 @@
 
 #include "tenon/Check/Buchi.h"
 #include "tenon/Lower/SafetyMonitor.h"
-#include "tenon/Lts/Compositional.h"
+#include "tenon/Search/Compositional.h"
 
 using namespace llvm;
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Check/SafetyMethod.h"
 
-#include "tenon/Lts/Compositional.h"
+#include "tenon/Search/Compositional.h"
 
 using namespace llvm;
 

@@ -7,8 +7,8 @@
 
 #include "tenon/Cluster/Cluster.h"
 
-#include "../Lts/Product.h"
-#include "../Lts/StateTable.h"
+#include "../Search/Product.h"
+#include "../Search/StateTable.h"
 #include "SearchOrder.h"
 
 #include "llvm/ADT/DenseSet.h"

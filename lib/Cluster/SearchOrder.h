@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_CLUSTER_SEARCHORDER_H
 #define TENON_LIB_CLUSTER_SEARCHORDER_H
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 namespace tenon::detail {
 

@@ -4,7 +4,7 @@
 #define TENON_LIB_CONTROL_ARENA_H
 
 #include "tenon/Control/Synthesis.h"
-#include "tenon/Lts/LazyProduct.h"
+#include "tenon/Search/LazyProduct.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/Support/Allocator.h"

@@ -1,1 +1,1 @@
-tenon_add_library(Control OPTIMIZE 2 DEPENDS Lts)
+tenon_add_library(Control OPTIMIZE 2 DEPENDS Search)

@@ -2,7 +2,7 @@
 
 #include "tenon/Control/Synthesis.h"
 
-#include "tenon/Lts/Interpreter.h"
+#include "tenon/Search/Interpreter.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include <map>

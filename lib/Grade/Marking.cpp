@@ -5,8 +5,8 @@
 #include "Hints.h"
 
 #include "tenon/Edit/FileDiff.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Participants.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Syntax/Tokens.h"
 

@@ -10,9 +10,9 @@
 #include "tenon/Check/EnvironmentView.h"
 #include "tenon/Check/MonitorConstraints.h"
 #include "tenon/Check/ProgramChecker.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Logic/ReadableTerm.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"

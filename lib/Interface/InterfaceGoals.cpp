@@ -6,9 +6,9 @@
 #include "InterfaceNames.h"
 #include "MessageSource.h"
 
+#include "tenon/Formats/Formats.h"
 #include "tenon/Interface/CertifyInterface.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Formats.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -2,8 +2,8 @@
 
 #include "MessageSource.h"
 
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/VariableTypes.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Program/FiniteValues.h"
 #include "tenon/Program/Printer.h"
 

@@ -4,8 +4,8 @@
 
 #include "ProcessLowering.h"
 
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Transform.h"
 

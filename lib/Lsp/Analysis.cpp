@@ -3,7 +3,7 @@
 #include "Tasks.h"
 
 #include "tenon/Check/Checker.h"
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Syntax/Benchmark.h"
 
 #include "llvm/ADT/STLExtras.h"

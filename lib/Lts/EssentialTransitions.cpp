@@ -1,8 +1,8 @@
 //===- EssentialTransitions.cpp -------------------------------------------===//
 
-#include "Refinement.h"
 #include "SetStore.h"
-#include "TauGraph.h"
+#include "tenon/Lts/Refinement.h"
+#include "tenon/Lts/TauGraph.h"
 
 namespace tenon {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "tenon/Lts/Minimize.h"
 
-#include "Refinement.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "tenon/Lts/Simulation.h"
 #include "tenon/Lts/Transform.h"

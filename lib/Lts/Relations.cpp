@@ -3,8 +3,8 @@
 #include "tenon/Lts/Relations.h"
 
 #include "DistinguishingFormula.h"
-#include "Refinement.h"
 #include "TraceRelations.h"
+#include "tenon/Lts/Refinement.h"
 
 namespace tenon {
 namespace {

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_LTS_ROUNDPARTITION_H
 #define TENON_LIB_LTS_ROUNDPARTITION_H
 
-#include "Refinement.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 

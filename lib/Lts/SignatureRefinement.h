@@ -13,7 +13,7 @@
 
 #include "RoundPartition.h"
 #include "SetStore.h"
-#include "TauGraph.h"
+#include "tenon/Lts/TauGraph.h"
 
 #include "llvm/ADT/BitVector.h"
 

@@ -1,7 +1,7 @@
 //===- SimulationPreorder.cpp - The greatest simulation on an LTS ---------===//
 
-#include "Refinement.h"
-#include "TauGraph.h"
+#include "tenon/Lts/Refinement.h"
+#include "tenon/Lts/TauGraph.h"
 
 #include "tenon/Lts/Simulation.h"
 

@@ -1,8 +1,8 @@
 //===- TauGraph.cpp - An LTS for refinement by signatures -----------------===//
 
-#include "TauGraph.h"
+#include "tenon/Lts/TauGraph.h"
 
-#include "Refinement.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "tenon/Support/StrongComponents.h"
 

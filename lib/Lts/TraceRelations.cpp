@@ -2,8 +2,8 @@
 
 #include "TraceRelations.h"
 
-#include "Refinement.h"
 #include "SetStore.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

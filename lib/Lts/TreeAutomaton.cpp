@@ -2,7 +2,7 @@
 
 #include "tenon/Lts/TreeAutomaton.h"
 
-#include "Refinement.h"
+#include "tenon/Lts/Refinement.h"
 
 namespace tenon {
 

@@ -1,8 +1,8 @@
 //===- TreeLanguage.cpp - The trees that an LTS simulates -----------------===//
 
-#include "Refinement.h"
 #include "SetStore.h"
-#include "TauGraph.h"
+#include "tenon/Lts/Refinement.h"
+#include "tenon/Lts/TauGraph.h"
 
 #include "tenon/Lts/TreeAutomaton.h"
 

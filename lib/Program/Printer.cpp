@@ -2,7 +2,7 @@
 
 #include "tenon/Program/Printer.h"
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

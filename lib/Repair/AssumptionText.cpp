@@ -2,7 +2,7 @@
 
 #include "AssumptionText.h"
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"

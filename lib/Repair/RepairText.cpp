@@ -4,7 +4,7 @@
 
 #include "AssumptionText.h"
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Program/Printer.h"
 #include "tenon/Repair/SourceRepair.h"

@@ -4,8 +4,8 @@
 #define TENON_LIB_VIEW_AUTOMATA_H
 
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/ComposedStates.h"
 #include "tenon/Program/ProgramSystem.h"
+#include "tenon/Search/ComposedStates.h"
 
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"

@@ -3,8 +3,8 @@
 #ifndef TENON_LIB_VIEW_STEPPING_H
 #define TENON_LIB_VIEW_STEPPING_H
 
-#include "tenon/Lts/Compose.h"
 #include "tenon/Program/ProgramSystem.h"
+#include "tenon/Search/Compose.h"
 
 #include "llvm/Support/JSON.h"
 

@@ -6,7 +6,7 @@
 
 #include "Bench.h"
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 #include <cstdio>
 

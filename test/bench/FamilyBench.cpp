@@ -8,7 +8,7 @@
 #include "Bench.h"
 #include "Families.h"
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"

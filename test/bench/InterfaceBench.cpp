@@ -6,8 +6,8 @@
 
 #include "Bench.h"
 
+#include "tenon/Formats/Formats.h"
 #include "tenon/Interface/Interface.h"
-#include "tenon/Lts/Formats.h"
 
 #include <cstdio>
 #include <random>

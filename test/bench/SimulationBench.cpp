@@ -3,7 +3,7 @@
 #include "Bench.h"
 
 #include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Lts/SimulationSearch.h"
+#include "tenon/Search/SimulationSearch.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

@@ -6,9 +6,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Config/Version.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Passes.h"
 #include "tenon/Program/Passes.h"
 #include "tenon/Sema/Frontend.h"

@@ -6,7 +6,7 @@
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/SimulationSearch.h"
+#include "tenon/Search/SimulationSearch.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 

@@ -4,8 +4,8 @@
 
 #include "tenon/Emit/Drawing.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/StateNames.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

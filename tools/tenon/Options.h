@@ -5,8 +5,8 @@
 
 #include "tenon/AssumeGuarantee/Verifier.h"
 #include "tenon/Check/SafetyMethod.h"
+#include "tenon/Formats/LabelNames.h"
 #include "tenon/Interface/InterfaceGoals.h"
-#include "tenon/Lts/LabelNames.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Simulation.h"
 #include "tenon/Program/ProgramSystem.h"

@@ -4,7 +4,7 @@
 #define TENON_ASSUMEGUARANTEE_DECOMPOSITION_H
 
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 #include "llvm/Support/Error.h"
 

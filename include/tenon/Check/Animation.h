@@ -1,7 +1,7 @@
 //===- tenon/Check/Animation.h - Systems stepped through by hand ----------===//
 //
 // An animation steps through a system. It holds the current state, the possible moves and the steps taken so far. Moves
-// are those of the plain interpreters (Lts/Interpreter.h, Program/Replay.h), which the searches are checked against.
+// are those of the plain interpreters (Search/Interpreter.h, Program/Replay.h), which the searches are checked against.
 //
 //===----------------------------------------------------------------------===//
 

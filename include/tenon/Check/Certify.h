@@ -1,8 +1,9 @@
 //===- tenon/Check/Certify.h - The independent checker --------------------===//
 //
 // These functions check verdicts again from the definitions: configurations of the network are enumerated by the
-// interpreter of Lts/Interpreter.h, and formulas are read as they are written. Nothing is shared with the searches and
-// with the translation of formulas to automata. It is slow (tens of thousands of configurations a second) and serves
+// interpreter of Search/Interpreter.h, and formulas are read as they are written. Nothing is shared with the searches
+// and with the translation of formulas to automata. It is slow (tens of thousands of configurations a second) and
+// serves
 // `--certify`.
 //
 //===----------------------------------------------------------------------===//
@@ -10,7 +11,7 @@
 #ifndef TENON_CHECK_CERTIFY_H
 #define TENON_CHECK_CERTIFY_H
 
-#include "tenon/Lts/Liveness.h"
+#include "tenon/Search/Liveness.h"
 #include "tenon/Sema/Model.h"
 
 #include <optional>

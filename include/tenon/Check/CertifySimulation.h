@@ -8,8 +8,8 @@
 #ifndef TENON_CHECK_CERTIFYSIMULATION_H
 #define TENON_CHECK_CERTIFYSIMULATION_H
 
-#include "tenon/Lts/SimulationSearch.h"
 #include "tenon/Lts/TreeAutomaton.h"
+#include "tenon/Search/SimulationSearch.h"
 
 #include "llvm/ADT/StringSet.h"
 

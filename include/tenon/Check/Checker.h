@@ -7,8 +7,8 @@
 #include "tenon/Check/SafetyMethod.h"
 #include "tenon/Check/Verdict.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/Liveness.h"
 #include "tenon/Program/ProgramSystem.h"
+#include "tenon/Search/Liveness.h"
 
 #include "llvm/ADT/StringSet.h"
 

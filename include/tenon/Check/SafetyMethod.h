@@ -3,7 +3,7 @@
 #ifndef TENON_CHECK_SAFETYMETHOD_H
 #define TENON_CHECK_SAFETYMETHOD_H
 
-#include "tenon/Lts/Reduce.h"
+#include "tenon/Search/Reduce.h"
 
 #include "llvm/ADT/StringRef.h"
 

@@ -5,7 +5,7 @@
 
 #include "tenon/Check/Verdict.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/SimulationSearch.h"
+#include "tenon/Search/SimulationSearch.h"
 
 #include <optional>
 #include <string>

@@ -7,8 +7,8 @@
 #ifndef TENON_CHECK_VERDICT_H
 #define TENON_CHECK_VERDICT_H
 
-#include "tenon/Lts/Compose.h"
 #include "tenon/Program/Program.h"
+#include "tenon/Search/Compose.h"
 
 #include <map>
 #include <optional>

@@ -9,7 +9,7 @@
 #define TENON_CLUSTER_CLUSTER_H
 
 #include "tenon/Cluster/Ranks.h"
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 namespace tenon {
 

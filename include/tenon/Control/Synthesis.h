@@ -3,7 +3,7 @@
 #ifndef TENON_CONTROL_SYNTHESIS_H
 #define TENON_CONTROL_SYNTHESIS_H
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 namespace tenon {
 
@@ -119,8 +119,8 @@ struct Remedy {
 Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget);
 Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget);
 
-/// Whether a play shows that there is no controller. It is replayed by Lts/Interpreter.h, and shares nothing with the
-/// solver. Nullopt if the budget ends.
+/// Whether a play shows that there is no controller. It is replayed by Search/Interpreter.h, and shares nothing with
+/// the solver. Nullopt if the budget ends.
 std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget);
 
 } // namespace tenon

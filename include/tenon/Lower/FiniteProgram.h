@@ -12,8 +12,8 @@
 #ifndef TENON_LOWER_FINITEPROGRAM_H
 #define TENON_LOWER_FINITEPROGRAM_H
 
-#include "tenon/Lts/Compose.h"
 #include "tenon/Program/ProgramSystem.h"
+#include "tenon/Search/Compose.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/MapVector.h"

@@ -10,8 +10,8 @@
 #define TENON_LOWER_LOWER_H
 
 #include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/Lts.h"
+#include "tenon/Search/Compose.h"
 #include "tenon/Sema/Evaluator.h"
 #include "tenon/Sema/Model.h"
 #include "tenon/Support/Budget.h"

@@ -5,7 +5,7 @@ const endedText = "The system has come to rest as it should: this is no deadlock
 const deadlockText = "Nothing is possible any more: a deadlock.";
 const labelOrder = new Intl.Collator("en", { numeric: true });
 
-/** Composes automata step by step, by the rules of Lts/Interpreter.h, so the size of their product does not matter. */
+/** Composes automata step by step, by the rules of Search/Interpreter.h, so the size of their product does not matter. */
 class NetworkMachine {
   constructor(components, stepping, page) {
     this.parts = components.map(({ name, monitor, automaton }, i) => ({ i, name, monitor, automaton: page.automaton(automaton) }));

@@ -7,8 +7,8 @@
 
 #include "tenon/AssumeGuarantee/SeparatingAssumption.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Search/Compose.h"
 #include "tenon/Sema/Frontend.h"
 
 #include "llvm/ADT/StringExtras.h"

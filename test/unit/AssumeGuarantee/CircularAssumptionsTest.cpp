@@ -3,8 +3,8 @@
 #include "tenon/AssumeGuarantee/CircularAssumptions.h"
 #include "tenon/AssumeGuarantee/MembershipConstraint.h"
 #include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Search/Compose.h"
 
 #include "RandomSystems.h"
 

@@ -1,8 +1,8 @@
 //===- SeparatingAssumptionTest.cpp - The smallest assumption -------------===//
 
 #include "tenon/AssumeGuarantee/SeparatingAssumption.h"
-#include "tenon/Lts/Compose.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Search/Compose.h"
 
 #include "RandomSystems.h"
 

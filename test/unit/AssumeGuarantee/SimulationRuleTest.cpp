@@ -5,7 +5,7 @@
 
 #include "tenon/AssumeGuarantee/LearnedTreeAssumption.h"
 #include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Lts/SimulationSearch.h"
+#include "tenon/Search/SimulationSearch.h"
 
 #include "llvm/ADT/STLExtras.h"
 

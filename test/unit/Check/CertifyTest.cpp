@@ -4,9 +4,9 @@
 
 #include "tenon/Check/Certify.h"
 #include "tenon/Check/Checker.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Ltl.h"
 #include "tenon/Lower/SafetyMonitor.h"
-#include "tenon/Lts/Formats.h"
 
 #include "Lower/LoweredText.h"
 #include "RandomFormulas.h"

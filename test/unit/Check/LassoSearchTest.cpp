@@ -6,8 +6,8 @@
 
 #include "tenon/Check/Buchi.h"
 #include "tenon/Check/Lasso.h"
-#include "tenon/Lts/Interpreter.h"
-#include "tenon/Lts/Liveness.h"
+#include "tenon/Search/Interpreter.h"
+#include "tenon/Search/Liveness.h"
 
 #include "NaivePaths.h"
 #include "RandomFormulas.h"

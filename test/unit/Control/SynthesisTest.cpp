@@ -1,7 +1,7 @@
 //===- SynthesisTest.cpp - Controllers against naive fixed points ---------===//
 
 #include "tenon/Control/Synthesis.h"
-#include "tenon/Lts/ComposedStates.h"
+#include "tenon/Search/ComposedStates.h"
 
 #include "RandomSystems.h"
 

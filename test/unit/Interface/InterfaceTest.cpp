@@ -7,10 +7,10 @@
 #include "Lower/LoweredText.h"
 #include "RandomSystems.h"
 
+#include "tenon/Formats/Formats.h"
 #include "tenon/Interface/CertifyInterface.h"
 #include "tenon/Interface/Interface.h"
 #include "tenon/Lts/ErrorTransform.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Minimize.h"
 
 #include "llvm/ADT/STLExtras.h"

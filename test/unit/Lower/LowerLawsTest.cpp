@@ -5,7 +5,7 @@
 #include "../RandomSystems.h"
 
 #include "tenon/Check/Certify.h"
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Syntax/Printer.h"
 

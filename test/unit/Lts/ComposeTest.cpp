@@ -3,7 +3,7 @@
 #include "NaiveComposition.h"
 #include "RandomSystems.h"
 
-#include "tenon/Lts/Compose.h"
+#include "tenon/Search/Compose.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,9 +1,9 @@
 //===- CompositionalTest.cpp - Compositional minimization -----------------===//
 
-#include "../../../lib/Lts/CompositionalReducer.h"
+#include "../../../lib/Search/CompositionalReducer.h"
 #include "RandomSystems.h"
 
-#include "tenon/Lts/Compositional.h"
+#include "tenon/Search/Compositional.h"
 
 #include <gtest/gtest.h>
 

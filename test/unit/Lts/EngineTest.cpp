@@ -2,7 +2,7 @@
 
 #include "RandomSystems.h"
 
-#include "../../../lib/Lts/CompactStore.h"
+#include "../../../lib/Search/CompactStore.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include "RandomSystems.h"
 #include "ReadingTest.h"
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 
 #include <gtest/gtest.h>
 

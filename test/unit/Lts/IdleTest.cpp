@@ -3,11 +3,11 @@
 #include "RandomSystems.h"
 #include "ReadText.h"
 
-#include "tenon/Lts/ComposedStates.h"
-#include "tenon/Lts/Compositional.h"
-#include "tenon/Lts/Interpreter.h"
-#include "tenon/Lts/Reduce.h"
 #include "tenon/Lts/Relations.h"
+#include "tenon/Search/ComposedStates.h"
+#include "tenon/Search/Compositional.h"
+#include "tenon/Search/Interpreter.h"
+#include "tenon/Search/Reduce.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 //===- LivenessTest.cpp - Terminal sets and accepting cycles --------------===//
 
-#include "tenon/Lts/Liveness.h"
+#include "tenon/Search/Liveness.h"
 
 #include "NaiveComposition.h"
 #include "RandomSystems.h"

@@ -3,8 +3,8 @@
 #include "NaiveEquivalence.h"
 #include "RandomSystems.h"
 
-#include "../../../lib/Lts/Refinement.h"
 #include "tenon/Lts/Minimize.h"
+#include "tenon/Lts/Refinement.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

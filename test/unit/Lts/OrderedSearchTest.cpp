@@ -2,8 +2,8 @@
 
 #include "RandomSystems.h"
 
-#include "tenon/Lts/Liveness.h"
-#include "tenon/Lts/Reduce.h"
+#include "tenon/Search/Liveness.h"
+#include "tenon/Search/Reduce.h"
 
 #include <gtest/gtest.h>
 

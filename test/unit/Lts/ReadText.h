@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_LTS_READTEXT_H
 #define TENON_TEST_LTS_READTEXT_H
 
-#include "tenon/Lts/Formats.h"
+#include "tenon/Formats/Formats.h"
 
 namespace tenon::test {
 

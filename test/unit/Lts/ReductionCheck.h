@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_REDUCTIONCHECK_H
 #define TENON_TEST_REDUCTIONCHECK_H
 
-#include "../../../lib/Lts/ReducedSearch.h"
+#include "../../../lib/Search/ReducedSearch.h"
 #include "RandomSystems.h"
 #include "ReplicatedSystems.h"
 

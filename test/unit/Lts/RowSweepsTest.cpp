@@ -1,6 +1,6 @@
 //===- RowSweepsTest.cpp - Sweeps agree with the depth-first search -------===//
 
-#include "../../../lib/Lts/ComponentSearch.h"
+#include "../../../lib/Search/ComponentSearch.h"
 #include "RandomSystems.h"
 
 #include <gtest/gtest.h>

@@ -4,7 +4,7 @@
 
 #include "tenon/Check/CertifySimulation.h"
 #include "tenon/Lts/Relations.h"
-#include "tenon/Lts/SimulationSearch.h"
+#include "tenon/Search/SimulationSearch.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 //===- SymmetryTest.cpp - Automorphisms and representatives ---------------===//
 
-#include "../../../lib/Lts/Symmetry.h"
+#include "../../../lib/Search/Symmetry.h"
 #include "RandomSystems.h"
 #include "ReductionCheck.h"
 

@@ -6,9 +6,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Check/Checker.h"
+#include "tenon/Formats/Formats.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Formats.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Program/Printer.h"
 #include "tenon/Repair/RepairGoals.h"

@@ -1,11 +1,11 @@
 //===- ComposedStatesTest.cpp - What the states of compositions are made of ===//
 
-#include "tenon/Lts/ComposedStates.h"
+#include "tenon/Search/ComposedStates.h"
 
 #include "Lts/ReadingTest.h"
 #include "RandomSystems.h"
 
-#include "tenon/Lts/Interpreter.h"
+#include "tenon/Search/Interpreter.h"
 
 #include <gtest/gtest.h>
 

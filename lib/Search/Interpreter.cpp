@@ -1,0 +1,87 @@
+//===- Interpreter.cpp - The rules of composition, plainly ----------------===//
+
+#include "tenon/Search/Interpreter.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+namespace tenon {
+
+bool isInError(const Configuration &c) {
+  return llvm::is_contained(c, ErrorState);
+}
+
+Interpreter::Interpreter(const Network &network) : network(network), rest(network.restRule()) {
+  for (auto [i, component] : llvm::enumerate(network.components))
+    for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
+      owners[component.lts->alphabet().label(action)].emplace_back(i, action);
+}
+
+std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const {
+  std::vector<Move> result;
+  if (isInError(c))
+    return result;
+  llvm::SmallVector<LabelId, 32> offered; // By all who have them.
+  auto offers = [&](auto owner) {
+    return !network.components[owner.first].lts->successors(c[owner.first], owner.second).empty();
+  };
+  for (uint32_t i = 0; i < c.size(); ++i) {
+    const Lts &lts = *network.components[i].lts;
+    for (const Transition &t : lts.successors(c[i])) {
+      if (t.action != TauAction) {
+        const auto &[label, all] = *owners.find(lts.alphabet().label(t.action));
+        if (all.front().first == i && llvm::all_of(llvm::drop_begin(all), offers))
+          offered.push_back(label);
+        continue;
+      }
+      Move &move = result.emplace_back();
+      move.movers = {i};
+      move.target = c;
+      move.target[i] = t.target;
+    }
+  }
+  llvm::sort(offered);
+  offered.erase(llvm::unique(offered), offered.end());
+  result.reserve(result.size() + offered.size());
+  for (LabelId label : offered)
+    addSynchronized(c, label, result);
+  applyPriority(result);
+  for (Move &move : result)
+    move.label = network.visible(move.label);
+  return result;
+}
+
+/// Every component with the label in its alphabet moves.
+void Interpreter::addSynchronized(const Configuration &c, LabelId label, std::vector<Move> &moves) const {
+  const auto &all = owners.at(label);
+  auto extend = [&](auto &self, size_t done, Configuration target) -> void {
+    if (done == all.size())
+      return moves.push_back({label, label, llvm::to_vector<2>(llvm::make_first_range(all)), std::move(target)});
+    auto [i, action] = all[done];
+    llvm::ArrayRef<Transition> row = network.components[i].lts->successors(c[i], action);
+    for (const Transition &t : row) {
+      target[i] = t.target;
+      self(self, done + 1, &t == &row.back() ? std::exchange(target, {}) : target);
+    }
+  };
+  extend(extend, 0, c);
+}
+
+/// What is low is not possible where something that is not low is.
+void Interpreter::applyPriority(std::vector<Move> &moves) const {
+  if (!network.priority)
+    return;
+  auto isLow = [&](const Move &move) { return network.isLow(move.visibleLabel); };
+  if (!llvm::all_of(moves, isLow))
+    llvm::erase_if(moves, isLow);
+}
+
+ReplayOutcome Interpreter::outcome(const Configuration &c) const {
+  if (isInError(c))
+    return ReplayOutcome::Error;
+  if (!moves(c).empty())
+    return ReplayOutcome::Running;
+  bool rests = rest.mayRest([&](size_t i) { return rest.standing(i, *network.components[i].lts, c[i]); });
+  return rests ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;
+}
+
+} // namespace tenon
