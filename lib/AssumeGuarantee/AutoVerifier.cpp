@@ -4,7 +4,7 @@
 
 #include "RuleReport.h"
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Search/Compositional.h"
 #include "tenon/Support/Worker.h"
 

@@ -4,7 +4,7 @@
 
 #include "WordAutomaton.h"
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Formats/Formats.h"
 
 #include "llvm/ADT/STLExtras.h"

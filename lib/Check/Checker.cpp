@@ -7,7 +7,7 @@
 #include "UnaskedFaults.h"
 #include "WatchedVariables.h"
 
-#include "tenon/Check/CertifyRefinement.h"
+#include "tenon/Certify/CertifyRefinement.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Lower/ProgramLowering.h"

@@ -5,8 +5,8 @@
 #include "Stopwatch.h"
 #include "SystemActions.h"
 
+#include "tenon/Certify/Lasso.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Check/Lasso.h"
 #include "tenon/Check/LivenessMethod.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"

@@ -4,7 +4,7 @@
 
 #include "Stopwatch.h"
 
-#include "tenon/Check/CertifySimulation.h"
+#include "tenon/Certify/CertifySimulation.h"
 
 using namespace llvm;
 

@@ -3,7 +3,7 @@
 #ifndef TENON_ASSUMEGUARANTEE_LEARNEDTREEASSUMPTION_H
 #define TENON_ASSUMEGUARANTEE_LEARNEDTREEASSUMPTION_H
 
-#include "tenon/Check/CertifySimulation.h"
+#include "tenon/Certify/CertifySimulation.h"
 #include "tenon/Learn/TreeLearner.h"
 
 namespace tenon {

@@ -3,7 +3,7 @@
 #ifndef TENON_CHECK_CHECKER_H
 #define TENON_CHECK_CHECKER_H
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Check/SafetyMethod.h"
 #include "tenon/Check/Verdict.h"
 #include "tenon/Lower/Lower.h"

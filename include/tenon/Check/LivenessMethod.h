@@ -9,7 +9,7 @@
 #ifndef TENON_CHECK_LIVENESSMETHOD_H
 #define TENON_CHECK_LIVENESSMETHOD_H
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Check/SafetyMethod.h"
 
 namespace tenon {

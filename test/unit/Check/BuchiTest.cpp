@@ -4,7 +4,7 @@
 #include "Lower/LoweredText.h"
 #include "RandomSystems.h"
 #include "RunsOfAutomata.h"
-#include "tenon/Check/Lasso.h"
+#include "tenon/Certify/Lasso.h"
 #include "tenon/Lower/Ltl.h"
 #include "tenon/Lower/SafetyMonitor.h"
 

@@ -1,6 +1,6 @@
 //===- CertifyRefinementTest.cpp - Two ways to decide refinement ----------===//
 
-#include "tenon/Check/CertifyRefinement.h"
+#include "tenon/Certify/CertifyRefinement.h"
 
 #include "RandomSystems.h"
 

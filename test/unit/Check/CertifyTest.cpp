@@ -2,7 +2,7 @@
 
 #include "FormulaText.h"
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Ltl.h"

@@ -4,8 +4,8 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "tenon/Certify/Lasso.h"
 #include "tenon/Check/Buchi.h"
-#include "tenon/Check/Lasso.h"
 #include "tenon/Search/Interpreter.h"
 #include "tenon/Search/Liveness.h"
 

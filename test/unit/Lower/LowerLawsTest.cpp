@@ -4,7 +4,7 @@
 
 #include "../RandomSystems.h"
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Syntax/Printer.h"

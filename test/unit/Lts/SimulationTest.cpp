@@ -2,7 +2,7 @@
 
 #include "RandomSystems.h"
 
-#include "tenon/Check/CertifySimulation.h"
+#include "tenon/Certify/CertifySimulation.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Search/SimulationSearch.h"
 

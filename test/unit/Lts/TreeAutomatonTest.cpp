@@ -4,7 +4,7 @@
 #include "RandomSystems.h"
 #include "WrittenTrees.h"
 
-#include "tenon/Check/CertifySimulation.h"
+#include "tenon/Certify/CertifySimulation.h"
 #include "tenon/Lts/TreeAutomaton.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-//===- tenon/Check/Certify.h - The independent checker --------------------===//
+//===- tenon/Certify/Certify.h - The independent checker ------------------===//
 //
 // These functions check verdicts again from the definitions: configurations of the network are enumerated by the
 // interpreter of Search/Interpreter.h, and formulas are read as they are written. Nothing is shared with the searches
@@ -8,8 +8,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_CERTIFY_H
-#define TENON_CHECK_CERTIFY_H
+#ifndef TENON_CERTIFY_CERTIFY_H
+#define TENON_CERTIFY_CERTIFY_H
 
 #include "tenon/Search/Liveness.h"
 #include "tenon/Sema/Model.h"
@@ -66,4 +66,4 @@ std::optional<bool> certifyViolation(const Network &network, const FormulaQuesti
 
 } // namespace tenon
 
-#endif // TENON_CHECK_CERTIFY_H
+#endif // TENON_CERTIFY_CERTIFY_H

@@ -2,7 +2,7 @@
 
 #include "RunGraph.h"
 
-#include "tenon/Check/Lasso.h"
+#include "tenon/Certify/Lasso.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -5,11 +5,11 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "tenon/Check/Certify.h"
+#include "tenon/Certify/Certify.h"
 
 #include "RunProperties.h"
 
-#include "tenon/Check/Lasso.h"
+#include "tenon/Certify/Lasso.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"

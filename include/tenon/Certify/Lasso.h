@@ -1,4 +1,4 @@
-//===- tenon/Check/Lasso.h - Formulas on given runs -----------------------===//
+//===- tenon/Certify/Lasso.h - Formulas on given runs ---------------------===//
 //
 // The meaning of temporal formulas, evaluated directly from the definitions on runs of the form
 // prefix · cycle^ω. It shares nothing with the translation to automata, so that counterexamples
@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_LASSO_H
-#define TENON_CHECK_LASSO_H
+#ifndef TENON_CERTIFY_LASSO_H
+#define TENON_CERTIFY_LASSO_H
 
 #include "tenon/Sema/Model.h"
 
@@ -34,4 +34,4 @@ std::vector<std::vector<uint32_t>> fluentsAt(const Model &model, llvm::ArrayRef<
 
 } // namespace tenon
 
-#endif // TENON_CHECK_LASSO_H
+#endif // TENON_CERTIFY_LASSO_H

@@ -1,12 +1,12 @@
-//===- tenon/Check/CertifySimulation.h - Simulation by definition ---------===//
+//===- tenon/Certify/CertifySimulation.h - Simulation by definition -------===//
 //
 // These functions check answers about simulation again from the definitions. Nothing is shared with the searches of
 // Lts/Simulation.h and Lts/TreeAutomaton.h. It is slow and serves `--certify`.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_CERTIFYSIMULATION_H
-#define TENON_CHECK_CERTIFYSIMULATION_H
+#ifndef TENON_CERTIFY_CERTIFYSIMULATION_H
+#define TENON_CERTIFY_CERTIFYSIMULATION_H
 
 #include "tenon/Lts/TreeAutomaton.h"
 #include "tenon/Search/SimulationSearch.h"
@@ -54,4 +54,4 @@ std::optional<bool> certifyImplied(const TreeDfa &automaton, const TreeSide &sid
 
 } // namespace tenon
 
-#endif // TENON_CHECK_CERTIFYSIMULATION_H
+#endif // TENON_CERTIFY_CERTIFYSIMULATION_H

@@ -1,6 +1,6 @@
 //===- CertifyRefinement.cpp - Trace refinement by definition -------------===//
 
-#include "tenon/Check/CertifyRefinement.h"
+#include "tenon/Certify/CertifyRefinement.h"
 
 #include <deque>
 #include <set>

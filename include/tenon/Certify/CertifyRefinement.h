@@ -1,7 +1,7 @@
-//===- tenon/Check/CertifyRefinement.h - Trace refinement by definition ---===//
+//===- tenon/Certify/CertifyRefinement.h - Trace refinement by definition -===//
 
-#ifndef TENON_CHECK_CERTIFYREFINEMENT_H
-#define TENON_CHECK_CERTIFYREFINEMENT_H
+#ifndef TENON_CERTIFY_CERTIFYREFINEMENT_H
+#define TENON_CERTIFY_CERTIFYREFINEMENT_H
 
 #include "tenon/Lts/Relations.h"
 
@@ -19,4 +19,4 @@ bool certifyDifference(const Lts &left, const Lts &right, const ComparisonResult
 
 } // namespace tenon
 
-#endif // TENON_CHECK_CERTIFYREFINEMENT_H
+#endif // TENON_CERTIFY_CERTIFYREFINEMENT_H

@@ -1,6 +1,6 @@
 //===- CertifySimulation.cpp - Simulation by definition -------------------===//
 
-#include "tenon/Check/CertifySimulation.h"
+#include "tenon/Certify/CertifySimulation.h"
 
 #include <deque>
 #include <map>

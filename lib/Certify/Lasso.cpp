@@ -1,6 +1,6 @@
 //===- Lasso.cpp - Formulas on given runs ---------------------------------===//
 
-#include "tenon/Check/Lasso.h"
+#include "tenon/Certify/Lasso.h"
 
 #include <algorithm>
 #include <functional>
