@@ -2,13 +2,13 @@
 
 #include "Tasks.h"
 
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Check/BoundedChecker.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
-#include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -3,8 +3,8 @@
 #ifndef TENON_LIB_REPAIR_ERRORSEARCH_H
 #define TENON_LIB_REPAIR_ERRORSEARCH_H
 
+#include "tenon/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Check/ProgramChecker.h"
-#include "tenon/Repair/TraceLanguage.h"
 
 namespace tenon {
 

@@ -3,8 +3,8 @@
 #ifndef TENON_TEST_UNIT_MINIMALAUTOMATA_H
 #define TENON_TEST_UNIT_MINIMALAUTOMATA_H
 
+#include "tenon/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Lts/TreeAutomaton.h"
-#include "tenon/Repair/TraceLanguage.h"
 
 namespace tenon {
 

@@ -2,11 +2,11 @@
 
 #include "Session.h"
 
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Check/BoundedChecker.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/DataRule.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -3,11 +3,11 @@
 #include "RepairTasks.h"
 #include "Session.h"
 
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/DataRule.h"
 #include "tenon/Repair/RepairGoals.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"

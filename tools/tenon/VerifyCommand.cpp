@@ -2,9 +2,9 @@
 
 #include "Session.h"
 
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/DataRule.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"

@@ -2,8 +2,8 @@
 
 #include "Session.h"
 
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Repair/DataRule.h"
 #include "tenon/View/ModelPage.h"
 
 using namespace llvm;

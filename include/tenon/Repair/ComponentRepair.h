@@ -8,7 +8,7 @@
 #ifndef TENON_REPAIR_COMPONENTREPAIR_H
 #define TENON_REPAIR_COMPONENTREPAIR_H
 
-#include "tenon/Repair/TraceLanguage.h"
+#include "tenon/AssumeGuarantee/TraceLanguage.h"
 
 #include "tenon/Logic/Smt.h"
 

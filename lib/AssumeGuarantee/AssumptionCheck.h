@@ -1,7 +1,7 @@
 //===- AssumptionCheck.h - Whether a component keeps to one -----*- C++ -*-===//
 
-#ifndef TENON_LIB_REPAIR_ASSUMPTIONCHECK_H
-#define TENON_LIB_REPAIR_ASSUMPTIONCHECK_H
+#ifndef TENON_LIB_ASSUMEGUARANTEE_ASSUMPTIONCHECK_H
+#define TENON_LIB_ASSUMEGUARANTEE_ASSUMPTIONCHECK_H
 
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Support/Budget.h"
@@ -23,4 +23,4 @@ std::optional<TransitionRow> findRowNotImplied(const Program &part, const Progra
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_ASSUMPTIONCHECK_H
+#endif // TENON_LIB_ASSUMEGUARANTEE_ASSUMPTIONCHECK_H

@@ -1,13 +1,13 @@
 //===- DataRule.cpp - The asymmetric rule for any data --------------------===//
 
-#include "tenon/Repair/DataRule.h"
+#include "tenon/AssumeGuarantee/DataRule.h"
 
 #include "AssumptionCheck.h"
 
+#include "tenon/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Check/MonitorConstraints.h"
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Repair/TraceLanguage.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -1,4 +1,4 @@
-//===- tenon/Repair/TraceLanguage.h - Programs as regular languages -------===//
+//===- tenon/AssumeGuarantee/TraceLanguage.h - Programs as regular languages ===//
 //
 // A component as a finite automaton over its own actions (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume,
 // guarantee or repair", 2022, section 5): T(M) is the set of the sequences of actions that lead to an accepting
@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_REPAIR_TRACELANGUAGE_H
-#define TENON_REPAIR_TRACELANGUAGE_H
+#ifndef TENON_ASSUMEGUARANTEE_TRACELANGUAGE_H
+#define TENON_ASSUMEGUARANTEE_TRACELANGUAGE_H
 
 #include "tenon/Learn/Learner.h"
 #include "tenon/Program/ProgramSystem.h"
@@ -87,4 +87,4 @@ std::string describeWord(llvm::ArrayRef<Letter> word, const TraceAlphabet &alpha
 
 } // namespace tenon
 
-#endif // TENON_REPAIR_TRACELANGUAGE_H
+#endif // TENON_ASSUMEGUARANTEE_TRACELANGUAGE_H

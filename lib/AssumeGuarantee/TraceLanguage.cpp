@@ -1,6 +1,6 @@
 //===- TraceLanguage.cpp - Programs as regular languages ------------------===//
 
-#include "tenon/Repair/TraceLanguage.h"
+#include "tenon/AssumeGuarantee/TraceLanguage.h"
 
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"

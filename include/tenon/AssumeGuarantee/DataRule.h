@@ -1,11 +1,11 @@
-//===- tenon/Repair/DataRule.h - The asymmetric rule for any data ---------===//
+//===- tenon/AssumeGuarantee/DataRule.h - The asymmetric rule for any data ===//
 //
 // The rule of Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, without repairs.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_REPAIR_DATARULE_H
-#define TENON_REPAIR_DATARULE_H
+#ifndef TENON_ASSUMEGUARANTEE_DATARULE_H
+#define TENON_ASSUMEGUARANTEE_DATARULE_H
 
 #include "tenon/Check/Checker.h"
 #include "tenon/Learn/Learner.h"
@@ -32,4 +32,4 @@ std::optional<CheckResult> checkAssumptions(const Goal &goal, llvm::ArrayRef<con
 
 } // namespace tenon
 
-#endif // TENON_REPAIR_DATARULE_H
+#endif // TENON_ASSUMEGUARANTEE_DATARULE_H
