@@ -1,7 +1,7 @@
 tenon_add_library(Sema OPTIMIZE 1 DEPENDS Support Syntax)
 
 # The files that `include <name>` reads become part of the program; see Frontend.cpp.
-file(GLOB library_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/library/*.fsp)
+file(GLOB library_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/lib/Library/*.fsp)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${library_files})
 set(library_entries "")
 foreach(path IN LISTS library_files)
