@@ -237,10 +237,6 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
   Budget budget;
   budget.inherit(lowering.theBudget());
   budget.limitTo(LeastSeconds + Factor * seconds);
-  budget.onProgress = [&](const SearchProgress &) {
-    if (lowering.theBudget().exceeded() != Budget::Limit::None)
-      budget.cancel();
-  };
   Lowering unwatched = lowering.withoutProperties(unheard, budget);
   CheckOptions question = options;
   question.review = false;

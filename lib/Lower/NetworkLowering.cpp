@@ -198,7 +198,7 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
       limits.inherit(budget);
       limits.onProgress = [&](const SearchProgress &progress) {
         budget.progress(progress);
-        if (progress.transitions > most || budget.exceeded() != Budget::Limit::None)
+        if (progress.transitions > most)
           limits.cancel();
       };
       if (inParts) {

@@ -10,7 +10,6 @@
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Problem.h"
-#include "tenon/Support/Watch.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -83,7 +82,6 @@ private:
     Budget limits;
     limits.inherit(budget);
     limits.limitTo(Seconds);
-    Watch watch([&] { limits.cancel(); }, budget);
     task(limits);
   }
 

@@ -4,7 +4,6 @@
 
 #include "RepairTarget.h"
 
-#include "tenon/Support/Watch.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -139,7 +138,7 @@ constexpr double ProofSeconds = 2;          ///< For a first attempt; a solver d
 
 /// A budget that ends with another, or after some seconds. Without data, the states of so many seconds are counted.
 struct Allowance : Budget {
-  Allowance(const Budget &outer, double seconds, bool hasData = true) : watch([this] { cancel(); }, outer) {
+  Allowance(const Budget &outer, double seconds, bool hasData = true) {
     constexpr double StatesPerSecond = 1'500'000;
     inherit(outer);
     if (hasData)
@@ -150,7 +149,6 @@ struct Allowance : Budget {
           cancel();
       };
   }
-  Watch watch;
 };
 
 class RepairSearch {

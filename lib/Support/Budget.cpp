@@ -42,6 +42,7 @@ void Budget::setMaxMemory(double gib) {
 }
 
 void Budget::inherit(const Budget &outer, double memoryShare) {
+  parent = &outer;
   deadline = outer.deadline;
   timeoutSeconds = outer.timeoutSeconds;
   maxStates = outer.maxStates;
@@ -60,8 +61,9 @@ void Budget::limitTo(double seconds) {
 }
 
 Budget::Limit Budget::exceeded() const {
-  if (cancelled.load(std::memory_order_relaxed))
-    return Limit::Cancelled;
+  for (const Budget *budget = this; budget; budget = budget->parent)
+    if (budget->cancelled.load(std::memory_order_relaxed))
+      return Limit::Cancelled;
   if (deadline && Clock::now() >= *deadline)
     return Limit::Time;
   if (!allows(0))

@@ -54,7 +54,7 @@ private:
 /// them are lowered again.
 class ModelVersion {
 public:
-  /// Each search and composition in it ends after `maxStates`.
+  /// Each search and composition in it ends after `maxStates`. `outer` must outlive the version.
   ModelVersion(LoadedModel &base, Mentions &mentions, llvm::ArrayRef<SourceEdit> changes,
                const RepairSettings &settings, const Budget &outer, uint64_t maxStates);
 

@@ -58,10 +58,13 @@ public:
   /// table cannot grow: that search ends, and the next one starts afresh.
   void setMaxStates(std::optional<uint64_t> states) { maxStates = states; }
   uint64_t stateLimit() const { return maxStates.value_or(UINT64_MAX); }
-  /// Takes the limits of another budget over, with this share of its memory.
+  /// Takes the limits of another budget over, with this share of its memory, and is cancelled whenever that one is.
+  /// `outer` must outlive this budget. The progress callbacks are not inherited.
   void inherit(const Budget &outer, double memoryShare = 1);
+  void inherit(const Budget &&outer, double memoryShare = 1) = delete;
   /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
   void limitTo(double seconds);
+  /// Ends this budget and all that inherit from it. Any thread may call it.
   void cancel() { cancelled.store(true, std::memory_order_relaxed); }
 
   /// The limit that has been reached, if any. Costs a clock read and, where a memory limit is set, a read of the
@@ -104,6 +107,7 @@ private:
   std::optional<size_t> maxBytes;
   std::optional<uint64_t> maxStates;
   std::atomic<bool> cancelled{false};
+  const Budget *parent = nullptr;
 };
 
 } // namespace tenon
