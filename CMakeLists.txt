@@ -94,6 +94,18 @@ function(tenon_add_library name)
   set_property(GLOBAL APPEND PROPERTY TENON_LIBRARIES tenon${name})
 endfunction()
 
+# What the libraries leave open, a program supplies by linking one host. This adds the sources in `folder` to
+# `host`. They are linked as objects, so they and the libraries can call each other.
+add_library(tenonFullHost INTERFACE)  # Linux and Z3
+function(tenon_add_to_host host name folder level)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  add_library(tenon${name} OBJECT EXCLUDE_FROM_ALL ${sources})
+  target_link_libraries(tenon${name} PUBLIC tenonOptions ${ARGN})
+  tenon_compile_together(tenon${name})
+  tenon_optimize(tenon${name} ${level})
+  target_link_libraries(${host} INTERFACE tenon${name} $<TARGET_OBJECTS:tenon${name}>)
+endfunction()
+
 add_subdirectory(lib)
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
 add_subdirectory(tools/tenon)

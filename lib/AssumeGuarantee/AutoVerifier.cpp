@@ -6,7 +6,7 @@
 
 #include "tenon/Certify/Certify.h"
 #include "tenon/Search/Compositional.h"
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/ADT/STLExtras.h"
 

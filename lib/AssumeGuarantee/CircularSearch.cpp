@@ -11,7 +11,7 @@
 
 #include "CircularSearch.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "Projection.h"
 

@@ -16,7 +16,7 @@
 #include "Stopwatch.h"
 #include "SymbolicSearch.h"
 
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -4,8 +4,8 @@
 
 #include "Marking.h"
 
-#include "tenon/Support/SystemLimits.h"
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/Support/thread.h"
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Logic/Sat.h"
 
-#include "tenon/Support/Watch.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "minisat/core/Solver.h"
 

@@ -5,7 +5,7 @@
 #include "Session.h"
 
 #include "tenon/Config/Version.h"
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/STLExtras.h"
 

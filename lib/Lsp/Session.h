@@ -11,7 +11,7 @@
 #include "Features.h"
 
 #include "tenon/Lsp/Transport.h"
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include <chrono>
 #include <deque>

@@ -1,7 +1,7 @@
 //===- Tasks.h - What workers do ------------------------------------------===//
 //
-// Each runs in a process of its own (Support/Worker.h), on a copy of the document, and answers with JSON. A model is
-// analyzed at most once there: its diagnostics are added to those of the parse.
+// Each runs in a process of its own (Support/Host/Worker.h), on a copy of the document, and answers with JSON. A model
+// is analyzed at most once there: its diagnostics are added to those of the parse.
 //
 //===----------------------------------------------------------------------===//
 

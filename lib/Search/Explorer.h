@@ -11,7 +11,7 @@
 #include "Product.h"
 #include "StateStore.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <atomic>
 #include <barrier>

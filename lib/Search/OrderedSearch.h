@@ -12,7 +12,7 @@
 #include "Product.h"
 #include "StateTable.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/ScopeExit.h"
 

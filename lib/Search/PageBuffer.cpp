@@ -2,7 +2,7 @@
 
 #include "PageBuffer.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <cstdint>
 #include <cstdlib>

@@ -2,7 +2,7 @@
 
 #include "tenon/Support/Budget.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <cstdio>
 #include <sys/resource.h>

@@ -1,5 +1,6 @@
 tenon_add_library(Support OPTIMIZE 2)
-target_link_libraries(tenonSupport PUBLIC ${TENON_LLVM_LIBRARIES} Threads::Threads)
+target_link_libraries(tenonSupport PUBLIC ${TENON_LLVM_LIBRARIES})
+tenon_add_to_host(tenonFullHost Linux Host/Linux 1 tenonSupport Threads::Threads)
 
 # The archive is preferred, so that the program has no further library to load.
 find_path(UTF8PROC_INCLUDE_DIR utf8proc.h REQUIRED)

@@ -23,7 +23,7 @@ list(REMOVE_DUPLICATES areas)
 set(environment)
 add_library(tenonTesting STATIC ${helpers})
 target_include_directories(tenonTesting PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tenonTesting PUBLIC tenonOptions ${TENON_LIBRARIES} GTest::gtest rapidcheck rapidcheck_gtest)
+target_link_libraries(tenonTesting PUBLIC tenonFullHost ${TENON_LIBRARIES} GTest::gtest rapidcheck rapidcheck_gtest)
 target_compile_definitions(tenonTesting PUBLIC "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
 # The macros of RapidCheck reuse their own names in nested scopes.
 target_compile_options(tenonTesting PUBLIC -Wno-shadow)

@@ -7,7 +7,7 @@
 #include "../tenon/Session.h"
 
 #include "tenon/Cluster/Cluster.h"
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/Support/FormatVariadic.h"
 

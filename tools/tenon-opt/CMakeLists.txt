@@ -1,4 +1,4 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(tenon-opt ${sources})
-target_link_libraries(tenon-opt PRIVATE tenonOptions ${TENON_LIBRARIES})
+target_link_libraries(tenon-opt PRIVATE tenonFullHost ${TENON_LIBRARIES})
 tenon_optimize(tenon-opt g)

@@ -6,7 +6,7 @@ target_link_libraries(tenonCommands PUBLIC tenonOptions ${TENON_LIBRARIES})
 tenon_compile_together(tenonCommands)
 tenon_optimize(tenonCommands g)
 add_executable(tenon main.cpp)
-target_link_libraries(tenon PRIVATE tenonCommands)
+target_link_libraries(tenon PRIVATE tenonCommands tenonFullHost)
 tenon_optimize(tenon g)
 # This file names the commit, and is compiled again after each.
 set_source_files_properties(Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

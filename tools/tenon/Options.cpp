@@ -13,7 +13,7 @@
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/CommandManual.h"
 #include "tenon/Support/ExitCode.h"
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -57,7 +57,7 @@ struct HornAnswer {
 };
 
 /// Solves the clauses. The call may never return: Z3 is interrupted when the budget ends, but need not react at once.
-/// Run it where it can be abandoned (Support/Worker.h). A solution that cannot be read as terms counts as Unknown.
+/// Run it where it can be abandoned (Support/Host/Worker.h). A solution that cannot be read as terms counts as Unknown.
 HornAnswer solveHorn(SmtContext &context, const HornProblem &problem, const HornOptions &options, const Budget &budget);
 
 } // namespace tenon

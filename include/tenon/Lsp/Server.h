@@ -4,8 +4,8 @@
 // protocol (version 3.17) on a pair of streams.
 //
 // The server itself reads, parses and resolves names; that is linear. All that may take long or run out of memory, the
-// analysis among it, is done by workers (Support/Worker.h), which are copies of the server with the text as it was:
-// they can be abandoned at any time, and if one breaks down the server goes on. An edit cancels the work on the
+// analysis among it, is done by workers (Support/Host/Worker.h), which are copies of the server with the text as it
+// was: they can be abandoned at any time, and if one breaks down the server goes on. An edit cancels the work on the
 // previous text. There are no threads.
 //
 //===----------------------------------------------------------------------===//

@@ -3,7 +3,7 @@
 #include "tenon/Logic/Elimination.h"
 #include "tenon/Logic/Horn.h"
 
-#include "../../../lib/Logic/WordsAsNumbers.h"
+#include "../../../lib/Logic/Z3/WordsAsNumbers.h"
 #include "RandomSystems.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 //===- SystemLimitsTest.cpp - The memory of containers --------------------===//
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <gtest/gtest.h>
 

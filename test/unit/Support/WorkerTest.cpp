@@ -1,6 +1,6 @@
 //===- WorkerTest.cpp - Work that can be abandoned ------------------------===//
 
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include <gtest/gtest.h>
 

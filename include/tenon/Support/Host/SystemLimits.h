@@ -1,12 +1,12 @@
-//===- tenon/Support/SystemLimits.h - What the system grants --------------===//
+//===- tenon/Support/Host/SystemLimits.h - What the system grants ---------===//
 //
 // Beside the limits of a Budget there are those that no option raises. They are kept apart, so that a message names the
 // one that was reached.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_SUPPORT_SYSTEMLIMITS_H
-#define TENON_SUPPORT_SYSTEMLIMITS_H
+#ifndef TENON_SUPPORT_HOST_SYSTEMLIMITS_H
+#define TENON_SUPPORT_HOST_SYSTEMLIMITS_H
 
 #include <algorithm>
 #include <cstddef>
@@ -52,4 +52,4 @@ std::vector<std::jthread> startThreads(size_t jobs, const std::function<void(uns
 
 } // namespace tenon
 
-#endif // TENON_SUPPORT_SYSTEMLIMITS_H
+#endif // TENON_SUPPORT_HOST_SYSTEMLIMITS_H

@@ -1,7 +1,7 @@
 //===- SmtEngine.h - A Z3 solver and its state ----------------------------===//
 
-#ifndef TENON_LIB_LOGIC_SMTENGINE_H
-#define TENON_LIB_LOGIC_SMTENGINE_H
+#ifndef TENON_LIB_LOGIC_Z3_SMTENGINE_H
+#define TENON_LIB_LOGIC_Z3_SMTENGINE_H
 
 #include "Z3Bridge.h"
 
@@ -53,4 +53,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_LOGIC_SMTENGINE_H
+#endif // TENON_LIB_LOGIC_Z3_SMTENGINE_H

@@ -1,6 +1,6 @@
 //===- SystemLimits.cpp - What the system grants --------------------------===//
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -4,7 +4,7 @@
 
 #include "WordsAsNumbers.h"
 
-#include "tenon/Support/Watch.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,7 +1,7 @@
-//===- tenon/Support/Watch.h - What happens when a budget ends ------------===//
+//===- tenon/Support/Host/Threads.h - What happens when a budget ends -----===//
 
-#ifndef TENON_SUPPORT_WATCH_H
-#define TENON_SUPPORT_WATCH_H
+#ifndef TENON_SUPPORT_HOST_THREADS_H
+#define TENON_SUPPORT_HOST_THREADS_H
 
 #include "tenon/Support/Budget.h"
 
@@ -44,4 +44,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_SUPPORT_WATCH_H
+#endif // TENON_SUPPORT_HOST_THREADS_H

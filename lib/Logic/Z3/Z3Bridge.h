@@ -1,7 +1,7 @@
 //===- Z3Bridge.h - Terms in Z3 and back ----------------------------------===//
 
-#ifndef TENON_LIB_LOGIC_Z3BRIDGE_H
-#define TENON_LIB_LOGIC_Z3BRIDGE_H
+#ifndef TENON_LIB_LOGIC_Z3_Z3BRIDGE_H
+#define TENON_LIB_LOGIC_Z3_Z3BRIDGE_H
 
 #include "tenon/Logic/Smt.h"
 
@@ -78,4 +78,4 @@ llvm::DynamicAPInt fromDecimal(llvm::StringRef text);
 
 } // namespace tenon
 
-#endif // TENON_LIB_LOGIC_Z3BRIDGE_H
+#endif // TENON_LIB_LOGIC_Z3_Z3BRIDGE_H

@@ -1,7 +1,7 @@
-//===- tenon/Support/Worker.h - Work that can be abandoned ----------------===//
+//===- tenon/Support/Host/Worker.h - Work that can be abandoned -----------===//
 
-#ifndef TENON_SUPPORT_WORKER_H
-#define TENON_SUPPORT_WORKER_H
+#ifndef TENON_SUPPORT_HOST_WORKER_H
+#define TENON_SUPPORT_HOST_WORKER_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
@@ -48,4 +48,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_SUPPORT_WORKER_H
+#endif // TENON_SUPPORT_HOST_WORKER_H

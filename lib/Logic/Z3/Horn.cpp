@@ -4,7 +4,7 @@
 
 #include "Z3Bridge.h"
 
-#include "tenon/Support/Watch.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -1,8 +1,8 @@
 //===- Worker.cpp - Work that can be abandoned ----------------------------===//
 
-#include "tenon/Support/Worker.h"
+#include "tenon/Support/Host/Worker.h"
 
-#include "tenon/Support/SystemLimits.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include <cerrno>
 #include <csignal>

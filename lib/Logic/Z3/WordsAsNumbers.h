@@ -1,7 +1,7 @@
 //===- WordsAsNumbers.h - Bits as integers --------------------------------===//
 
-#ifndef TENON_LIB_LOGIC_WORDSASNUMBERS_H
-#define TENON_LIB_LOGIC_WORDSASNUMBERS_H
+#ifndef TENON_LIB_LOGIC_Z3_WORDSASNUMBERS_H
+#define TENON_LIB_LOGIC_Z3_WORDSASNUMBERS_H
 
 #include "tenon/Program/Term.h"
 
@@ -40,4 +40,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_LOGIC_WORDSASNUMBERS_H
+#endif // TENON_LIB_LOGIC_Z3_WORDSASNUMBERS_H
