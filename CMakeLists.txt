@@ -97,6 +97,7 @@ endfunction()
 # What the libraries leave open, a program supplies by linking one host. This adds the sources in `folder` to
 # `host`. They are linked as objects, so they and the libraries can call each other.
 add_library(tenonFullHost INTERFACE)  # Linux and Z3
+add_library(tenonPlainHost INTERFACE) # No processes, threads, signals or SMT solver
 function(tenon_add_to_host host name folder level)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_library(tenon${name} OBJECT EXCLUDE_FROM_ALL ${sources})

@@ -11,14 +11,13 @@
 
 #include "CircularSearch.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "Projection.h"
 
 #include "llvm/ADT/STLExtras.h"
 
 #include <atomic>
-#include <thread>
 
 using namespace llvm;
 
@@ -145,7 +144,7 @@ std::vector<CircularPremises::Outcome> CircularSearch::checkPremises(ArrayRef<Co
     for (uint32_t premise = next++; premise < outcomes.size(); premise = next++)
       outcomes[premise] = premises.check(premise, conjectures, most, maxStates);
   };
-  std::vector<std::jthread> threads = startThreads(std::min<size_t>(options.jobs, outcomes.size()), work);
+  std::vector<Thread> threads = startThreads(std::min<size_t>(options.jobs, outcomes.size()), work);
   work(0);
   threads.clear();
   return outcomes;

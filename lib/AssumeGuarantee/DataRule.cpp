@@ -336,10 +336,10 @@ private:
       if (std::optional<TransitionRow> row = findRowNotImplied(part, assumed.programs[i], whole, budget)) {
         std::string steps = join(map_range(*row, [&](const auto *step) { return textOf(*step, part); }), ", ");
         Budget::Limit limit = budget.exceeded();
-        leaveOpen(limit != Budget::Limit::None
-                      ? budget.describe(limit)
-                      : system.leaves[i].definition + " does not keep to the assumption: it does " +
-                            (steps.empty() ? "nothing, and accepts that" : steps));
+        leaveOpen(limit != Budget::Limit::None ? budget.describe(limit)
+                  : !hasSolver()               ? needsSolver()
+                                 : system.leaves[i].definition + " does not keep to the assumption: it does " +
+                                       (steps.empty() ? "nothing, and accepts that" : steps));
         return true;
       }
       TraceAlphabet alphabet;

@@ -76,7 +76,10 @@ public:
     result.method = "bounded";
     result.system = program.functions[program.entry].name;
     // Most errors are within the bound, and are found sooner there.
-    decide(/*followsConstants=*/false);
+    if (hasSolver())
+      decide(/*followsConstants=*/false);
+    else if (!runsWithoutInputs())
+      unknown(needsSolver());
     if (isCut && (hasInputs || !runsWithoutInputs()))
       decide(/*followsConstants=*/true);
     result.seconds = watch.seconds();

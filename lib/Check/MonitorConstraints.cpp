@@ -3,6 +3,7 @@
 #include "tenon/Check/MonitorConstraints.h"
 
 #include "tenon/Logic/Smt.h"
+#include "tenon/Program/FiniteValues.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -32,6 +33,7 @@ private:
   /// Values of the variables of the constraints with which the condition is true and all constraints are defined, as
   /// `a.x = 1, b = false`. Nullopt if there are none.
   std::optional<std::string> example(Term condition, const Constraints &constraints, const ProgramLocation &location);
+  SmtAnswer tryValues(Term condition, ArrayRef<Term> variables, std::optional<std::vector<DataValue>> &values) const;
   Diagnostic &report(SMRange range, const Twine &message) {
     isRight &= monitor.partial;
     return monitor.partial ? diagnostics.warning(Warning::UncoveredValues, range, message)
@@ -46,9 +48,35 @@ private:
   SmtContext smt;
   SmtSolver solver;
   bool isRight = true;
+  bool isOpen = false; ///< A query about the current state needed the missing solver.
 };
 
 } // namespace
+
+/// Takes the place of the solver where the variables have few values.
+SmtAnswer ConstraintChecker::tryValues(Term condition, ArrayRef<Term> variables,
+                                       std::optional<std::vector<DataValue>> &values) const {
+  constexpr uint64_t FewValues = 1 << 16;
+  std::vector<StepInput> inputs;
+  for (Term variable : variables)
+    inputs.emplace_back().name = variable;
+  for (Term variable : variableTermsOf(condition))
+    if (!is_contained(variables, variable))
+      inputs.emplace_back().name = variable;
+  for (StepInput &input : inputs)
+    input.narrowTo(system.variables[input.name->variable()]);
+  if (countValues(inputs) > FewValues)
+    return SmtAnswer::Unknown;
+  forEachValue(inputs, [&](ArrayRef<DataValue> row) {
+    auto valueOf = [&](VariableId id) {
+      return row[find_if(inputs, [&](const StepInput &input) { return input.name->variable() == id; }) -
+                 inputs.begin()];
+    };
+    if (!values && !(evaluate(condition, valueOf).scalar() == Rational()))
+      values = row.take_front(variables.size()).vec();
+  });
+  return values ? SmtAnswer::Satisfiable : SmtAnswer::Unsatisfiable;
+}
 
 std::optional<std::string> ConstraintChecker::example(Term condition, const Constraints &constraints,
                                                       const ProgramLocation &location) {
@@ -73,10 +101,13 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   if (answer == SmtAnswer::Satisfiable)
     values = leastValues(solver, variables, budget);
   solver.pop();
-  if (answer == SmtAnswer::Unknown && solver.limit() == Budget::Limit::None)
+  if (!hasSolver())
+    answer = tryValues(terms.andOf(parts), variables, values);
+  if (answer == SmtAnswer::Unknown && hasSolver() && solver.limit() == Budget::Limit::None)
     diagnostics.warning(Warning::UncoveredValues, location.range,
                         "whether the constraints of '" + location.name +
                             "' cover all cases, and each once, is too hard to decide");
+  isOpen |= answer == SmtAnswer::Unknown && !hasSolver();
   if (answer != SmtAnswer::Satisfiable)
     return std::nullopt;
   std::vector<std::string> texts;
@@ -162,6 +193,9 @@ bool ConstraintChecker::run() {
     Constraints path;
     if (system.reading == ConstraintReading::Urgent && number != program.initial)
       findCircle(number, path);
+    if (std::exchange(isOpen, false))
+      diagnostics.warning(Warning::UncoveredValues, program.locations[number].range,
+                          needsSolver("checking the constraints of '" + program.locations[number].name + "'"));
   }
   return isRight;
 }

@@ -114,6 +114,7 @@ private:
   bool advanceProvers();
   bool race();
   void look();
+  void enumerateAlone();
   bool takeAnswer(Prover &prover);
   bool accept(ProgramEngine engine, ProgramInvariant invariant);
 
@@ -525,11 +526,31 @@ void Portfolio::look() {
     answer.reason = backwards.reason;
 }
 
+/// Without a solver there are only single states. Integers without small bounds may take new values for ever.
+void Portfolio::enumerateAlone() {
+  constexpr size_t UnboundedStates = 1'000'000;
+  size_t most = options.maxSets != 0 ? 0 : isFinite ? SIZE_MAX : UnboundedStates;
+  while (isEnumerating() && finite->stateCount() <= most && budget.exceeded() == Budget::Limit::None)
+    tryStates();
+  if (isAnswered())
+    return;
+  Budget::Limit limit = budget.exceeded();
+  bool isUncertified = isEnumerated || !answer.notes.empty();
+  answer.notes.clear();
+  answer.reason = limit != Budget::Limit::None ? budget.describe(limit)
+                  : isUncertified              ? needsSolver("it holds, but the certificate")
+                                               : needsSolver();
+}
+
 ProgramAnswer Portfolio::run() {
   constexpr double FirstSeconds = 0.2;
   if (options.maxStates != 0) {
     while (isEnumerating() && finite->stateCount() < options.maxStates && budget.exceeded() == Budget::Limit::None)
       tryStates();
+    return std::move(answer);
+  }
+  if (!hasSolver()) {
+    enumerateAlone();
     return std::move(answer);
   }
   if ((finite && isFinite && tryStates()) || (favorsStates && options.maxSets == 0 && advanceStates(SliceSeconds)) ||

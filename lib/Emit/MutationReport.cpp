@@ -4,6 +4,7 @@
 
 #include "tenon/Config/Version.h"
 #include "tenon/Edit/FileDiff.h"
+#include "tenon/Logic/Smt.h"
 #include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Support/Budget.h"
 
@@ -123,6 +124,8 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
   if (result.verdict == RepairVerdict::Correct)
     report.summary = "no assertion fails" + report.summary + ": nothing to repair";
+  else if (!hasSolver() && result.verdict == RepairVerdict::Unknown)
+    report.summary = needsSolver();
   else
     report.summary +=
         othersOf(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));

@@ -5,9 +5,8 @@
 #include "Marking.h"
 
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Host/Worker.h"
-
-#include "llvm/Support/thread.h"
 
 #include <ctime>
 #include <future>
@@ -73,9 +72,11 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
   wording.setTimeout(options.seconds);
   wording.setMaxMemory(options.memory);
   double maxBytes = double(Budget::residentBytes()) + options.memory * GiB;
-  std::packaged_task<Submission()> task([&exercise, &file, level] { return markFile(exercise, file, level); });
-  std::future<Submission> result = task.get_future();
-  llvm::thread(std::optional<unsigned>(std::min(GiB, systemLimits().reservable() / 8)), std::move(task)).detach();
+  auto task = std::make_shared<std::packaged_task<Submission()>>(
+      [&exercise, &file, level] { return markFile(exercise, file, level, Budget()); });
+  std::future<Submission> result = task->get_future();
+  if (!startWithLargeStack([task] { (*task)(); }))
+    return undecidedBecause(describeShortage(Shortage::Threads));
   while (result.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
     if (double(std::clock()) / CLOCKS_PER_SEC > options.seconds)
       return undecidedBecause(wording.describe(Budget::Limit::Time));
@@ -85,9 +86,28 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
   return result.get();
 }
 
+/// Without workers, only the steps that ask a budget can be limited.
+static Expected<std::vector<Submission>> markHere(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
+                                                  const Budget &budget) {
+  std::vector<Submission> results;
+  for (const HandedFile &file : files) {
+    Budget limits;
+    limits.inherit(budget);
+    limits.setTimeout(exercise.options.seconds);
+    limits.setMaxMemory(exercise.options.memory);
+    results.push_back(markFile(exercise, file, level, limits));
+    results.back().file = file.path;
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      return createStringError(make_error_code(std::errc::operation_canceled), budget.describe(limit));
+  }
+  return results;
+}
+
 /// The results are in the order of the files.
 static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
                                                    const Budget &budget) {
+  if (!hasWorkers())
+    return markHere(exercise, files, level, budget);
   std::vector<Submission> results(files.size(), undecidedBecause("the process that graded it broke down"));
   std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
   for (size_t next = 0; next < files.size() || !running.empty();) {

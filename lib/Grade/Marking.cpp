@@ -23,7 +23,9 @@ namespace {
 
 class Marking {
 public:
-  Marking(Exercise &exercise, const HandedFile &file, HintLevel level) : exercise(exercise), file(file), level(level) {
+  Marking(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget)
+      : exercise(exercise), file(file), level(level) {
+    limits.inherit(budget);
     limits.setMaxStates(exercise.options.searchStates);
   }
 
@@ -233,8 +235,8 @@ private:
 
 } // namespace
 
-Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level) {
-  return Marking(exercise, file, level).run();
+Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget) {
+  return Marking(exercise, file, level, budget).run();
 }
 
 } // namespace tenon

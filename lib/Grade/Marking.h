@@ -8,8 +8,9 @@
 
 namespace tenon {
 
-/// The result holds nothing above `level`. This takes any time and memory, and adds to the exercise's table of labels.
-Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level);
+/// The result holds nothing above `level`. Only lowering and composing ask the budget. This adds to the exercise's
+/// table of labels.
+Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget);
 
 } // namespace tenon
 

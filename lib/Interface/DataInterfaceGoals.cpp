@@ -523,6 +523,8 @@ std::optional<CheckResult> DataInterfaceTask::find() {
       return unknown(lowering.describeLimit());
     return std::nullopt;
   }
+  if (!hasSolver())
+    return unknown(needsSolver());
   EnvironmentView view(*system, visible, budget);
   if (!view.isComplete()) {
     Budget::Limit limit = budget.exceeded();

@@ -9,3 +9,4 @@ target_link_libraries(tenonLogic PRIVATE ${MINISAT_LIBRARY})
 
 tenon_add_to_host(tenonFullHost Z3 Z3 1 tenonLogic ${Z3_LIBRARY})
 target_include_directories(tenonZ3 SYSTEM PRIVATE ${Z3_INCLUDE_DIR})
+tenon_add_to_host(tenonPlainHost NoSolver NoSolver g tenonLogic)

@@ -49,8 +49,19 @@ lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Bu
   if (mostConflicts)
     solver.setConfBudget(static_cast<int64_t>(rest()));
   Watch watch([this] { solver.interrupt(); }, budget);
-  answer = solver.solveLimited(buffer);
-  Budget::Limit reached = watch.stop();
+  Budget::Limit reached = Budget::Limit::None;
+  if (watch.isActive()) {
+    answer = solver.solveLimited(buffer);
+    reached = watch.stop();
+  } else {
+    // Each slice starts over with what has been learned. They grow, so that the search comes to an end.
+    for (int64_t slice = ShortPropagations;
+         answer == l_Undef && reached == Budget::Limit::None && (!mostConflicts || rest() != 0); slice += slice / 8) {
+      solver.setPropBudget(slice);
+      answer = solver.solveLimited(buffer);
+      reached = budget.exceeded();
+    }
+  }
   solver.clearInterrupt();
   solver.budgetOff();
   if (answer == l_Undef)

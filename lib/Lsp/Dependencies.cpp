@@ -7,8 +7,6 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
-#include <sys/stat.h>
-
 using namespace llvm;
 
 namespace tenon::lsp {
@@ -20,16 +18,8 @@ std::string normalized(StringRef path) {
   return absolute.str().str();
 }
 
-/// The time of the last status change is used, because tools such as `cp -p` set the time of modification back.
-Dependencies::Stamp Dependencies::stampOf(const std::string &path) {
-  struct stat status = {};
-  if (stat(path.c_str(), &status) != 0)
-    return {};
-  return {static_cast<int64_t>(status.st_ino), status.st_size, status.st_ctim.tv_sec, status.st_ctim.tv_nsec};
-}
-
 void Dependencies::add(StringRef path, bool isInEditor) {
-  stamps.try_emplace(path.str(), isInEditor ? std::nullopt : std::optional(stampOf(path.str())));
+  stamps.try_emplace(path.str(), isInEditor ? std::nullopt : std::optional(fileStamp(path.str())));
 }
 
 bool Dependencies::contains(StringRef path) const {
@@ -37,7 +27,7 @@ bool Dependencies::contains(StringRef path) const {
 }
 
 bool Dependencies::haveChanged() const {
-  return any_of(stamps, [](const auto &file) { return file.second && *file.second != stampOf(file.first); });
+  return any_of(stamps, [](const auto &file) { return file.second && *file.second != fileStamp(file.first); });
 }
 
 } // namespace tenon::lsp

@@ -3,9 +3,10 @@
 #ifndef TENON_LIB_LSP_DEPENDENCIES_H
 #define TENON_LIB_LSP_DEPENDENCIES_H
 
+#include "tenon/Support/Host/Files.h"
+
 #include "llvm/ADT/StringRef.h"
 
-#include <array>
 #include <map>
 #include <optional>
 #include <string>
@@ -26,10 +27,7 @@ public:
   bool haveChanged() const;
 
 private:
-  using Stamp = std::array<int64_t, 4>;
-  static Stamp stampOf(const std::string &path);
-
-  std::map<std::string, std::optional<Stamp>> stamps;
+  std::map<std::string, std::optional<FileStamp>> stamps;
 };
 
 } // namespace tenon::lsp

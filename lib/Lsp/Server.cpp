@@ -5,16 +5,13 @@
 #include "Session.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
 
 #include <algorithm>
-#include <cerrno>
-
-#include <poll.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -47,17 +44,14 @@ bool Session::run() {
 //===----------------------------------------------------------------------===//
 
 void Session::readInput() {
-  pollfd descriptor{input, POLLIN, 0};
-  while (::poll(&descriptor, 1, 0) > 0) {
+  while (waitForInput(input, 0)) {
     char buffer[65536];
-    ssize_t count = read(input, buffer, sizeof buffer);
-    if (count < 0 && errno == EINTR)
-      continue;
-    if (count <= 0) {
+    size_t count = expectedToStdOptional(sys::fs::readNativeFile(input, buffer)).value_or(0);
+    if (count == 0) {
       isOver = queue.empty();
       break;
     }
-    reader.append(StringRef(buffer, static_cast<size_t>(count)));
+    reader.append(StringRef(buffer, count));
     while (std::optional<std::string> content = reader.next()) {
       Expected<json::Value> message = json::parse(*content);
       if (message)
@@ -282,14 +276,9 @@ void Session::start(Job job, const Twine &progressTitle) {
 
 /// The last resort for steps that do not ask a budget, such as the expansion of a set with too many labels: then the
 /// worker breaks down, and nothing else.
-static void limitMemory([[maybe_unused]] double gib) {
-#ifndef __SANITIZE_ADDRESS__                    // It takes more than all.
+static void limitMemory(double gib) {
   constexpr double Own = 2, GiB = 1073741824.0; // Its stack is counted.
-  rlimit limit{};
-  getrlimit(RLIMIT_DATA, &limit);
-  limit.rlim_cur = std::min(limit.rlim_cur, static_cast<rlim_t>((gib * 1.25 + Own) * GiB));
-  setrlimit(RLIMIT_DATA, &limit);
-#endif
+  limitData(static_cast<size_t>((gib * 1.25 + Own) * GiB));
 }
 
 void Session::startWaiting() {
@@ -353,16 +342,15 @@ void Session::finish(std::list<Job>::iterator job) {
 void Session::poll() {
   int wait = schedule();
   startWaiting();
-  std::vector<pollfd> descriptors = {{input, POLLIN, 0}};
+  std::vector<int> descriptors = {input};
   for (const Job &job : jobs)
     if (job.worker) {
-      descriptors.push_back({job.worker->pollDescriptor(), POLLIN, 0});
+      descriptors.push_back(job.worker->pollDescriptor());
       auto left = std::chrono::duration_cast<std::chrono::milliseconds>(job.deadline - Clock::now()).count();
       int rest = static_cast<int>(std::clamp<int64_t>(left, 0, 60000));
       wait = wait < 0 ? rest : std::min(wait, rest);
     }
-  if (::poll(descriptors.data(), descriptors.size(), wait) < 0)
-    return;
+  waitForInput(descriptors, wait);
   noticeChangesOnDisk();
   for (auto job = jobs.begin(); job != jobs.end();) {
     auto current = job++;

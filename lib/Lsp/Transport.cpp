@@ -5,9 +5,6 @@
 #include "llvm/Support/raw_ostream.h"
 
 #include <algorithm>
-#include <cerrno>
-
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -71,15 +68,11 @@ std::string framed(const json::Value &message) {
 }
 
 bool writeAll(int descriptor, StringRef bytes) {
-  while (!bytes.empty()) {
-    ssize_t count = write(descriptor, bytes.data(), bytes.size());
-    if (count < 0 && errno == EINTR)
-      continue;
-    if (count < 0)
-      return false;
-    bytes = bytes.drop_front(static_cast<size_t>(count));
-  }
-  return true;
+  raw_fd_ostream os(descriptor, /*shouldClose=*/false, /*unbuffered=*/true);
+  os << bytes;
+  bool isWritten = !os.has_error();
+  os.clear_error();
+  return isWritten;
 }
 
 } // namespace tenon::lsp

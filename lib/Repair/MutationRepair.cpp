@@ -376,6 +376,8 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
 
 MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                       const std::function<void(const ProgramRepair &)> &onRepair) {
+  if (!hasSolver())
+    return {};
   ReferenceFunctions references = findReferences(program, options.mutations);
   MutationRepairOptions sparing = options;
   append_range(sparing.mutations.fixedFunctions, references.names);

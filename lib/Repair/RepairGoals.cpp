@@ -7,6 +7,7 @@
 #include "RepairText.h"
 
 #include "tenon/Edit/FileDiff.h"
+#include "tenon/Logic/Smt.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Problem.h"
@@ -330,6 +331,10 @@ private:
 
   CheckResult report(RepairAttempt attempt) const {
     CheckResult &result = attempt.result;
+    // Conditions on data are computed and certified by the solver.
+    bool lacksSolver = !hasSolver() && original.theModel().findSystem(question.system);
+    if (lacksSolver && !holds(attempt))
+      attempt = undecided(attempt, needsSolver());
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None && !holds(attempt))
       attempt = undecided(attempt, budget.describe(limit));
     result.kind = CheckKind::Repair;
@@ -374,7 +379,8 @@ private:
     repair.costs = best.costs;
     result.certified = attempt.repairs.front().certified;
     if (!result.certified)
-      result.notes.emplace_back("proved, but too large for the independent check");
+      result.notes.push_back(lacksSolver ? needsSolver("proved, but the independent check")
+                                         : "proved, but too large for the independent check");
     return result;
   }
 

@@ -11,12 +11,11 @@
 #include "Product.h"
 #include "StateStore.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include <atomic>
 #include <barrier>
 #include <deque>
-#include <thread>
 
 namespace tenon::detail {
 
@@ -341,8 +340,7 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
     return Budget::Limit::Memory;
   beginLevel();
   std::barrier<> barrier(jobs());
-  std::vector<std::jthread> threads =
-      startThreads(jobs(), [&](unsigned k) { runThread(workers[k], visitor, barrier); });
+  std::vector<Thread> threads = startThreads(jobs(), [&](unsigned k) { runThread(workers[k], visitor, barrier); });
   threadCount = threads.size() + 1;
   for (unsigned k = threadCount; k < jobs(); ++k)
     barrier.arrive_and_drop();
@@ -368,7 +366,7 @@ template <typename Store> template <typename Body> void Explorer<Store>::forEach
   };
   if (total < LevelForMany || jobs() == 1)
     return run(0);
-  std::vector<std::jthread> threads = startThreads(jobs(), run);
+  std::vector<Thread> threads = startThreads(jobs(), run);
   run(0);
 }
 

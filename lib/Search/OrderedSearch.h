@@ -12,7 +12,7 @@
 #include "Product.h"
 #include "StateTable.h"
 
-#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "llvm/ADT/ScopeExit.h"
 
@@ -44,7 +44,7 @@ template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs
     for (unsigned writer = next++; writer < jobs; writer = next++)
       grown += table.growShare(writer, budget);
   };
-  std::vector<std::jthread> threads = startThreads(table.size(0) == table.size() ? 1 : jobs, work);
+  std::vector<Thread> threads = startThreads(table.size(0) == table.size() ? 1 : jobs, work);
   work(0);
   threads.clear();
   return grown == jobs;
@@ -140,7 +140,7 @@ private:
   std::mutex mutex;
   std::shared_mutex growth;
   std::condition_variable hasWork, hasResult;
-  std::vector<std::jthread> threads;
+  std::vector<Thread> threads;
 };
 
 /// No block may be under way, because the ring grows.

@@ -20,13 +20,10 @@ public:
   PageBuffer() = default;
   /// Empty if the system refuses.
   explicit PageBuffer(size_t bytes);
-  PageBuffer(PageBuffer &&other) noexcept : start(other.start), length(other.length), isMapped(other.isMapped) {
-    other.start = nullptr;
-  }
+  PageBuffer(PageBuffer &&other) noexcept : start(other.start), length(other.length) { other.start = nullptr; }
   PageBuffer &operator=(PageBuffer &&other) noexcept {
     std::swap(start, other.start);
     std::swap(length, other.length);
-    std::swap(isMapped, other.isMapped);
     return *this;
   }
   ~PageBuffer() { release(); }
@@ -38,7 +35,6 @@ public:
 private:
   void *start = nullptr;
   size_t length = 0;
-  bool isMapped = false;
 };
 
 /// Pages of one size for several threads: what one structure gives back fits every other, so that none is lost between

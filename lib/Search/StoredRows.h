@@ -84,7 +84,7 @@ private:
         for (size_t i = first; i < std::min(n, first + grain); ++i)
           function(job, i);
     };
-    std::vector<std::jthread> threads = startThreads(std::min(shares.size(), n / grain / 4), work);
+    std::vector<Thread> threads = startThreads(std::min(shares.size(), n / grain / 4), work);
     work(0);
   }
   template <unsigned Words> void beginRound(const StateTable<Words> &table);

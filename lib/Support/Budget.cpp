@@ -5,27 +5,8 @@
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include <cstdio>
-#include <sys/resource.h>
-#include <unistd.h>
 
 namespace tenon {
-
-namespace {
-/// In bytes, as the limits of the system count them.
-struct MemoryUse {
-  size_t addressSpace = 0, resident = 0, data = 0;
-};
-} // namespace
-
-static MemoryUse memoryUse() {
-  std::FILE *statm = std::fopen("/proc/self/statm", "r");
-  if (!statm)
-    return {};
-  size_t total = 0, resident = 0, data = 0, page = static_cast<size_t>(sysconf(_SC_PAGESIZE));
-  int fields = std::fscanf(statm, "%zu %zu %*u %*u %*u %zu", &total, &resident, &data);
-  std::fclose(statm);
-  return fields == 3 ? MemoryUse{total * page, resident * page, data * page} : MemoryUse();
-}
 
 /// A run stops short of a limit of the system, since it needs memory to end, too.
 static size_t mostOf(size_t limit) {
@@ -97,6 +78,19 @@ bool Budget::allowsStates(uint64_t states) const {
   return false;
 }
 
+std::string describeShortage(Shortage shortage) {
+  if (shortage == Shortage::Threads)
+    return "the system starts no more threads or processes (ulimit or container)";
+  const SystemLimits &limits = systemLimits();
+  std::string text = "the system gives this process no more memory";
+  if (shortage == Shortage::Container)
+    return text + " (its container has " + std::to_string(limits.container >> 20) + " MiB)";
+  if (limits.reservable() == SystemLimits::None)
+    return text;
+  return text + (limits.data < limits.addressSpace ? " (ulimit -d " : " (ulimit -v ") +
+         std::to_string(limits.reservable() >> 10) + ")";
+}
+
 std::string Budget::describe(Limit limit) const {
   char buffer[128];
   switch (limit) {
@@ -132,8 +126,7 @@ size_t Budget::residentBytes() {
 }
 
 size_t Budget::peakResidentBytes() {
-  rusage usage;
-  return getrusage(RUSAGE_SELF, &usage) == 0 ? static_cast<size_t>(usage.ru_maxrss) * 1024 : 0;
+  return peakMemoryUse();
 }
 
 } // namespace tenon

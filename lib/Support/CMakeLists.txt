@@ -1,6 +1,7 @@
 tenon_add_library(Support OPTIMIZE 2)
 target_link_libraries(tenonSupport PUBLIC ${TENON_LLVM_LIBRARIES})
 tenon_add_to_host(tenonFullHost Linux Host/Linux 1 tenonSupport Threads::Threads)
+tenon_add_to_host(tenonPlainHost Plain Host/Plain 1 tenonSupport)
 
 # The archive is preferred, so that the program has no further library to load.
 find_path(UTF8PROC_INCLUDE_DIR utf8proc.h REQUIRED)

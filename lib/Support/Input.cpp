@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <map>
 #include <mutex>
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -31,7 +30,8 @@ static NotedInputs &notedInputs() {
 
 std::optional<sys::fs::UniqueID> fileIdentity(StringRef path) {
   sys::fs::file_status status;
-  std::error_code error = path == "-" ? sys::fs::status(STDIN_FILENO, status) : sys::fs::status(path, status);
+  std::error_code error =
+      path == "-" ? sys::fs::status(sys::fs::getStdinHandle(), status) : sys::fs::status(path, status);
   if (error || !sys::fs::is_regular_file(status))
     return std::nullopt;
   return status.getUniqueID();

@@ -9,7 +9,6 @@
 #include "llvm/Support/FileSystem.h"
 
 #include <optional>
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -48,7 +47,7 @@ Error checkReplaceable(StringRef path, StringRef source) {
 
 static Error writeGuarded(StringRef path, StringRef source, function_ref<Error(raw_ostream &)> write) {
   if (path == "-") {
-    raw_fd_ostream os(STDOUT_FILENO, /*shouldClose=*/false);
+    raw_fd_ostream os(sys::fs::getStdoutHandle(), /*shouldClose=*/false);
     return writeTo(os, "standard output", write);
   }
   SmallString<128> target(path);

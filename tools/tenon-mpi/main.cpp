@@ -7,6 +7,7 @@
 #include "../tenon/Session.h"
 
 #include "tenon/Cluster/Cluster.h"
+#include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/Support/FormatVariadic.h"
@@ -15,7 +16,7 @@
 #include <cinttypes>
 #include <csignal>
 #include <latch>
-#include <unistd.h>
+#include <thread>
 
 using namespace llvm;
 using namespace tenon;
@@ -66,7 +67,7 @@ static double memoryOfRank(double givenGiB) {
 
 [[noreturn]] static void runOutOfMemory() {
   tellPosition("ran out of memory");
-  _exit(static_cast<int>(ExitCode::Undecided));
+  std::_Exit(static_cast<int>(ExitCode::Undecided));
 }
 
 /// Only rank 0 has an exit code to tell: another one that failed would have it killed before it has written all.
@@ -85,7 +86,7 @@ static double memoryOfRank(double givenGiB) {
   while (serveSearch(*job.ranks, budget)) {
   }
   job.ranks.reset();
-  _exit(0);
+  std::_Exit(0);
 }
 
 static void tellShares(const Session &session, const ClusterSearch &found, StringRef system) {
@@ -157,8 +158,11 @@ static void lead(Options &options) {
 }
 
 int main(int argc, char **argv) {
-  std::signal(SIGPIPE, SIG_IGN);
-  sigset_t signals = endingSignals();
+  surviveClosedPipes();
+  sigset_t signals;
+  sigemptyset(&signals);
+  for (int signal : {SIGINT, SIGTERM})
+    sigaddset(&signals, signal);
   pthread_sigmask(SIG_BLOCK, &signals, nullptr); // The threads of MPI must not take them.
   job.ranks = std::make_unique<Ranks>();
   job.rank = job.ranks->own();

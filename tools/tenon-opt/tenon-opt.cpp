@@ -14,6 +14,7 @@
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/ExitCode.h"
+#include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Output.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -22,8 +23,6 @@
 #include "llvm/Support/CommandLine.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/raw_ostream.h"
-
-#include <csignal>
 
 using namespace llvm;
 using namespace tenon;
@@ -225,7 +224,7 @@ static ExitCode run() {
 }
 
 int main(int argc, char **argv) {
-  std::signal(SIGPIPE, SIG_IGN); // A closed pipe is an error of writing, which is reported.
+  surviveClosedPipes();
   acceptOnly(category);
   cl::SetVersionPrinter([](raw_ostream &os) { os << "tenon-opt " << TENON_VERSION_STRING << '\n'; });
   if (!cl::ParseCommandLineOptions(argc, argv, "Tenon's pass runner\n", &errs()))

@@ -14,11 +14,11 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Process.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 #include <iostream>
 #include <random>
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -437,7 +437,7 @@ static bool readCommand(std::string &line) {
 }
 
 bool Console::run() {
-  bool isTerminal = isatty(STDIN_FILENO);
+  bool isTerminal = sys::Process::StandardInIsUserInput();
   os << system << ", " << static_cast<uint64_t>(animation->states().size()) << " component"
      << (animation->states().size() == 1 ? "" : "s") << (isTerminal ? "; 'help' lists the commands" : "") << '\n';
   showMoves();

@@ -4,7 +4,7 @@
 
 #include "tenon/Lsp/Server.h"
 
-#include <unistd.h>
+#include "llvm/Support/FileSystem.h"
 
 namespace tenon::driver {
 
@@ -20,7 +20,8 @@ ExitCode runLsp(Session &session) {
   server.jobs = options.jobs;
   server.maxStates = options.maxStates;
   server.searchStates = options.searchStates;
-  return lsp::serve(STDIN_FILENO, STDOUT_FILENO, server) ? ExitCode::Success : ExitCode::Failure;
+  bool isShutDown = lsp::serve(llvm::sys::fs::getStdinHandle(), llvm::sys::fs::getStdoutHandle(), server);
+  return isShutDown ? ExitCode::Success : ExitCode::Failure;
 }
 
 } // namespace tenon::driver

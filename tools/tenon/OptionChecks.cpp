@@ -12,9 +12,8 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Process.h"
 #include "llvm/Support/raw_ostream.h"
-
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -187,7 +186,7 @@ static bool checkView(const Options &options) {
     return usageError("a file is needed ('-' is standard input)");
   if (count > 1 && !all_of(options.arguments, isCFile))
     return usageError("a page is about one model, or about one program, which may be several files in C");
-  if (options.output == "-" && !options.json && isatty(STDOUT_FILENO))
+  if (options.output == "-" && !options.json && sys::Process::StandardOutIsDisplayed())
     return usageError("a page is nothing to read in a terminal: -o report.html writes it to a file");
   return true;
 }

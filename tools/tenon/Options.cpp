@@ -14,6 +14,7 @@
 #include "tenon/Support/CommandManual.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -21,7 +22,6 @@
 #include "llvm/Support/raw_ostream.h"
 
 #include <algorithm>
-#include <thread>
 
 using namespace llvm;
 
@@ -569,8 +569,8 @@ static void readCommonOptions(Options &options) {
     options.searchStates = maxStates;
   // Under ulimit, the stacks and buffers of the threads have to leave most of the memory to the search.
   constexpr size_t BytesForJob = size_t(64) << 20;
-  size_t mostJobs = std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1,
-                                       std::max(MaxJobs, std::thread::hardware_concurrency()));
+  size_t mostJobs =
+      std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
   options.jobs = options.engine.jobs = std::min<size_t>(jobs, mostJobs);
   options.ltsa = compatibility == Compatibility::Ltsa;
 }

@@ -6,6 +6,8 @@
 
 #include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Host/Supervisor.h"
+#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Output.h"
@@ -19,7 +21,7 @@
 #include "llvm/Support/raw_ostream.h"
 
 #include <algorithm>
-#include <unistd.h>
+#include <cstdlib>
 
 using namespace llvm;
 
@@ -89,8 +91,7 @@ void Session::logProgress(void (*watch)(const SearchProgress &)) {
 }
 
 double defaultMaxMemory(size_t grantedBytes) {
-  double pages = static_cast<double>(sysconf(_SC_PHYS_PAGES)), size = static_cast<double>(sysconf(_SC_PAGESIZE));
-  return std::min(pages * size, static_cast<double>(grantedBytes)) * 0.85 / 1073741824.0;
+  return static_cast<double>(std::min(physicalMemory(), grantedBytes)) * 0.85 / 1073741824.0;
 }
 
 Session::Session(const Options &options) : settings(options), known(options) {
@@ -106,7 +107,27 @@ void Session::exit(ExitCode code) const {
   if (Error error = known.close(seconds()))
     fail(std::move(error));
   // Freeing a large model piece by piece would take longer than some checks.
-  _exit(static_cast<int>(code));
+  std::_Exit(static_cast<int>(code));
+}
+
+void supervise(Session &session, ExitCode (*command)(Session &)) {
+  auto run = [&] {
+    ExitCode code = session.withWarnings(command(session));
+    outs().flush();
+    if (std::error_code error = outs().error())
+      code = session.fail(createStringError(error, "cannot write standard output: " + error.message()));
+    session.exit(code);
+  };
+  auto cancel = [&] {
+    if (session.onInterrupt)
+      session.onInterrupt();
+    session.cancel();
+  };
+  auto giveUp = [&](const std::string &reason) { session.exit(session.undecided(reason)); };
+  const Options &options = session.options();
+  // A server has nothing to tell before its end, and its limits are those of each check.
+  runSupervised({run, cancel, giveUp, &session.budget(), options.timeout, /*isWatched=*/options.command != Command::Lsp,
+                 /*readsTerminal=*/options.command == Command::Animate});
 }
 
 void Session::warn(Warning kind, const std::string &message) const {

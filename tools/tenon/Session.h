@@ -13,8 +13,6 @@
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"
 
-#include <csignal>
-
 namespace tenon::driver {
 
 /// Options, budget and clock of one run of the tool.
@@ -71,8 +69,6 @@ private:
 /// the kernel's.
 double defaultMaxMemory(size_t grantedBytes = SIZE_MAX);
 
-/// SIGINT and SIGTERM.
-sigset_t endingSignals();
 /// Runs a command and ends the process, also if the command does not notice an interrupt or a limit.
 [[noreturn]] void supervise(Session &session, ExitCode (*command)(Session &));
 

@@ -2,11 +2,12 @@
 
 #include "Session.h"
 
+#include "tenon/Support/Host/Files.h"
+
 #include "llvm/Support/raw_ostream.h"
 
-#include <csignal>
+#include <cstdio>
 #include <cstdlib>
-#include <unistd.h>
 
 using namespace tenon;
 using namespace tenon::driver;
@@ -54,13 +55,12 @@ static void reportUnwrittenOutput() {
   if (!llvm::outs().has_error())
     return;
   llvm::outs().clear_error();
-  static const char message[] = "tenon: cannot write to standard output\n";
-  (void)!write(STDERR_FILENO, message, sizeof message - 1);
-  _exit(static_cast<int>(ExitCode::BadInput));
+  std::fputs("tenon: cannot write to standard output\n", stderr);
+  std::_Exit(static_cast<int>(ExitCode::BadInput));
 }
 
 int main(int argc, char **argv) {
-  std::signal(SIGPIPE, SIG_IGN); // A closed pipe is an error of writing, which is reported.
+  surviveClosedPipes();
   llvm::outs();
   std::atexit(reportUnwrittenOutput);
   int exitCode;

@@ -59,7 +59,8 @@ struct ProgramAnswer {
 };
 
 /// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`
-/// and the statistics; whether the verdict is unknown can depend on the budget.
+/// and the statistics; whether the verdict is unknown can depend on the budget. Without a solver (hasSolver()), only
+/// single states are searched, and no invariant can be confirmed.
 ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOptions &options, const Budget &budget);
 
 /// The canonical run along these steps, by their positions in stepsFrom(); nullopt if there is none, or a query is too

@@ -21,6 +21,13 @@
 
 namespace tenon {
 
+/// False if the program is linked without Z3. Every query is then Unknown, and no quantifier is eliminated.
+bool hasSolver();
+/// The reason to give when `what` is not answered because hasSolver() is false.
+inline std::string needsSolver(const std::string &what = "the question") {
+  return what + " needs the solver Z3, which this build lacks";
+}
+
 class Watch;
 class Z3Bridge;
 

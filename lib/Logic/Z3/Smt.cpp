@@ -15,6 +15,10 @@ using namespace llvm;
 
 namespace tenon {
 
+bool hasSolver() {
+  return true;
+}
+
 SmtContext::SmtContext(TermContext &context) : termContext(context) {}
 SmtContext::~SmtContext() = default;
 

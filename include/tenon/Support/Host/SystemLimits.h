@@ -11,10 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <string>
-#include <thread>
-#include <vector>
 
 namespace tenon {
 
@@ -33,7 +30,7 @@ struct SystemLimits {
 const SystemLimits &systemLimits();
 
 /// The smallest memory limit of the process's cgroup (version 1 or 2) and of those around it, or SystemLimits::None.
-/// `root` stands in front of /proc and /sys.
+/// `root` stands in front of /proc and /sys. Only the host for Linux defines it.
 size_t containerMemory(const std::string &root = "");
 
 /// The reason why a request for more memory or threads was refused.
@@ -46,9 +43,23 @@ Shortage lastShortage();
 /// A sentence for the user about a refusal by the system.
 std::string describeShortage(Shortage shortage);
 
-/// Runs `work(1)` to `work(jobs - 1)` in a thread each, or the first of them if the system has fewer threads. Number 0
-/// is left to the caller.
-std::vector<std::jthread> startThreads(size_t jobs, const std::function<void(unsigned)> &work);
+/// In bytes, as the limits of the system count them. What cannot be read is 0.
+struct MemoryUse {
+  size_t addressSpace = 0, resident = 0, data = 0;
+};
+MemoryUse memoryUse();
+/// The most resident memory that the process has had so far.
+size_t peakMemoryUse();
+/// The memory of the machine, or SystemLimits::None if that is not known.
+size_t physicalMemory();
+/// Has the system refuse data beyond so many bytes to this process, where it can.
+void limitData(size_t bytes);
+
+constexpr size_t SmallPage = size_t(1) << 12, LargePage = size_t(1) << 21;
+
+/// Zeroed memory, in large pages where the system has them; null if it refuses. `bytes` is a multiple of SmallPage.
+void *allocatePages(size_t bytes);
+void releasePages(void *start, size_t bytes);
 
 } // namespace tenon
 

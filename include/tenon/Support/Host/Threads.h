@@ -1,45 +1,46 @@
-//===- tenon/Support/Host/Threads.h - What happens when a budget ends -----===//
+//===- tenon/Support/Host/Threads.h - Work beside the calling thread ------===//
 
 #ifndef TENON_SUPPORT_HOST_THREADS_H
 #define TENON_SUPPORT_HOST_THREADS_H
 
 #include "tenon/Support/Budget.h"
 
-#include <atomic>
-#include <condition_variable>
-#include <functional>
-#include <mutex>
-#include <stop_token>
-#include <thread>
+#include <memory>
+#include <vector>
 
 namespace tenon {
 
-/// Interrupts a solver, or any other running work, when the budget ends. Solvers cannot be asked to call back, and
-/// cutting a long search into slices would have it start over.
+/// The number of threads that can run at a time, or 0 if that is not known.
+unsigned processorCount();
+
+/// A running thread. Releasing it waits for its end.
+using Thread = std::shared_ptr<void>;
+
+/// Runs `work(1)` to `work(jobs - 1)` in a thread each, or the first of them if the system has fewer threads, possibly
+/// none. Number 0 is left to the caller.
+std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work);
+
+/// Runs `work` in a thread that nobody waits for, with a stack for models that are nested thousands deep. Returns false
+/// if the system has no such thread.
+bool startWithLargeStack(const std::function<void()> &work);
+
+/// Interrupts a solver when the budget ends. Solvers cannot be asked to call back, and cutting a long search into
+/// slices would have it start over.
 class Watch {
 public:
   /// `interrupt` is called in another thread, several times if need be.
-  Watch(std::function<void()> interrupt, const Budget &budget)
-      : thread([this, stopWork = std::move(interrupt), &budget](const std::stop_token &stop) {
-          std::unique_lock lock(mutex);
-          while (!wake.wait_for(lock, stop, std::chrono::milliseconds(50), [&] { return stop.stop_requested(); }))
-            if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
-              reached = limit;
-              stopWork();
-            }
-        }) {}
-  /// Ends the watch.
+  Watch(const std::function<void()> &interrupt, const Budget &budget);
+  /// False on a host without threads, where the work has to ask the budget itself.
+  bool isActive() const { return thread != nullptr; }
+  /// Ends the watch, and returns the limit for which it has interrupted, if any.
   Budget::Limit stop() {
-    thread.request_stop();
-    thread.join();
+    thread.reset();
     return reached;
   }
 
 private:
-  std::mutex mutex;
-  std::condition_variable_any wake;
   std::atomic<Budget::Limit> reached = Budget::Limit::None;
-  std::jthread thread;
+  Thread thread;
 };
 
 } // namespace tenon

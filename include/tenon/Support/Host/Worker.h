@@ -10,9 +10,10 @@
 #include <optional>
 #include <string>
 
-#include <sys/types.h>
-
 namespace tenon {
+
+/// False on a host without processes, where Worker::start always returns null.
+bool hasWorkers();
 
 /// A function that runs in a process of its own, with a copy of everything. It shares nothing with the others, its
 /// memory is its own, and it can be abandoned at any time: it ends with this object, and with the program.
@@ -36,11 +37,11 @@ public:
   const std::optional<std::string> &answer() const { return result; }
 
 private:
-  Worker(pid_t process, int end) : child(process), descriptor(end) {}
+  Worker(int process, int end) : child(process), descriptor(end) {}
   /// Reads the available part of the answer, and returns true if it has reached the end.
   bool receive();
 
-  pid_t child;
+  int child;
   int descriptor; ///< -1 once it has ended.
   std::string received;
   std::optional<std::string> result;

@@ -8,10 +8,11 @@
 #include "llvm/Support/Path.h"
 
 #include <atomic>
-#include <system_error>
+#include <cstdio>
 
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 using namespace llvm;
 
@@ -60,29 +61,50 @@ Shortage lastShortage() {
   return sharedShortage();
 }
 
-std::string describeShortage(Shortage shortage) {
-  if (shortage == Shortage::Threads)
-    return "the system starts no more threads or processes (ulimit or container)";
-  const SystemLimits &limits = systemLimits();
-  std::string text = "the system gives this process no more memory";
-  if (shortage == Shortage::Container)
-    return text + " (its container has " + utostr(limits.container >> 20) + " MiB)";
-  if (limits.reservable() == SystemLimits::None)
-    return text;
-  return text + (limits.data < limits.addressSpace ? " (ulimit -d " : " (ulimit -v ") +
-         utostr(limits.reservable() >> 10) + ")";
+MemoryUse memoryUse() {
+  std::FILE *statm = std::fopen("/proc/self/statm", "r");
+  if (!statm)
+    return {};
+  size_t total = 0, resident = 0, data = 0, page = static_cast<size_t>(sysconf(_SC_PAGESIZE));
+  int fields = std::fscanf(statm, "%zu %zu %*u %*u %*u %zu", &total, &resident, &data);
+  std::fclose(statm);
+  return fields == 3 ? MemoryUse{total * page, resident * page, data * page} : MemoryUse();
 }
 
-std::vector<std::jthread> startThreads(size_t jobs, const std::function<void(unsigned)> &work) {
-  std::vector<std::jthread> threads;
-  for (unsigned number = 1; number < jobs; ++number) {
-    try {
-      threads.emplace_back(work, number);
-    } catch (const std::system_error &) {
-      break;
-    }
-  }
-  return threads;
+size_t peakMemoryUse() {
+  rusage usage;
+  return getrusage(RUSAGE_SELF, &usage) == 0 ? static_cast<size_t>(usage.ru_maxrss) * 1024 : 0;
+}
+
+size_t physicalMemory() {
+  return static_cast<size_t>(sysconf(_SC_PHYS_PAGES)) * static_cast<size_t>(sysconf(_SC_PAGESIZE));
+}
+
+void limitData([[maybe_unused]] size_t bytes) {
+#ifndef __SANITIZE_ADDRESS__ // It takes more than all.
+  rlimit limit{};
+  getrlimit(RLIMIT_DATA, &limit);
+  limit.rlim_cur = std::min<rlim_t>(limit.rlim_cur, bytes);
+  setrlimit(RLIMIT_DATA, &limit);
+#endif
+}
+
+/// A mapping longer than needed is cut to the alignment of large pages.
+void *allocatePages(size_t bytes) {
+  void *mapped = mmap(nullptr, bytes + LargePage, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (mapped == MAP_FAILED)
+    return nullptr;
+  size_t head = -reinterpret_cast<uintptr_t>(mapped) % LargePage;
+  char *start = static_cast<char *>(mapped) + head;
+  if (head != 0)
+    munmap(mapped, head);
+  munmap(start + bytes, LargePage - head);
+  madvise(start, bytes, MADV_HUGEPAGE);
+  return start;
+}
+
+void releasePages(void *start, size_t bytes) {
+  munmap(start, bytes);
 }
 
 } // namespace tenon

@@ -37,6 +37,10 @@ static constexpr char EndMark = '\n';
   _exit(0);
 }
 
+bool hasWorkers() {
+  return true;
+}
+
 std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()> work) {
   int ends[2];
   if (pipe(ends) != 0)

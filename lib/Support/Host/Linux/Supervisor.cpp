@@ -5,31 +5,35 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Session.h"
+#include "tenon/Support/Host/Supervisor.h"
 
+#include "tenon/Support/ExitCode.h"
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
 
 #include "llvm/Support/ErrorHandling.h"
 #include "llvm/Support/Signals.h"
+#include "llvm/Support/raw_ostream.h"
 
 #include <cerrno>
 #include <csignal>
 #include <exception>
+#include <mutex>
 #include <new>
+#include <thread>
+#include <utility>
 
 #include <malloc.h>
 #include <pthread.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-namespace tenon::driver {
+namespace tenon {
 
 namespace {
 
 /// What the handlers need, which get no arguments.
-struct Supervised {
-  Session *session = nullptr;
-  ExitCode (*command)(Session &) = nullptr;
+struct Supervised : Supervision {
   pid_t process = 0;
   void *reserve = nullptr; ///< It is given back when memory has run out, so that this can be reported.
   std::terminate_handler terminate = nullptr;
@@ -39,7 +43,7 @@ constexpr size_t ReserveBytes = size_t(4) << 20;
 
 } // namespace
 
-sigset_t endingSignals() {
+static sigset_t endingSignals() {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGINT);
@@ -54,7 +58,8 @@ static void maskEndingSignals(int how) {
 
 [[noreturn]] static void giveUp(const std::string &reason) {
   llvm::sys::RunInterruptHandlers(); // They remove an output file that is half written.
-  supervised.session->exit(supervised.session->undecided(reason));
+  supervised.giveUp(reason);
+  llvm_unreachable("it ends the process");
 }
 
 [[noreturn]] static void runShort(Shortage shortage) {
@@ -109,27 +114,6 @@ static void prepareForShortage() {
 #endif
 }
 
-[[noreturn]] static void *runCommand(void *) {
-  Session &session = *supervised.session;
-  ExitCode code = session.withWarnings(supervised.command(session));
-  llvm::outs().flush();
-  if (std::error_code error = llvm::outs().error())
-    code = session.fail(llvm::createStringError(error, "cannot write standard output: " + error.message()));
-  session.exit(code);
-}
-
-/// Recursion follows the nesting of the model, which may be thousands deep. Only what is used of a stack takes memory,
-/// but ulimit counts all of it.
-static bool startCommand() {
-  pthread_attr_t attributes;
-  pthread_attr_init(&attributes);
-  pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, systemLimits().reservable() / 8));
-  pthread_t thread;
-  int error = pthread_create(&thread, &attributes, runCommand, nullptr);
-  pthread_attr_destroy(&attributes);
-  return error == 0;
-}
-
 static bool awaitSignal() {
   sigset_t signals = endingSignals();
   timespec tick{0, 20'000'000};
@@ -138,53 +122,52 @@ static bool awaitSignal() {
 
 /// A search gets the time to tell how far it has got, and to free its tables. A second interrupt ends the process, but
 /// `timeout` and some shells send one to the process and one to its group: what comes at once is the first.
-[[noreturn]] static void interrupt(Session &session) {
-  constexpr double AtOnceSeconds = 0.25, BytesFreedInSecond = 4e9;
+[[noreturn]] static void interrupt() {
+  constexpr double BytesFreedInSecond = 4e9;
   constexpr unsigned SecondsToReport = 2;
-  if (session.onInterrupt)
-    session.onInterrupt();
-  session.cancel();
-  double begin = session.seconds();
+  supervised.cancel();
+  Budget atOnce;
+  atOnce.limitTo(0.25);
   std::chrono::duration<double> patience(0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond);
-  while (session.seconds() < begin + AtOnceSeconds)
+  while (atOnce.exceeded() == Budget::Limit::None)
     awaitSignal();
   maskEndingSignals(SIG_UNBLOCK);
-  if (session.options().command != Command::Animate) // It would wait for the next line.
+  if (!supervised.readsTerminal)
     std::this_thread::sleep_for(patience);
   alarm(SecondsToReport); // Nobody may be reading the output.
-  giveUp(session.budget().describe(Budget::Limit::Cancelled));
+  giveUp(supervised.budget->describe(Budget::Limit::Cancelled));
 }
 
-[[noreturn]] static void watchLimits(Session &session) {
-  double timeout = session.options().timeout;
+[[noreturn]] static void watchLimits() {
+  Budget grace;
+  if (supervised.timeout > 0)
+    grace.limitTo(supervised.timeout * 1.1 + 3);
   while (!awaitSignal()) {
-    bool isLate = timeout > 0 && session.seconds() > timeout * 1.1 + 3;
+    bool isLate = grace.exceeded() != Budget::Limit::None;
     if (!isLate && Budget::residentBytes() < systemLimits().container / 100 * 95)
       continue;
     maskEndingSignals(SIG_UNBLOCK);
-    giveUp(isLate ? session.budget().describe(Budget::Limit::Time) : describeShortage(Shortage::Container));
+    giveUp(isLate ? supervised.budget->describe(Budget::Limit::Time) : describeShortage(Shortage::Container));
   }
-  interrupt(session);
+  interrupt();
 }
 
-void supervise(Session &session, ExitCode (*command)(Session &)) {
-  supervised = {&session, command, getpid()};
+void runSupervised(const Supervision &run) {
+  supervised = {run, getpid()};
   prepareForShortage();
-  // A server has nothing to tell before its end, and its limits are those of each check.
-  bool isWatched = session.options().command != Command::Lsp;
   // Z3 and LLVM install handlers of their own, which would swallow a signal that is not blocked.
-  if (isWatched)
+  if (run.isWatched)
     maskEndingSignals(SIG_BLOCK);
   for (int signal : {SIGINT, SIGTERM})
     std::signal(signal, SIG_DFL);
-  if (!startCommand()) {
+  if (!startWithLargeStack(run.command)) {
     maskEndingSignals(SIG_UNBLOCK);
-    runCommand(nullptr);
+    run.command();
   }
-  if (isWatched)
-    watchLimits(session);
+  if (run.isWatched)
+    watchLimits();
   for (;;)
     pause();
 }
 
-} // namespace tenon::driver
+} // namespace tenon

@@ -1,0 +1,63 @@
+//===- Threads.cpp - Work beside the calling thread -----------------------===//
+
+#include "tenon/Support/Host/Threads.h"
+
+#include "tenon/Support/Host/SystemLimits.h"
+
+#include <condition_variable>
+#include <thread>
+
+#include <pthread.h>
+
+namespace tenon {
+
+unsigned processorCount() {
+  return std::thread::hardware_concurrency();
+}
+
+std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)> &work) {
+  std::vector<Thread> threads;
+  for (unsigned number = 1; number < jobs; ++number) {
+    try {
+      threads.push_back(std::make_shared<std::jthread>(work, number));
+    } catch (const std::system_error &) {
+      break;
+    }
+  }
+  return threads;
+}
+
+/// Only what is used of a stack takes memory, but ulimit counts all of it.
+bool startWithLargeStack(const std::function<void()> &work) {
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, systemLimits().reservable() / 8));
+  pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+  auto *handed = new std::function(work);
+  auto run = [](void *argument) -> void * {
+    std::unique_ptr<std::function<void()>> own(static_cast<std::function<void()> *>(argument));
+    (*own)();
+    return nullptr;
+  };
+  pthread_t thread;
+  bool isStarted = pthread_create(&thread, &attributes, run, handed) == 0;
+  pthread_attr_destroy(&attributes);
+  if (!isStarted)
+    delete handed;
+  return isStarted;
+}
+
+Watch::Watch(const std::function<void()> &interrupt, const Budget &budget) {
+  thread = std::make_shared<std::jthread>([this, interrupt, &budget](const std::stop_token &end) {
+    std::mutex mutex;
+    std::condition_variable_any wake;
+    std::unique_lock lock(mutex);
+    while (!wake.wait_for(lock, end, std::chrono::milliseconds(50), [&] { return end.stop_requested(); }))
+      if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
+        reached = limit;
+        interrupt();
+      }
+  });
+}
+
+} // namespace tenon

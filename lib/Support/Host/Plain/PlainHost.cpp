@@ -1,0 +1,71 @@
+//===- PlainHost.cpp - A host without processes, threads or signals -------===//
+
+#include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/Supervisor.h"
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Host/Worker.h"
+
+#include "llvm/Support/FileSystem.h"
+
+#include <cstdlib>
+
+namespace tenon {
+
+/// The standard library does not tell how much memory is in use, so only the tables of searches are counted.
+static size_t pageBytes = 0, peakPageBytes = 0;
+static Shortage latestShortage = Shortage::Unknown;
+
+void *allocatePages(size_t bytes) {
+  void *start = std::calloc(bytes, 1);
+  pageBytes += start ? bytes : 0;
+  peakPageBytes = std::max(peakPageBytes, pageBytes);
+  return start;
+}
+
+void releasePages(void *start, size_t bytes) {
+  std::free(start);
+  pageBytes -= bytes;
+}
+
+const SystemLimits &systemLimits() {
+  static const SystemLimits none;
+  return none;
+}
+
+FileStamp fileStamp(const std::string &path) {
+  llvm::sys::fs::file_status status;
+  if (llvm::sys::fs::status(path, status))
+    return {};
+  return {static_cast<int64_t>(status.getUniqueID().getFile()), static_cast<int64_t>(status.getSize()),
+          status.getLastModificationTime().time_since_epoch().count()};
+}
+
+void runSupervised(const Supervision &run) {
+  run.command();
+  llvm_unreachable("it ends the process");
+}
+
+// clang-format off
+MemoryUse memoryUse() { return {pageBytes, pageBytes, pageBytes}; }
+size_t peakMemoryUse() { return peakPageBytes; }
+size_t physicalMemory() { return SystemLimits::None; }
+void limitData(size_t) {}
+void noteShortage(Shortage shortage) { latestShortage = shortage; }
+Shortage lastShortage() { return latestShortage; }
+
+unsigned processorCount() { return 1; }
+std::vector<Thread> startThreads(size_t, const std::function<void(unsigned)> &) { return {}; }
+bool startWithLargeStack(const std::function<void()> &) { return false; }
+Watch::Watch(const std::function<void()> &, const Budget &) {}
+
+bool hasWorkers() { return false; }
+std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()>) { return nullptr; }
+Worker::~Worker() = default;
+std::optional<size_t> Worker::waitForAny(llvm::ArrayRef<Worker *>, int) { return std::nullopt; }
+
+bool waitForInput(llvm::ArrayRef<int>, int) { return true; }
+void surviveClosedPipes() {}
+// clang-format on
+
+} // namespace tenon
