@@ -1,6 +1,6 @@
 //===- CSymbols.cpp - What the names of a C program stand for -------------===//
 
-#include "tenon/Lsp/Symbols.h"
+#include "tenon/Edit/Symbols.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"

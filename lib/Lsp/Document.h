@@ -5,8 +5,8 @@
 
 #include "Dependencies.h"
 
+#include "tenon/Edit/Symbols.h"
 #include "tenon/Lsp/Positions.h"
-#include "tenon/Lsp/Symbols.h"
 #include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 

@@ -2,8 +2,8 @@
 
 #include "tenon/Program/Term.h"
 
-#include "Numbers.h"
 #include "TermOps.h"
+#include "tenon/Program/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

@@ -1,7 +1,7 @@
 //===- TermEvaluation.cpp - Values of terms -------------------------------===//
 
-#include "Numbers.h"
 #include "TermOps.h"
+#include "tenon/Program/Numbers.h"
 
 #include "tenon/Program/LinearForm.h"
 

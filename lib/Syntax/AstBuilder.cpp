@@ -2,7 +2,7 @@
 
 #include "AstBuilder.h"
 
-#include "OperatorOrder.h"
+#include "tenon/Syntax/OperatorOrder.h"
 
 #include "tenon/Syntax/Parser.h"
 

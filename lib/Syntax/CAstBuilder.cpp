@@ -2,7 +2,7 @@
 
 #include "CAstBuilder.h"
 
-#include "OperatorOrder.h"
+#include "tenon/Syntax/OperatorOrder.h"
 
 #include "tenon/Syntax/Parser.h"
 

@@ -2,7 +2,7 @@
 
 #include "CPreprocessor.h"
 
-#include "ByteStream.h"
+#include "tenon/Syntax/ByteStream.h"
 
 #include "tenon/Syntax/Parser.h"
 

@@ -2,7 +2,7 @@
 
 #include "TokenBuffer.h"
 
-#include "ByteStream.h"
+#include "tenon/Syntax/ByteStream.h"
 
 #include "tenon/Support/Characters.h"
 

@@ -1,6 +1,6 @@
 //===- SymbolsTest.cpp - What names stand for -----------------------------===//
 
-#include "tenon/Lsp/Symbols.h"
+#include "tenon/Edit/Symbols.h"
 #include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 

@@ -1,7 +1,7 @@
-//===- OperatorOrder.h - Which operator is applied first ------------------===//
+//===- tenon/Syntax/OperatorOrder.h - Which operator is applied first -----===//
 
-#ifndef TENON_LIB_SYNTAX_OPERATORORDER_H
-#define TENON_LIB_SYNTAX_OPERATORORDER_H
+#ifndef TENON_SYNTAX_OPERATORORDER_H
+#define TENON_SYNTAX_OPERATORORDER_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/SmallVector.h"
@@ -35,4 +35,4 @@ Value resolveOperators(llvm::ArrayRef<Value> operands, size_t operatorCount, Pre
 
 } // namespace tenon
 
-#endif // TENON_LIB_SYNTAX_OPERATORORDER_H
+#endif // TENON_SYNTAX_OPERATORORDER_H

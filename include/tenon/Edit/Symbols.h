@@ -1,4 +1,4 @@
-//===- tenon/Lsp/Symbols.h - What the names of a text stand for -----------===//
+//===- tenon/Edit/Symbols.h - What the names of a text stand for ----------===//
 //
 // Definitions and uses of all names, found in the syntax alone, so that they are there while a model is being written
 // and has errors. Scopes are those of the analysis (Sema).
@@ -9,8 +9,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LSP_SYMBOLS_H
-#define TENON_LSP_SYMBOLS_H
+#ifndef TENON_EDIT_SYMBOLS_H
+#define TENON_EDIT_SYMBOLS_H
 
 #include "tenon/Syntax/Ast.h"
 #include "tenon/Syntax/AstC.h"
@@ -98,4 +98,4 @@ SymbolTable collectSymbols(const std::deque<ast::CFile> &files);
 
 } // namespace tenon::lsp
 
-#endif // TENON_LSP_SYMBOLS_H
+#endif // TENON_EDIT_SYMBOLS_H

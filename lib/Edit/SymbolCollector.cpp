@@ -1,6 +1,6 @@
 //===- SymbolCollector.cpp - A walk over a model for its names ------------===//
 
-#include "tenon/Lsp/Symbols.h"
+#include "tenon/Edit/Symbols.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringMap.h"

@@ -1,11 +1,11 @@
-//===- Numbers.h - Arithmetic on numbers of any length ----------*- C++ -*-===//
+//===- tenon/Program/Numbers.h - Arithmetic on numbers of any length ------===//
 //
 // What DynamicAPInt lacks: a form that does not keep the width of its history, hashing by value, bit operations.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_PROGRAM_NUMBERS_H
-#define TENON_LIB_PROGRAM_NUMBERS_H
+#ifndef TENON_PROGRAM_NUMBERS_H
+#define TENON_PROGRAM_NUMBERS_H
 
 #include "tenon/Program/Term.h"
 
@@ -37,4 +37,4 @@ Integer bitwise(TermOp op, Integer a, Integer b);
 
 } // namespace tenon
 
-#endif // TENON_LIB_PROGRAM_NUMBERS_H
+#endif // TENON_PROGRAM_NUMBERS_H

@@ -1,7 +1,7 @@
-//===- ByteStream.h - A text as ANTLR's lexers read it --------------------===//
+//===- tenon/Syntax/ByteStream.h - A text as ANTLR's lexers read it -------===//
 
-#ifndef TENON_LIB_SYNTAX_BYTESTREAM_H
-#define TENON_LIB_SYNTAX_BYTESTREAM_H
+#ifndef TENON_SYNTAX_BYTESTREAM_H
+#define TENON_SYNTAX_BYTESTREAM_H
 
 #include "antlr4-runtime.h"
 
@@ -62,4 +62,4 @@ public:
 
 } // namespace tenon
 
-#endif // TENON_LIB_SYNTAX_BYTESTREAM_H
+#endif // TENON_SYNTAX_BYTESTREAM_H

@@ -1,6 +1,6 @@
 //===- Symbols.cpp - What the names of a text stand for -------------------===//
 
-#include "tenon/Lsp/Symbols.h"
+#include "tenon/Edit/Symbols.h"
 
 #include "llvm/ADT/STLExtras.h"
 
