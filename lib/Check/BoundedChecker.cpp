@@ -2,8 +2,6 @@
 
 #include "tenon/Check/BoundedChecker.h"
 
-#include "Stopwatch.h"
-
 #include "tenon/Logic/Smt.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -71,7 +69,7 @@ public:
         solver(smt, ~uint64_t(0), program.isMath ? SmtTheory::General : SmtTheory::Bits) {}
 
   CheckResult run() {
-    Stopwatch watch;
+    Budget::Clock::time_point start = Budget::Clock::now();
     result.kind = CheckKind::Safety;
     result.method = "bounded";
     result.system = program.functions[program.entry].name;
@@ -82,7 +80,7 @@ public:
       unknown(needsSolver());
     if (isCut && (hasInputs || !runsWithoutInputs()))
       decide(/*followsConstants=*/true);
-    result.seconds = watch.seconds();
+    result.seconds = std::chrono::duration<double>(Budget::Clock::now() - start).count();
     return result;
   }
 

@@ -4,7 +4,6 @@
 
 #include "tenon/Config/Version.h"
 #include "tenon/Edit/FileDiff.h"
-#include "tenon/Logic/Smt.h"
 #include "tenon/Repair/ComponentMutation.h"
 #include "tenon/Support/Budget.h"
 
@@ -16,43 +15,16 @@ using namespace llvm;
 
 namespace tenon {
 
-using seq::MutationRepairResult;
-using RepairVerdict = MutationRepairResult::Verdict;
-
-static std::string count(size_t number, StringRef what) {
+std::string countOf(size_t number, StringRef what) {
   return std::to_string(number) + " " + what.str() + (number == 1 ? "" : "s");
 }
 
-/// `prog.c:4`
-static void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
+void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
   if (std::string place = (file + ":" + Twine(line)).str(); !is_contained(places, place))
     places.push_back(place);
 }
 
-/// What a refuted candidate changes, in a line.
-static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation> mutations, const seq::Patch &patch,
-                             ArrayRef<seq::SourceFile> files) {
-  std::vector<std::string> changes;
-  for (size_t mutation : patch) {
-    std::string &change = changes.emplace_back("?");
-    auto line = seq::lineOf(program.expr(mutations[mutation].site).source.range.Start, files);
-    if (!line)
-      continue;
-    std::string after = applyRepair(program, mutations, {{mutation}, std::vector(mutations.size(), seq::Number(0))},
-                                    files)[line->first];
-    StringRef rest = after;
-    for (unsigned i = 1; i < line->second; ++i)
-      rest = rest.split('\n').second;
-    change = std::to_string(line->second) + ": " + rest.split('\n').first.trim().str();
-    if (mutations[mutation].kind == seq::Mutation::Kind::Unknown)
-      change += " (or any other number)";
-  }
-  return patch.empty() ? "the program" : join(changes, "; ");
-}
-
-/// What is known of other repairs than those that were found.
-static std::string othersOf(const MutationReport &report, const seq::MutationRepairOptions &options,
-                            const std::string &limit) {
+std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit) {
   bool isNone = report.repairs.empty();
   if (report.isComplete)
     return isNone ? "no repair: there is none of any size" : "; there are no others of any size";
@@ -61,113 +33,22 @@ static std::string othersOf(const MutationReport &report, const seq::MutationRep
   std::string text = isNone ? "no repair found" : "; others are possible";
   if (report.finishedSize)
     text = formatv(isNone ? "no repair with at most {0}" : "; there are no others with at most {0}",
-                   count(report.finishedSize, "change"));
+                   countOf(report.finishedSize, "change"));
   if (!limit.empty())
     text += "; " + limit;
   if (report.statistics.undecided)
-    text += "; " + count(report.statistics.undecided, "candidate") + " undecided";
+    text += "; " + countOf(report.statistics.undecided, "candidate") + " undecided";
   if (report.statistics.unwritten)
-    text += "; " + count(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
+    text += "; " + countOf(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
   if (report.statistics.artefacts)
-    text += "; " + count(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
+    text += "; " + countOf(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
   if (report.trivial && isNone)
-    text += "; " + count(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
+    text += "; " + countOf(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
   return text;
 }
 
-static std::string diffOfProgram(ArrayRef<seq::SourceFile> files, ArrayRef<std::string> texts) {
-  std::vector<FileChange> changes;
-  for (auto [file, text] : zip(files, texts))
-    changes.push_back({file.name, file.text, text});
-  return diffOfFiles(changes);
-}
-
-MutationReport reportOf(const seq::Program &program, const MutationRepairResult &result,
-                        ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
-                        const Budget &budget) {
-  MutationReport report;
-  report.files = files;
-  report.system = program.functions[program.entry].name;
-  if (result.verdict != RepairVerdict::Unknown)
-    report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
-  report.isComplete = result.isComplete;
-  report.finishedSize = result.finishedSize;
-  report.statistics = result.statistics;
-  auto placesOf = [&](const auto &units) {
-    std::vector<std::string> places;
-    for (seq::UnitId unit : units)
-      if (auto line = seq::lineOf(program.units[unit].range.Start, files))
-        addPlace(places, files[line->first].name, line->second);
-    return places;
-  };
-  for (const seq::ProgramRepair &repair : result.repairs) {
-    std::vector<std::string> texts =
-        repair.written.texts.empty() ? applyRepair(program, result.mutations, repair, files) : repair.written.texts;
-    std::string diff = diffOfProgram(files, texts);
-    auto places = placesOf(map_range(repair.patch, [&](size_t mutation) { return result.mutations[mutation].unit; }));
-    report.repairs.push_back(
-        {repair.patch.size(), repair.sameRuns, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
-  }
-  for (const seq::Refutation &one : result.refutations)
-    report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
-  report.references = result.references;
-  if (!result.references.empty() && result.verdict != RepairVerdict::Correct)
-    report.notes.push_back("left alone as the reference: " + join(result.references, ", ") +
-                           " (--mutate lets a function change)");
-  if (result.verdict == RepairVerdict::None && result.failure.isUndefined() && options.checkUndefined)
-    report.notes.push_back("the program has undefined behavior: " + result.failure.what +
-                           " (--undefined=ignore looks at assertions only)");
-  if (result.verdict == RepairVerdict::None && result.hasCuts)
-    report.notes.push_back("a repair that enters a loop more than " + count(options.bound, "time") +
-                           " may need a higher --unwind");
-  if (result.hasCuts && report.verdict == Verdict::Holds)
-    report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
-  if (result.verdict == RepairVerdict::Correct)
-    report.summary = "no assertion fails" + report.summary + ": nothing to repair";
-  else if (!hasSolver() && result.verdict == RepairVerdict::Unknown)
-    report.summary = needsSolver();
-  else
-    report.summary +=
-        othersOf(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));
-  return report;
-}
-
-MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
-                        ArrayRef<seq::SourceFile> files, const Budget &budget) {
-  MutationReport report;
-  report.files = files;
-  report.system = program.functions[program.entry].name;
-  report.statistics = result.statistics;
-  report.tests = result.tests;
-  report.failingTests = result.failing;
-  for (const seq::TestRepairResult::Repair &repair : result.repairs) {
-    MutationReport::Repair &shown = report.repairs.emplace_back();
-    shown.size = repair.lines.size();
-    shown.sameRuns = shown.runs = result.tests - result.failing;
-    shown.source = repair.texts.front();
-    shown.diff = diffOfProgram(files, repair.texts);
-    for (auto [file, line] : repair.lines)
-      addPlace(shown.places, files[file].name, line);
-  }
-  if (result.failing)
-    report.notes.push_back(
-        formatv("the program fails {0} of {1}; {2}", result.failing, count(result.tests, "test"), result.failure));
-  bool isLate = result.limit != Budget::Limit::None;
-  report.isComplete = !result.failing && !isLate;
-  if (report.isComplete || !result.repairs.empty())
-    report.verdict = Verdict::Holds;
-  else if (!isLate && result.failing > result.unfinished)
-    report.verdict = Verdict::Violated;
-  report.summary = report.isComplete ? "the program passes " + count(result.tests, "test") + ": nothing to repair"
-                   : result.repairs.empty() ? "no repair found"
-                                            : "; there may be others";
-  if (isLate)
-    report.summary += "; " + budget.describe(result.limit);
-  return report;
-}
-
 Expected<MutationReport> reportMutations(StringRef text, StringRef file, const RepairQuestion &question,
-                                         const RepairSettings &settings, const seq::MutationRepairOptions &options,
+                                         const RepairSettings &settings, const MutationSearchOptions &options,
                                          const Budget &budget) {
   Budget::Clock::time_point start = Budget::Clock::now();
   Expected<RepairSearchResult> found = searchMutations(text, file, question, settings, options, budget);
@@ -200,7 +81,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
     for (const FoundRepair::Change &change : repair.changes)
       addPlace(report.repairs.back().places, file, change.line);
   }
-  seq::MutationStatistics &statistics = report.statistics;
+  MutationStatistics &statistics = report.statistics;
   statistics.units = found->editable.size();
   statistics.mutations = statistics.candidates = found->candidates;
   statistics.refutedByRuns = found->replayed;
@@ -222,7 +103,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
 /// What was found in all. `isFirst`: only the first repair is shown.
 static std::string summary(const MutationReport &report, bool isFirst = false) {
   size_t repairs = report.repairs.size();
-  return (repairs ? count(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
+  return (repairs ? countOf(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
          report.summary;
 }
 
@@ -241,18 +122,18 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
 /// `repair 1: 2 changes, 68 of 68 passing runs as before`
 static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
   const MutationReport::Repair &repair = report.repairs[number - 1];
-  os << "repair " << number << ": " << count(repair.size, "change") << ", ";
+  os << "repair " << number << ": " << countOf(repair.size, "change") << ", ";
   if (report.tests)
     os << "passes all tests\n";
   else
-    os << repair.sameRuns << " of " << count(repair.runs, "passing run") << " as before"
+    os << repair.sameRuns << " of " << countOf(repair.runs, "passing run") << " as before"
        << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
   for (const std::string &cost : repair.costs)
     os << "  but: " << cost << '\n';
 }
 
 static void writeStatistics(const MutationReport &report, raw_ostream &os) {
-  const seq::MutationStatistics &statistics = report.statistics;
+  const MutationStatistics &statistics = report.statistics;
   if (report.isComponent() || report.tests) {
     os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
                   statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
@@ -351,7 +232,7 @@ void writeJson(const MutationReport &report, json::OStream &json) {
   json.object([&] { writeResult(json, report); });
 }
 
-static void writeStatistics(json::OStream &json, const seq::MutationStatistics &statistics) {
+static void writeStatistics(json::OStream &json, const MutationStatistics &statistics) {
   auto number = [&](StringRef key, size_t value) { json.attribute(key, static_cast<int64_t>(value)); };
   json.attribute("seconds", statistics.seconds);
   json.attribute("seconds_to_first", statistics.secondsToFirst);
@@ -369,7 +250,7 @@ void writeJson(ArrayRef<MutationReport> reports, ArrayRef<PlacedDiagnostic> diag
     json.attribute("tool", "tenon");
     json.attribute("version", TENON_VERSION_STRING);
     std::vector<std::string> names;
-    for (const seq::SourceFile &file : reports.front().files)
+    for (const MutatedFile &file : reports.front().files)
       names.push_back(file.name);
     json.attribute("file", json::fixUTF8(join(names, " ")));
     json.attributeArray("results", [&] {

@@ -1,6 +1,6 @@
 //===- CSymbols.cpp - What the names of a C program stand for -------------===//
 
-#include "tenon/Edit/Symbols.h"
+#include "tenon/Lsp/CSymbols.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"

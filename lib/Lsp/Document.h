@@ -6,6 +6,7 @@
 #include "Dependencies.h"
 
 #include "tenon/Edit/Symbols.h"
+#include "tenon/Lsp/CSymbols.h"
 #include "tenon/Lsp/Positions.h"
 #include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"

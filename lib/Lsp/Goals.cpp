@@ -6,10 +6,10 @@
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Check/BoundedChecker.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
 #include "tenon/Repair/RepairGoals.h"
+#include "tenon/Repair/RepairReport.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

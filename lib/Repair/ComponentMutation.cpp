@@ -26,7 +26,7 @@ static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
 }
 
 Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, const RepairQuestion &question,
-                                             const RepairSettings &settings, const seq::MutationRepairOptions &options,
+                                             const RepairSettings &settings, const MutationSearchOptions &options,
                                              const Budget &budget) {
   ArrayRef<std::string> fixed = options.mutations.fixedFunctions;
   std::vector<TextToken> tokens = tokenize(text);

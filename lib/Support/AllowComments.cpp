@@ -7,7 +7,6 @@
 #include "AllowComments.h"
 
 #include "tenon/Support/NameSuggestion.h"
-#include "tenon/Support/SourceSpan.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -66,7 +65,9 @@ std::vector<StringRef> AllowComments::namesIn(StringRef comment) {
     return word;
   };
   auto warn = [&](StringRef where, const Twine &message) -> Diagnostic & {
-    return diagnostics.warning(Warning::UnknownWarning, SourceSpan::of(where).range, message);
+    return diagnostics.warning(Warning::UnknownWarning,
+                               SMRange(SMLoc::getFromPointer(where.begin()), SMLoc::getFromPointer(where.end())),
+                               message);
   };
   if (StringRef verb = nextWord(); verb != "allow") {
     if (std::string meant = suggestion(verb, {"allow"}); !meant.empty())

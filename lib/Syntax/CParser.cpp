@@ -1,8 +1,8 @@
 //===- CParser.cpp - C to AST ---------------------------------------------===//
 
 #include "CAstBuilder.h"
-#include "SyntaxErrors.h"
 
+#include "tenon/Syntax/ByteStream.h"
 #include "tenon/Syntax/Parser.h"
 
 namespace tenon {
@@ -171,6 +171,11 @@ ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurr
   if (!file.hasSyntaxErrors)
     CFileParser(tokens, context, diagnostics, file).run();
   return file;
+}
+
+llvm::ArrayRef<std::string> reservedCWords() {
+  static const std::vector<std::string> words = wordsOf(grammar::TenonCLexer(nullptr).getVocabulary());
+  return words;
 }
 
 } // namespace tenon

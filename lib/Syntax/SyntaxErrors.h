@@ -13,31 +13,13 @@
 #include "TenonParser.h"
 #include "TokenBuffer.h"
 
+#include "tenon/Syntax/ByteStream.h"
+
 #include "llvm/ADT/SmallVector.h"
 
 #include <initializer_list>
 
 namespace tenon {
-
-/// Leaves the parser at a syntax error; caught by parseSource. It is no RecognitionException, so that the rules of
-/// the parser let it pass.
-struct SyntaxErrorFound {
-  size_t token;                     ///< The index of the token that does not fit.
-  std::vector<size_t> rules;        ///< The rules that were being read, innermost first.
-  antlr4::misc::IntervalSet wanted; ///< Token types that would fit; may be incomplete or empty.
-};
-
-/// Ends the parse at the first error: recovery edits the tokens and parses the definition again.
-class StopAtError final : public antlr4::ANTLRErrorStrategy {
-public:
-  void reset(antlr4::Parser *) override {}
-  antlr4::Token *recoverInline(antlr4::Parser *parser) override;
-  void recover(antlr4::Parser *, std::exception_ptr) override {}
-  void sync(antlr4::Parser *) override {}
-  bool inErrorRecoveryMode(antlr4::Parser *) override { return false; }
-  void reportMatch(antlr4::Parser *) override {}
-  void reportError(antlr4::Parser *parser, const antlr4::RecognitionException &e) override;
-};
 
 /// Whether a process's name, its parameters perhaps and `=` stand at token `i`.
 bool isHeader(const TokenBuffer &tokens, size_t i);

@@ -133,9 +133,6 @@ private:
 /// Whether the tokens nest deeper than MaxNesting (reported then): the parser is recursive.
 bool nestsTooDeep(const TokenBuffer &tokens, DiagnosticEngine &diagnostics);
 
-/// How many syntax errors of a file are reported before the rest of it is skipped.
-constexpr unsigned MaxSyntaxErrors = 100;
-
 } // namespace tenon
 
 #endif // TENON_LIB_SYNTAX_TOKENBUFFER_H

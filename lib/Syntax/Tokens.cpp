@@ -3,7 +3,8 @@
 #include "tenon/Syntax/Tokens.h"
 
 #include "ContextualWords.h"
-#include "TenonCLexer.h"
+
+#include "tenon/Syntax/ByteStream.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -57,11 +58,8 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
   return result;
 }
 
-/// The tokens of a lexer that are spelled with letters only.
-template <typename Lexer> static std::vector<std::string> wordsOf() {
-  Lexer lexer(nullptr);
+std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary) {
   std::vector<std::string> words;
-  const antlr4::dfa::Vocabulary &vocabulary = lexer.getVocabulary();
   for (size_t type = 0; type <= vocabulary.getMaxTokenType(); ++type) {
     std::string literal = vocabulary.getLiteralName(type);
     llvm::StringRef word = llvm::StringRef(literal).trim('\'');
@@ -74,12 +72,7 @@ template <typename Lexer> static std::vector<std::string> wordsOf() {
 }
 
 llvm::ArrayRef<std::string> reservedWords() {
-  static const std::vector<std::string> words = wordsOf<grammar::TenonLexer>();
-  return words;
-}
-
-llvm::ArrayRef<std::string> reservedCWords() {
-  static const std::vector<std::string> words = wordsOf<grammar::TenonCLexer>();
+  static const std::vector<std::string> words = wordsOf(grammar::TenonLexer(nullptr).getVocabulary());
   return words;
 }
 

@@ -3,7 +3,7 @@
 #include "PageData.h"
 #include "Runs.h"
 
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Repair/RepairReport.h"
 #include "tenon/Repair/RepairedText.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -3,7 +3,7 @@
 #include "Session.h"
 
 #include "tenon/Edit/FileDiff.h"
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Repair/RepairReport.h"
 #include "tenon/Repair/RepairedText.h"
 #include "tenon/Support/Problem.h"
 

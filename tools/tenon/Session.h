@@ -9,6 +9,7 @@
 #include "tenon/Check/Verdict.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Repair/MutationRepair.h"
 #include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"

@@ -13,7 +13,6 @@
 #define TENON_EDIT_SYMBOLS_H
 
 #include "tenon/Syntax/Ast.h"
-#include "tenon/Syntax/AstC.h"
 
 #include <deque>
 #include <optional>
@@ -92,9 +91,6 @@ private:
 /// Collects the symbols of a model in nearly linear time. Included files come first in `files`. Definitions with syntax
 /// errors are left out.
 SymbolTable collectSymbols(const std::deque<ast::SourceFile> &files);
-
-/// The same for a C program.
-SymbolTable collectSymbols(const std::deque<ast::CFile> &files);
 
 } // namespace tenon::lsp
 

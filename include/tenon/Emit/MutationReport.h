@@ -4,9 +4,8 @@
 #define TENON_EMIT_MUTATIONREPORT_H
 
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/MutationText.h"
+#include "tenon/Repair/MutationSearch.h"
 #include "tenon/Repair/RepairGoals.h"
-#include "tenon/Repair/TestRepair.h"
 
 namespace tenon {
 
@@ -25,7 +24,7 @@ struct MutationReport {
   };
   std::vector<Repair> repairs;
   std::vector<Refuted> refuted;
-  std::vector<seq::SourceFile> files;
+  std::vector<MutatedFile> files;
   Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
   std::string summary;                ///< It follows the number of repairs, if there are any.
   std::vector<std::string> notes;     ///< They stand in front of the repairs.
@@ -33,7 +32,7 @@ struct MutationReport {
   bool isComplete = false, isVacuous = false;
   size_t tests = 0, failingTests = 0; ///< Where tests are the specification.
   size_t finishedSize = 0;
-  seq::MutationStatistics statistics;
+  MutationStatistics statistics;
   std::string system;
   std::string property, component; ///< Empty for a program.
   size_t trivial = 0;              ///< Candidates that cost too much.
@@ -41,16 +40,18 @@ struct MutationReport {
   bool isComponent() const { return !component.empty(); }
 };
 
-/// Builds the report for a program. The report refers to the texts of the files.
-MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
-                        llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
-                        const Budget &budget);
-MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
-                        llvm::ArrayRef<seq::SourceFile> files, const Budget &budget);
+/// `2 changes`
+std::string countOf(size_t number, llvm::StringRef what);
+/// Adds `file:line` unless it is among the places.
+void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
+/// Says what is known of other repairs than those that were found. `limit` describes what ended the search, if
+/// anything.
+std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
+
 /// Runs searchMutations on a model and builds its report, which refers to the text.
 llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
                                                const RepairQuestion &question, const RepairSettings &settings,
-                                               const seq::MutationRepairOptions &options, const Budget &budget);
+                                               const MutationSearchOptions &options, const Budget &budget);
 
 /// Writes each repair as a unified diff, in their order, then what is known of others. Statistics appear only if
 /// verbose.

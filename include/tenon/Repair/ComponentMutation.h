@@ -3,17 +3,16 @@
 #ifndef TENON_REPAIR_COMPONENTMUTATION_H
 #define TENON_REPAIR_COMPONENTMUTATION_H
 
-#include "tenon/Repair/MutationRepair.h"
+#include "tenon/Repair/MutationSearch.h"
 #include "tenon/Repair/RepairSearch.h"
 
 namespace tenon {
 
-/// The search for repairs with the edits of a level of mutation. Of the options it reads the level, the fixed
-/// functions, the size and the number of repairs. A repair that does not count is left out unless the settings allow
-/// it.
+/// The search for repairs with the edits of a level of mutation. A repair that does not count is left out unless the
+/// settings allow it.
 llvm::Expected<RepairSearchResult> searchMutations(llvm::StringRef text, llvm::StringRef file,
                                                    const RepairQuestion &question, const RepairSettings &settings,
-                                                   const seq::MutationRepairOptions &options, const Budget &budget);
+                                                   const MutationSearchOptions &options, const Budget &budget);
 
 } // namespace tenon
 

@@ -20,6 +20,7 @@
 #ifndef TENON_REPAIR_MUTATION_H
 #define TENON_REPAIR_MUTATION_H
 
+#include "tenon/Repair/MutationSearch.h"
 #include "tenon/Sema/SequentialProgram.h"
 
 #include "llvm/ADT/ArrayRef.h"
@@ -28,12 +29,6 @@
 #include <vector>
 
 namespace tenon::seq {
-
-struct MutationOptions {
-  unsigned level = 1;                          ///< 1, 2 or 3
-  std::vector<std::string> fixedFunctions;     ///< The units of these functions are not mutated.
-  std::vector<std::string> freeFunctions = {}; ///< These functions are never treated as reference functions.
-};
 
 /// The functions that specify the correct result, and the functions that only they call.
 struct ReferenceFunctions {

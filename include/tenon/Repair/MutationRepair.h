@@ -53,16 +53,12 @@ struct ProgramRepair {
   bool mayBeCut = false;      ///< The search has not shown that its executions end within the bound.
 };
 
-struct MutationRepairOptions {
-  MutationOptions mutations;
+struct MutationRepairOptions : MutationSearchOptions {
   unsigned bound = 5;
   bool checkBounds = false;
   bool checkUndefined = false;
-  size_t maxSize = 2;       ///< Largest patch; 0: no limit.
-  size_t maxRepairs = 0;    ///< The search ends after so many; 0: all.
   bool localization = true; ///< false: only the refuted candidate itself is blocked.
   bool replay = true;       ///< Known counterexamples are run on a candidate before the solver is asked.
-  bool explain = false;     ///< Keep the must location set of each refuted candidate.
   uint64_t effort = 0;      ///< Z3's effort for one candidate; 0 means the default.
   /// Turns a repair into source text. If it returns nullopt, the repair cannot be written and is discarded.
   std::function<std::optional<WrittenRepair>(llvm::ArrayRef<Mutation>, const ProgramRepair &)> write = {};
@@ -72,20 +68,6 @@ struct MutationRepairOptions {
 struct Refutation {
   Patch patch;
   std::vector<UnitId> locations; ///< A must location set of the counterexample, sorted.
-};
-
-struct MutationStatistics {
-  size_t units = 0;     ///< Units that can be mutated.
-  size_t mutations = 0; ///<
-  size_t definitions = 0;
-  size_t candidates = 0;    ///< Chosen by the SAT solver.
-  size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
-  size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
-  size_t constantCalls = 0; ///< Calls of Z3 that look for constants.
-  size_t undecided = 0;     ///< Candidates about which Z3 does not know.
-  size_t unwritten = 0;     ///< Repairs that cannot be written.
-  size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
-  double secondsToFirst = 0, seconds = 0;
 };
 
 struct MutationRepairResult {

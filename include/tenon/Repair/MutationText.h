@@ -10,12 +10,7 @@
 
 namespace tenon::seq {
 
-/// A file of the program; positions in the program point into `text`.
-struct SourceFile {
-  std::string name;
-  llvm::StringRef text;
-  bool isHeader = false;
-};
+using SourceFile = MutatedFile;
 
 /// How an edit is written. A text may be read as something else where it is put in: the name of a macro has another
 /// meaning there, or a macro is half of an expression. The later styles depend less on what stands around.

@@ -187,6 +187,9 @@ struct CSurroundings {
 ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurroundings &surroundings,
                   ast::AstContext &context, DiagnosticEngine &diagnostics);
 
+/// Words that no name of a C program may be, in order.
+llvm::ArrayRef<std::string> reservedCWords();
+
 } // namespace tenon
 
 #endif // TENON_SYNTAX_ASTC_H

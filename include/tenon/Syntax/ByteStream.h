@@ -1,4 +1,8 @@
-//===- tenon/Syntax/ByteStream.h - A text as ANTLR's lexers read it -------===//
+//===- tenon/Syntax/ByteStream.h - What all parsers share -----------------===//
+//
+// Only code that links a generated parser can include this header.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TENON_SYNTAX_BYTESTREAM_H
 #define TENON_SYNTAX_BYTESTREAM_H
@@ -58,6 +62,29 @@ template <typename Lexer> class ByteLexer final : public Lexer {
 public:
   using Lexer::Lexer;
   antlr4::Token *emit() override { return nullptr; }
+};
+
+/// The tokens of a lexer that are spelled with letters only, in order.
+std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
+
+/// Leaves the parser at a syntax error; caught by who runs the parser. It is no RecognitionException, so that the rules
+/// of the parser let it pass.
+struct SyntaxErrorFound {
+  size_t token;                     ///< The index of the token that does not fit.
+  std::vector<size_t> rules;        ///< The rules that were being read, innermost first.
+  antlr4::misc::IntervalSet wanted; ///< Token types that would fit; may be incomplete or empty.
+};
+
+/// Ends the parse at the first error: recovery edits the tokens and parses the definition again.
+class StopAtError final : public antlr4::ANTLRErrorStrategy {
+public:
+  void reset(antlr4::Parser *) override {}
+  antlr4::Token *recoverInline(antlr4::Parser *parser) override;
+  void recover(antlr4::Parser *, std::exception_ptr) override {}
+  void sync(antlr4::Parser *) override {}
+  bool inErrorRecoveryMode(antlr4::Parser *) override { return false; }
+  void reportMatch(antlr4::Parser *) override {}
+  void reportError(antlr4::Parser *parser, const antlr4::RecognitionException &e) override;
 };
 
 } // namespace tenon

@@ -17,6 +17,9 @@ constexpr unsigned MaxNesting = 512;
 /// follow its structure recursively.
 constexpr unsigned MaxExpressionDepth = 2000;
 
+/// How many syntax errors of a file are reported before the rest of it is skipped.
+constexpr unsigned MaxSyntaxErrors = 100;
+
 /// Parses one buffer of `sources`, a model in the language of docs/language.md.
 ///
 /// Several syntax errors are reported in one call. The result holds the definitions that could be read; it must not

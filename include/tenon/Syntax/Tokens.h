@@ -37,9 +37,6 @@ std::vector<TextToken> tokenize(llvm::StringRef text);
 /// Words that no name of a model may be, in order.
 llvm::ArrayRef<std::string> reservedWords();
 
-/// The same for C programs.
-llvm::ArrayRef<std::string> reservedCWords();
-
 } // namespace tenon
 
 #endif // TENON_SYNTAX_TOKENS_H

@@ -1,6 +1,7 @@
 //===- SymbolsTest.cpp - What names stand for -----------------------------===//
 
 #include "tenon/Edit/Symbols.h"
+#include "tenon/Lsp/CSymbols.h"
 #include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 
