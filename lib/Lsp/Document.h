@@ -5,10 +5,10 @@
 
 #include "Dependencies.h"
 
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/CSymbols.h"
 #include "tenon/Edit/Symbols.h"
-#include "tenon/Lsp/CSymbols.h"
 #include "tenon/Lsp/Positions.h"
-#include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 
 #include "llvm/Support/JSON.h"

@@ -4,12 +4,12 @@
 
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Check/BoundedChecker.h"
+#include "tenon/CProgram/BoundedChecker.h"
+#include "tenon/CProgram/RepairReport.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
 #include "tenon/Repair/RepairGoals.h"
-#include "tenon/Repair/RepairReport.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -2,6 +2,7 @@
 
 #include "tenon/Sema/Frontend.h"
 
+#include "tenon/Support/Input.h"
 #include "tenon/Syntax/Benchmark.h"
 #include "tenon/Syntax/Parser.h"
 
@@ -139,7 +140,6 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> Frontend::read(StringRef path) const {
 static std::unique_ptr<MemoryBuffer> libraryFile(const ast::Identifier &file, DiagnosticEngine &diagnostics) {
   static const std::map<StringRef, StringRef> Library = {
 #include "tenon/Sema/Library.inc"
-#include "tenon/Support/Input.h"
   };
   if (auto found = Library.find(file.name); found != Library.end())
     return MemoryBuffer::getMemBufferCopy(found->second, "<" + file.name + ">");

@@ -3,8 +3,8 @@
 #include "PageData.h"
 #include "Runs.h"
 
-#include "tenon/Repair/RepairReport.h"
-#include "tenon/Repair/RepairedText.h"
+#include "tenon/CProgram/RepairReport.h"
+#include "tenon/CProgram/RepairedText.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -6,8 +6,8 @@
 
 #include "Bench.h"
 
-#include "tenon/Repair/MutationRepair.h"
-#include "tenon/Sema/CFrontend.h"
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/MutationRepair.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

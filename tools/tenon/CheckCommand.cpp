@@ -4,7 +4,7 @@
 
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Check/BoundedChecker.h"
+#include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
 

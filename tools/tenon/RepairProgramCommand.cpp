@@ -2,9 +2,9 @@
 
 #include "Session.h"
 
+#include "tenon/CProgram/RepairReport.h"
+#include "tenon/CProgram/RepairedText.h"
 #include "tenon/Edit/FileDiff.h"
-#include "tenon/Repair/RepairReport.h"
-#include "tenon/Repair/RepairedText.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"

@@ -6,11 +6,11 @@
 #include "Options.h"
 #include "Outcome.h"
 
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/MutationRepair.h"
 #include "tenon/Check/Verdict.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Repair/MutationRepair.h"
-#include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"
 

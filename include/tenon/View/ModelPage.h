@@ -3,11 +3,11 @@
 #ifndef TENON_VIEW_MODELPAGE_H
 #define TENON_VIEW_MODELPAGE_H
 
-#include "tenon/Check/BoundedChecker.h"
+#include "tenon/CProgram/BoundedChecker.h"
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/MutationRepair.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Repair/MutationRepair.h"
 #include "tenon/Repair/RepairGoals.h"
-#include "tenon/Sema/CFrontend.h"
 #include "tenon/Sema/Frontend.h"
 #include "tenon/View/Page.h"
 

@@ -2,8 +2,8 @@
 
 #include "RandomC.h"
 
-#include "tenon/Check/BoundedChecker.h"
-#include "tenon/Sema/CFrontend.h"
+#include "tenon/CProgram/BoundedChecker.h"
+#include "tenon/CProgram/CFrontend.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 //===- SymbolsTest.cpp - What names stand for -----------------------------===//
 
 #include "tenon/Edit/Symbols.h"
-#include "tenon/Lsp/CSymbols.h"
-#include "tenon/Sema/CFrontend.h"
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/CSymbols.h"
 #include "tenon/Sema/Frontend.h"
 
 #include <gtest/gtest.h>

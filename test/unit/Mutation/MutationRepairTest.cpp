@@ -3,8 +3,8 @@
 #include "RandomSystems.h"
 #include "SequentialSketch.h"
 
-#include "tenon/Program/UnwoundFormula.h"
-#include "tenon/Repair/MutationRepair.h"
+#include "tenon/CProgram/MutationRepair.h"
+#include "tenon/CProgram/UnwoundFormula.h"
 
 #include "llvm/ADT/STLExtras.h"
 

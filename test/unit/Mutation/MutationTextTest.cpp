@@ -2,8 +2,8 @@
 
 #include "RandomC.h"
 
-#include "tenon/Repair/RepairedText.h"
-#include "tenon/Sema/CFrontend.h"
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/RepairedText.h"
 
 #include <gtest/gtest.h>
 

@@ -3,9 +3,9 @@
 #include "RandomC.h"
 #include "SequentialSketch.h"
 
-#include "tenon/Program/SequentialInterpreter.h"
-#include "tenon/Program/UnwoundFormula.h"
-#include "tenon/Sema/CFrontend.h"
+#include "tenon/CProgram/CFrontend.h"
+#include "tenon/CProgram/SequentialInterpreter.h"
+#include "tenon/CProgram/UnwoundFormula.h"
 
 #include "llvm/Support/raw_ostream.h"
 

@@ -1,0 +1,20 @@
+//===- tenon/CProgram/RepairReport.h - Reports on repairs of C ------------===//
+
+#ifndef TENON_CPROGRAM_REPAIRREPORT_H
+#define TENON_CPROGRAM_REPAIRREPORT_H
+
+#include "tenon/CProgram/TestRepair.h"
+#include "tenon/Emit/MutationReport.h"
+
+namespace tenon {
+
+/// Builds the report for a program. The report refers to the texts of the files.
+MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
+                        llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
+                        const Budget &budget);
+MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
+                        llvm::ArrayRef<seq::SourceFile> files, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CPROGRAM_REPAIRREPORT_H

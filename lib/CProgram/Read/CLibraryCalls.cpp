@@ -1,0 +1,231 @@
+//===- CLibraryCalls.cpp - Calls of the library of C ----------------------===//
+
+#include "CElaborator.h"
+#include "CLibrary.h"
+#include "tenon/CProgram/CLibraryFaults.h"
+
+#include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq {
+
+using Kind = ast::CExpr::Kind;
+
+uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wanted) {
+  auto [entry, isNew] = instances.try_emplace({text.str(), wanted}, static_cast<uint32_t>(callables.size()));
+  if (!isNew)
+    return entry->second;
+  llvm::SaveAndRestore inLibrary(isLibrary, true);
+  llvm::SaveAndRestore outer(instance, wanted);
+  if (libraryGlobals.empty() && text.contains("__"))
+    for (const ast::CExternal &item : parseLibrary(libraryVariables()))
+      declareGlobals(item.declaration.value_or(ast::CDeclaration()));
+  Callable &callable = callables.emplace_back();
+  callable.declaration = parseLibrary(text).front().function.value_or(ast::CFunction());
+  callable.isDefined = callable.isLibrary = true;
+  callable.instance = wanted;
+  resolveSignature(callable);
+  return entry->second;
+}
+
+/// What only the library can call; CLibrary.cpp describes it.
+std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
+  if (expr->name == "__compare")
+    return functionCall(expr, instance.comparison);
+  if (expr->name == "__cells")
+    return size(instance.element, &ObjectType::cells);
+  if (expr->name == "__is_used" || expr->name == "__is_seen")
+    return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
+  if (expr->name == "__address")
+    return convert(value(expr->operands[0]), ScalarType::wide());
+  using Meaning = std::pair<Primitive, ScalarType>;
+  ScalarType pointer = ScalarType::pointer(instance.element);
+  auto meaning = llvm::StringSwitch<std::optional<Meaning>>(expr->name)
+                     .Case("__allocate", Meaning(Primitive::Allocate, pointer))
+                     .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
+                     .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
+                     .Case("__fill", Meaning(Primitive::Fill, pointer))
+                     .Case("__copy", Meaning(Primitive::Copy, pointer))
+                     .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
+                     .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
+                     .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
+                     .Default(std::nullopt);
+  for (auto [i, fault] : llvm::enumerate(LibraryFaults))
+    if (expr->name == fault.name)
+      meaning = Meaning(static_cast<Primitive>(FirstFaultPrimitive + i), ScalarType::integer());
+  if (!meaning)
+    return std::nullopt;
+  llvm::SmallVector<ExprId, 3> operands;
+  for (const ast::CExpr *operand : expr->operands)
+    operands.push_back(value(operand));
+  return primitive(meaning->first, meaning->second, operands, expr);
+}
+
+/// The library has the standard streams only, so its functions have no parameter for one.
+bool CElaborator::dropStream(ast::CExpr &call) {
+  bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
+  if ((!isRead && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc", "fflush"}, call.name)) ||
+      call.operands.empty())
+    return true;
+  bool isFirst = call.name.ends_with("f");
+  const ast::CExpr *stream = isFirst ? call.operands.front() : call.operands.back();
+  call.operands = isFirst ? call.operands.drop_front() : call.operands.drop_back();
+  if (stream->name == "stderr" && (call.name == "fprintf" || call.name == "fputs")) {
+    call.name = isFirst ? "eprintf" : "strlen";
+    return true;
+  }
+  if (stream->name == (isRead ? "stdin" : "stdout") || call.name == "fflush")
+    return true;
+  error(stream,
+        "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
+  return false;
+}
+
+/// The function that does what the format of a call says; empty if an error was reported.
+std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
+  size_t position = call->name == "snprintf" ? 2 : call->name == "sprintf" || call->name == "sscanf" ? 1 : 0;
+  if (call->operands.size() <= position || call->operands[position]->kind != Kind::String) {
+    if (call->name == "printf" && call->operands.size() == 1)
+      return libraryText("__print_plain");
+    error(call, "formats that are no string literals are outside the subset of C");
+    return "";
+  }
+  const ast::CExpr *format = call->operands[position];
+  llvm::ArrayRef<const ast::CExpr *> arguments = call->operands.drop_front(position + 1);
+  bool isScan = call->name.ends_with("scanf");
+  std::vector<FormatArgument> given;
+  for (const ast::CExpr *argument : arguments) {
+    TypeId type = typeOf(argument);
+    if (type == None)
+      return "";
+    bool isPointer = valueType(type).isPointer();
+    if (isPointer)
+      type = program.innermost(valueType(type).pointee);
+    bool isNumber = is(type, ObjectType::Kind::Scalar) && !valueType(type).isPointer();
+    given.push_back({isNumber ? valueType(type).width : 0U, isPointer});
+  }
+  FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
+  if (!made.refused.empty()) {
+    error(format, "the conversion `" + made.refused + "` is outside the subset of C");
+    return "";
+  }
+  if (arguments.size() != made.widths.size()) {
+    error(format, "this format takes " + llvm::Twine(made.widths.size()) + " of the arguments, not " +
+                      llvm::Twine(arguments.size()));
+    return "";
+  }
+  for (auto [argument, has, width] : llvm::zip(arguments, given, made.widths)) {
+    if (isScan && !has.isPointer)
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "`" + call->name + "` needs a pointer; is a `&` missing?");
+    else if (width && has.bits && has.isPointer == isScan &&
+             (isScan ? has.bits != width : (has.bits == 64) != (width == 64)))
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "the format is for a number of " + llvm::Twine(width) + " bits, not of " +
+                              llvm::Twine(has.bits));
+    if (width && isScan) {
+      const ast::CExpr *named = argument;
+      while (named->name.empty() && !named->operands.empty())
+        named = named->operands[0];
+      wanted.targets.push_back(named->name.str());
+    }
+  }
+  return made.text;
+}
+
+/// `printf(c ? "a" : "b", x)` becomes `c ? printf("a", x) : printf("b", x)`.
+ExprId CElaborator::printEither(const ast::CExpr *call) {
+  ast::CExpr choice = *call->operands[0], calls[2] = {*call, *call};
+  std::vector<const ast::CExpr *> arguments[2], parts{choice.operands[0]};
+  for (size_t i = 0; i < 2; ++i) {
+    arguments[i] = call->operands.vec();
+    arguments[i][0] = choice.operands[i + 1];
+    calls[i].operands = arguments[i];
+    parts.push_back(&calls[i]);
+  }
+  choice.operands = parts;
+  llvm::SaveAndRestore outer(discarded);
+  if (discarded.contains(call))
+    discard(&choice);
+  // The arguments are there twice, and a mutation would change only one copy.
+  llvm::SaveAndRestore fixed(inClaim, true);
+  return conditional(&choice);
+}
+
+/// Finds the type that a function for any type works on, and the function that `qsort` compares with.
+bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
+  if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
+    TypeId first = typeOf(call->operands[0]);
+    if (first == None)
+      return false;
+    if (valueType(first).isPointer())
+      wanted.element = valueType(first).pointee;
+  }
+  if (call->name == "free") {
+    wanted.element = wanted.element == None ? intern({}) : wanted.element;
+    return true;
+  }
+  if (wanted.element != None && call->name != "qsort")
+    wanted.element = program.innermost(wanted.element);
+  if (wanted.element == None || program.types[wanted.element].cells == 0) {
+    error(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
+    return false;
+  }
+  if (call->name != "qsort")
+    return true;
+  Symbol *symbol =
+      call->operands.size() == 4 && call->operands[3]->kind == Kind::Name ? find(call->operands[3]->name) : nullptr;
+  auto isPointer = [&](TypeId type) { return is(type, ObjectType::Kind::Scalar) && valueType(type).isPointer(); };
+  if (symbol && symbol->kind == Symbol::Kind::Function) {
+    const Callable &callable = callables[symbol->id];
+    wanted.comparison = symbol->id;
+    if (callable.parameters.size() == 2 && llvm::all_of(callable.parameters, isPointer) &&
+        callable.result == typeFor(ScalarType::integer()))
+      return true;
+  }
+  error(call, "the fourth argument of `qsort` is the name of a function of the program from two pointers to `int`");
+  return false;
+}
+
+std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
+  if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
+    return made;
+  llvm::ArrayRef<const ast::CExpr *> given = expr->operands;
+  auto isLiteral = [&](size_t i) { return i < given.size() && given[i]->kind == Kind::String; };
+  // Programs for Windows end with this, and Linux has no such command.
+  if (expr->name == "system" && isLiteral(0) && given[0]->text.equals_insensitive("pause"))
+    return functionCall(expr, callableOfLibrary(libraryText("__unknown_command"), {}));
+  // Compilers compare two literals by themselves, with other results than the library.
+  if (isLiteral(0) && isLiteral(1))
+    if (std::string text = libraryText("__literal_" + expr->name.str()); !text.empty())
+      return functionCall(expr, callableOfLibrary(text, {}));
+  bool hasFormat =
+      llvm::is_contained({"printf", "fprintf", "sprintf", "snprintf", "scanf", "fscanf", "sscanf"}, expr->name);
+  if (!hasFormat && ((!isLibrary && expr->name.starts_with("__")) || libraryText(expr->name).empty()))
+    return std::nullopt;
+  if (expr->name == "printf" && expr->operands.size() > 1 && expr->operands[0]->kind == Kind::Conditional)
+    return printEither(expr);
+  ast::CExpr call = *expr;
+  if (!dropStream(call))
+    return None;
+  Instance made;
+  std::string text = hasFormat ? formatText(&call, made) : libraryText(call.name);
+  if (text.empty())
+    return None;
+  made.isUsed = !discarded.contains(expr) && llvm::StringRef(text).contains("__is_used");
+  if (llvm::StringRef(text).contains("struct T")) {
+    made.element = wanted;
+    if (!findElement(&call, made))
+      return None;
+  }
+  if (made.comparison != None)
+    call.operands = call.operands.drop_back();
+  isOutputSeen |= call.name == "tenon_output";
+  if (discarded.contains(expr))
+    discard(&call);
+  ExprId result = functionCall(&call, callableOfLibrary(text, made));
+  discarded.erase(&call);
+  return result;
+}
+
+} // namespace tenon::seq
