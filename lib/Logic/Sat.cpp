@@ -29,7 +29,7 @@ public:
 /// Most searches are short and need no watch.
 lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Budget::Limit &limit) {
   constexpr uint64_t ShortConflicts = 1000;
-  constexpr int64_t ShortPropagations = 2'000'000;
+  constexpr int64_t ShortPropagations = 2'000'000, FirstSlice = 50'000;
   auto rest = [&] { return mostConflicts - std::min<uint64_t>(mostConflicts, solver.conflicts); };
   limit = budget.exceeded();
   if (limit == Budget::Limit::None && mostConflicts && rest() == 0)
@@ -55,7 +55,7 @@ lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Bu
     reached = watch.stop();
   } else {
     // Each slice starts over with what has been learned. They grow, so that the search comes to an end.
-    for (int64_t slice = ShortPropagations;
+    for (int64_t slice = FirstSlice;
          answer == l_Undef && reached == Budget::Limit::None && (!mostConflicts || rest() != 0); slice += slice / 8) {
       solver.setPropBudget(slice);
       answer = solver.solveLimited(buffer);
