@@ -104,16 +104,16 @@ private:
 /// Members that return false have reported an error or reached a limit.
 class DataRule {
 public:
-  DataRule(const Goal &goal, Lowering &lowering, const DataRuleOptions &options)
-      : goal(goal), lowering(lowering), options(options), model(lowering.theModel()), budget(lowering.theBudget()),
-        system(*model.findSystem(goal.subject.text)) {}
+  DataRule(const Question &question, Lowering &lowering, const VerifyOptions &options)
+      : question(question), lowering(lowering), options(options), model(lowering.theModel()),
+        budget(lowering.theBudget()), system(*model.findSystem(question.system)) {}
 
   /// Without assumptions, they are learned.
   std::optional<CheckResult> run(ArrayRef<const ComponentModel *> given) {
     result.kind = CheckKind::Safety;
-    result.system = goal.subject.text.str();
-    result.property = goal.property.text.str();
-    result.method = given.empty() ? goal.method : "assumption";
+    result.system = question.system;
+    result.property = question.property;
+    result.method = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
     if (lower() && (given.empty() ? learn() : check(given)))
       return std::move(result);
     if (lowering.limit() == Budget::Limit::None)
@@ -124,7 +124,7 @@ public:
 
 private:
   bool refuse(const Twine &message) {
-    lowering.theDiagnostics().error(goal.range, message);
+    lowering.theDiagnostics().error(question.range(), message);
     return false;
   }
 
@@ -137,8 +137,8 @@ private:
       return false;
     parts = assumed = std::move(*lowered);
     whole = std::move(*joined);
-    whole.reading = options.reading;
-    return addMonitor(whole, system, result.property, goal.observer, lowering) &&
+    whole.reading = question.meaning.reading;
+    return addMonitor(whole, system, result.property, question.observer(), lowering) &&
            (!model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget));
   }
 
@@ -168,19 +168,19 @@ private:
   bool divide(std::vector<size_t> &covered) {
     if (all.size() < 2)
       return refuse("'" + system.name + "' cannot be divided: it has a single component");
-    if (options.split.size() == 1)
+    if (options.split.items.size() == 1)
       return refuse("the split leaves '" + system.name + "' on one side; two or more are needed");
     std::vector<size_t> named;
-    if (!all_of(options.split, [&](StringRef side) { return addSide(side, named); }))
+    if (!all_of(options.split.items, [&](StringRef side) { return addSide(side, named); }))
       return false;
     for (size_t i : all)
-      if (!options.split.empty() && count(named, i) != 1)
+      if (!options.split.items.empty() && count(named, i) != 1)
         return refuse("'" + system.leaves[i].name + "' is on " + (is_contained(named, i) ? "two sides" : "no side") +
                       " of the split");
     if (!options.assume.empty())
       return addSide(options.assume, covered);
-    if (!options.split.empty())
-      return all_of(drop_begin(options.split), [&](StringRef side) { return addSide(side, covered); });
+    if (!options.split.items.empty())
+      return all_of(drop_begin(options.split.items), [&](StringRef side) { return addSide(side, covered); });
     covered = leavesWith([](const SystemLeaf &leaf) { return leaf.component && leaf.operand > 0; });
     if (covered.empty())
       covered = {leavesWith([](const SystemLeaf &leaf) { return leaf.component != nullptr; }).back()};
@@ -268,7 +268,7 @@ private:
       auto isEnough = [&](const Program &one) {
         return decide(place(one), SetsForConjecture).verdict == Verdict::Holds;
       };
-      place(TraceTeacher(parts.programs[first], budget).learn(options.learner, isEnough, result));
+      place(TraceTeacher(parts.programs[first], budget).learn(options.learning.learner, isEnough, result));
       report(copies, assumptionNameOf(leaf));
       append_range(done, copies);
     }
@@ -352,9 +352,9 @@ private:
     return true;
   }
 
-  const Goal &goal;
+  const Question &question;
   Lowering &lowering;
-  const DataRuleOptions &options;
+  const VerifyOptions &options;
   const Model &model;
   const Budget &budget;
   const SystemModel &system;
@@ -366,24 +366,9 @@ private:
 
 } // namespace
 
-GoalRunner dataRuleRunner(DataRuleOptions options) {
-  return [options = std::move(options)](const Goal &goal, Lowering &lowering, std::vector<CheckResult> &results) {
-    const Model &model = lowering.theModel();
-    const SystemModel *system = model.findSystem(goal.subject.text);
-    if (goal.kind != Goal::Kind::Satisfies || goal.method != "asym-learn" || !system)
-      return false;
-    if (!model.findObserver(goal.property.text) &&
-        (!model.findDefinition(goal.property.text) || whyNotExplicit(*system).empty()))
-      return false;
-    if (std::optional<CheckResult> result = DataRule(goal, lowering, options).run({}))
-      results.push_back(std::move(*result));
-    return true;
-  };
-}
-
-std::optional<CheckResult> checkAssumptions(const Goal &goal, ArrayRef<const ComponentModel *> assumptions,
-                                            Lowering &lowering, const DataRuleOptions &options) {
-  return DataRule(goal, lowering, options).run(assumptions);
+std::optional<CheckResult> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
+                                          ArrayRef<const ComponentModel *> given) {
+  return DataRule(question, lowering, options).run(given);
 }
 
 } // namespace tenon

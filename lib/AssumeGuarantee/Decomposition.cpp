@@ -13,33 +13,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The property over those labels of its alphabet that can occur as it sees them.
-static LtsRef restrictedProperty(const Lts &monitor, const Network &network, std::vector<LabelId> &absent) {
-  const Alphabet &alphabet = monitor.alphabet();
-  std::vector<LabelId> labels;
-  for (LabelId label : alphabet.labels()) {
-    if (network.visible(label) == LabelTable::Tau)
-      continue;
-    if (any_of(network.components, [label](const Component &c) { return c.lts->alphabet().contains(label); }))
-      labels.push_back(label);
-    else
-      absent.push_back(label);
-  }
-  Alphabet occurring(alphabet.table(), std::move(labels));
-  LtsBuilder builder(occurring);
-  builder.reserveStates(monitor.stateCount());
-  if (monitor.end())
-    builder.setEnd(*monitor.end());
-  for (StateId s = 0; s < monitor.stateCount(); ++s)
-    for (const Transition &t : monitor.successors(s)) {
-      if (t.action == TauAction)
-        builder.addAction(s, TauAction, t.target);
-      else if (std::optional<Action> action = occurring.find(alphabet.label(t.action)))
-        builder.addAction(s, *action, t.target);
-    }
-  return std::make_shared<const Lts>(builder.build(monitor.name()));
-}
-
 namespace {
 
 /// The components of a system, each with the operand it belongs to, and whether it has been given to a side.
@@ -155,7 +128,7 @@ Expected<Decomposition> decompose(const Network &network, ArrayRef<Operand> oper
   Decomposition result;
   result.system = network.name;
   result.propertyName = property.str();
-  result.property = restrictedProperty(*monitor, network, result.absentLabels);
+  result.property = network.seenPartOf(*monitor);
   result.whole = network;
   result.whole.components.insert(result.whole.components.begin(), {property.str(), result.property});
   Expected<std::vector<Decomposition::Side>> sides = divide(operands, split);

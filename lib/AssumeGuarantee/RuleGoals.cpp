@@ -4,8 +4,9 @@
 
 #include "RuleReport.h"
 
-#include "tenon/AssumeGuarantee/AutoVerifier.h"
+#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -13,16 +14,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-static CheckResult undecided(const Goal &goal, std::string reason) {
-  CheckResult result;
-  result.kind = goal.method == ruleName(Rule::Simulation) ? CheckKind::Simulation : CheckKind::Safety;
-  result.system = goal.subject.text.str();
-  result.property = goal.property.text.str();
-  result.method = goal.method;
-  result.reason = std::move(reason);
-  return result;
-}
 
 /// What the rules prove of systems: `DEFAULT` is the composition of all processes.
 static std::optional<std::vector<Operand>> operandsOf(Lowering &lowering, const Network &network,
@@ -37,8 +28,8 @@ static std::optional<std::vector<Operand>> operandsOf(Lowering &lowering, const 
 
 namespace {
 
-/// What the rules need of a goal.
-struct Question {
+/// What the rules need of a question.
+struct WatchedSystem {
   Network network;
   std::vector<Operand> operands;
   LtsRef monitor;
@@ -108,105 +99,120 @@ static Lts withNames(const Lts &assumption, const Network &network) {
 }
 
 /// Nullopt, if there are no errors in the diagnostics, at a limit.
-static std::optional<Question> questionOf(const Goal &goal, Lowering &lowering, DefinitionRef property,
-                                          const VerifyOptions &options) {
-  std::optional<DefinitionRef> system = lowering.theModel().findDefinition(goal.subject.text);
+static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lowering &lowering,
+                                                    const VerifyOptions &options) {
+  std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
   std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   std::optional<std::vector<Operand>> operands;
   if (network)
     operands = operandsOf(lowering, *network, system);
-  LtsRef monitor = operands ? lowering.property(property, *network) : nullptr;
+  LtsRef monitor =
+      operands ? lowering.property(*lowering.theModel().findDefinition(question.property), *network) : nullptr;
   if (!monitor)
     return std::nullopt;
-  if (const SystemModel *data = lowering.theModel().findSystem(goal.subject.text); data && data->isFlat)
+  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat)
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
         gatherOperand(name.trim(), *data, lowering.theModel(), *operands);
-  return Question{std::move(*network), std::move(*operands), std::move(monitor)};
+  return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 
-/// Adds what was found; or the errors of the model, or the limit that was reached.
-static void conclude(const Goal &goal, Lowering &lowering, const Network &network, Expected<CheckResult> result,
-                     std::vector<CheckResult> &results) {
-  if (result && !network.seenAs.empty())
-    for (AssumptionReport &report : result->assumptions)
-      if (report.lts) {
-        AssumptionReport named = describe(withNames(*report.lts, network), report.about);
-        report.automaton = std::move(named.automaton);
-        report.lts = std::move(named.lts);
-      }
-  if (result)
-    results.push_back(std::move(*result));
-  else
-    lowering.theDiagnostics().error(goal.range, toString(result.takeError()));
-}
-
-static void concludeWithout(const Goal &goal, const Lowering &lowering, std::vector<CheckResult> &results) {
-  if (lowering.limit() != Budget::Limit::None)
-    results.push_back(undecided(goal, lowering.describeLimit()));
-}
-
-static void answer(const Goal &goal, Lowering &lowering, VerifyOptions options, std::vector<CheckResult> &results) {
-  std::optional<DefinitionRef> property = lowering.theModel().findDefinition(goal.property.text);
-  if (!property) {
-    results.push_back(undecided(goal, "'" + goal.method + "' is for safety properties that are processes"));
-    return;
-  }
-  std::optional<Question> question = questionOf(goal, lowering, *property, options);
-  if (!question)
-    return concludeWithout(goal, lowering, results);
-  if (options.assumption)
-    options.assumption = withRules(*options.assumption, question->network);
-  conclude(goal, lowering, question->network,
-           verify(question->network, question->operands, goal.property.text, question->monitor, options,
-                  lowering.theBudget()),
-           results);
-}
-
-/// False if the goal is the checker's.
-static bool answerAutomatically(const Goal &goal, Lowering &lowering, const VerifyOptions &options,
-                                std::vector<CheckResult> &results) {
-  std::optional<DefinitionRef> property = lowering.theModel().findDefinition(goal.property.text);
-  if (!property)
-    return false;
-  std::optional<Question> question = questionOf(goal, lowering, *property, options);
-  if (!question && lowering.limit() == Budget::Limit::States) { // Not too many to reason about sets of them.
-    lowering.setLimit(Budget::Limit::None);
-    return false;
-  }
-  if (!question) {
-    concludeWithout(goal, lowering, results);
-    return true;
-  }
-  Expected<std::optional<CheckResult>> result = verifyAutomatically(
-      question->network, question->operands, goal.property.text, question->monitor, options, lowering.theBudget());
-  if (result && !*result)
-    return false;
-  conclude(goal, lowering, question->network, result ? Expected<CheckResult>(std::move(**result)) : result.takeError(),
-           results);
-  return true;
-}
-
-GoalRunner ruleRunner(VerifyOptions options) {
-  return [options = std::move(options)](const Goal &goal, Lowering &lowering, std::vector<CheckResult> &results) {
-    if (goal.kind != Goal::Kind::Satisfies)
-      return false;
-    const SystemModel *data = lowering.theModel().findSystem(goal.subject.text);
-    std::string obstacle = data ? whyNotExplicit(*data) : "";
-    if (goal.method == "auto")
-      return obstacle.empty() && answerAutomatically(goal, lowering, options, results);
-    std::optional<Rule> rule = findRule(goal.method);
-    if (!rule)
-      return false;
-    if (!obstacle.empty()) {
-      results.push_back(undecided(goal, "'" + goal.method + "' is for transition systems: " + obstacle));
-      return true;
+static void nameAssumptions(CheckResult &result, const Network &network) {
+  for (AssumptionReport &report : result.assumptions)
+    if (report.lts && !network.seenAs.empty()) {
+      AssumptionReport named = describe(withNames(*report.lts, network), report.about);
+      report.automaton = std::move(named.automaton);
+      report.lts = std::move(named.lts);
     }
+}
+
+namespace {
+
+class RuleEngine : public Engine {
+public:
+  RuleEngine(Rule rule, VerifyOptions given)
+      : Engine(ruleName(rule), ruleSummary(rule), Input::Source), options(std::move(given)) {
+    options.rule = rule;
+  }
+
+  std::string obstacle(const Task &task) const override {
+    const Question *question = task.question;
+    if (question && takesData(task))
+      return "";
+    if (!question || (question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
+        !task.lowering->theModel().findDefinition(question->property))
+      return "it is for safety properties that are processes";
+    const SystemModel *data = task.lowering->theModel().findSystem(question->system);
+    if (std::string why = data ? whyNotExplicit(*data) : ""; !why.empty())
+      return why;
+    return task.method.engine == this ? "" : whyNoTurn(*question, *task.lowering);
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const Question &question = *task.question;
+    Lowering &lowering = *task.lowering;
     VerifyOptions own = options;
-    own.rule = *rule;
-    answer(goal, lowering, own, results);
-    return true;
-  };
+    own.jobs = task.jobs;
+    own.certify = task.certify;
+    if (takesData(task)) {
+      std::optional<CheckResult> result = verifyWithData(question, lowering, own);
+      return result ? Finding{std::move(*result)} : Finding();
+    }
+    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, own);
+    if (!system)
+      return Finding();
+    if (question.assumption)
+      own.assumption = withRules(*question.assumption, system->network);
+    if (task.method.engine != this) // The direct search has had its own turn.
+      own.shortestTraceStates = 1;
+    Expected<CheckResult> result =
+        verify(system->network, system->operands, question.property, system->monitor, own, budget);
+    if (!result && !task.method.isBinding)
+      return result.takeError();
+    if (!result) {
+      lowering.theDiagnostics().error(question.range(), toString(result.takeError()));
+      return Finding();
+    }
+    nameAssumptions(*result, system->network);
+    Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
+    return Finding{std::move(*result), limit};
+  }
+
+private:
+  /// Whether the system or the property is no transition system, and this is the rule for that.
+  bool takesData(const Task &task) const {
+    const Model &model = task.lowering->theModel();
+    const SystemModel *data = model.findSystem(task.question->system);
+    return options.rule == Rule::AsymLearn && task.method.engine == this && !task.question->assumption && data &&
+           (model.findObserver(task.question->property) ||
+            (model.findDefinition(task.question->property) && !whyNotExplicit(*data).empty()));
+  }
+
+  /// Why `auto` does not try the rule. A split that names the wrong parts is an error.
+  std::string whyNoTurn(const Question &question, Lowering &lowering) const {
+    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
+    if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+      lowering.setLimit(Budget::Limit::None);
+    if (!system || (system->network.priority && options.split.items.empty()))
+      return "the system is not determined by transition systems of its parts";
+    Expected<Decomposition> parts =
+        decompose(system->network, system->operands, question.property, system->monitor, options.split);
+    if (!parts)
+      lowering.theDiagnostics().error(question.range(), toString(parts.takeError()));
+    size_t sides = parts ? parts->sides.size() : 0;
+    if (sides < 2)
+      return "the system cannot be divided";
+    return options.rule == (sides == 2 ? Rule::NWay : Rule::Circular) ? "the other circular rule suits so many sides"
+                                                                      : "";
+  }
+
+  VerifyOptions options;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
+  return std::make_unique<RuleEngine>(rule, std::move(options));
 }
 
 Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {

@@ -15,20 +15,22 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr std::pair<Rule, const char *> RuleNames[] = {
-    {Rule::AsymLearn, "asym-learn"}, {Rule::AsymSat, "asym-sat"}, {Rule::Symmetric, "symmetric"},
-    {Rule::Circular, "circular"},    {Rule::NWay, "nway"},        {Rule::Simulation, "simulation"},
+/// In the order of Rule.
+static constexpr std::pair<const char *, const char *> RuleWords[] = {
+    {"asym-learn", "learn an assumption about one side of the system"},
+    {"asym-sat", "find the smallest assumption with a SAT solver"},
+    {"symmetric", "learn an assumption for each side"},
+    {"circular", "find the smallest two assumptions that rely on each other"},
+    {"nway", "like circular, for any number of sides; not always smallest"},
+    {"simulation", "check that the property, which may be any process, simulates the system"},
 };
 
 StringRef ruleName(Rule rule) {
-  return find_if(RuleNames, [rule](const auto &entry) { return entry.first == rule; })->second;
+  return RuleWords[static_cast<size_t>(rule)].first;
 }
 
-std::optional<Rule> findRule(StringRef name) {
-  for (const auto &[rule, known] : RuleNames)
-    if (name == known)
-      return rule;
-  return std::nullopt;
+StringRef ruleSummary(Rule rule) {
+  return RuleWords[static_cast<size_t>(rule)].second;
 }
 
 static Expected<CheckResult> apply(const Decomposition &decomposition, const VerifyOptions &options,

@@ -2,7 +2,7 @@
 
 #include "tenon/Check/ControlCheck.h"
 
-#include "tenon/Check/LivenessMethod.h"
+#include "tenon/Check/SearchEngines.h"
 #include "tenon/Search/LazyProduct.h"
 #include "tenon/Support/StrongComponents.h"
 
@@ -105,8 +105,7 @@ static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProb
 
 /// The same for a loop without the fluents, by the search for formulas. The automaton of a formula is exponential in
 /// its fluents and conditions, so that only serves for few, and for small games.
-static std::optional<bool> missesGoal(Network loop, const ControlTask &task, const SafetyEngine &engine,
-                                      const Budget &budget) {
+static std::optional<bool> missesGoal(Network loop, const ControlTask &task, unsigned jobs, const Budget &budget) {
   constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
   const ControlProblem &problem = task.problem;
   if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts ||
@@ -121,8 +120,10 @@ static std::optional<bool> missesGoal(Network loop, const ControlTask &task, con
       copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().ending),
               [&](LabelId label) { return !is_contained(fluent.starting, label); });
   }
-  AcceptanceSearch search = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, engine, budget).search;
-  return search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
+  Finding finding = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, budget, [&](FormulaAim aim) {
+    return cantFail(directEngine()->run({.aim = std::move(aim), .network = &loop, .jobs = jobs}, budget));
+  });
+  return finding.limit == Budget::Limit::None ? std::optional(finding.verdict() == Verdict::Violated) : std::nullopt;
 }
 
 std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
@@ -147,21 +148,21 @@ std::string flawOfController(const ControlTask &task, const Lts &controller, uns
       {controller.name(), answerableController(controller, problem, Alphabet(loop.table, labels), rest)});
 
   // The solver has been through these states one by one, so the direct search fits as well.
-  SafetyEngine engine{SafetyMethod::Direct, {}, jobs};
+
   auto unfinished = [&](Budget::Limit limit) { return limit == Budget::Limit::None ? "" : budget.describe(limit); };
   if (problem.marking) {
     // A deadlock is a terminal set too.
-    ProgressSearch search = decideProgress(loop, marked, engine, budget).search;
+    ProgressSearch search = searchProgress(loop, marked, budget, {.jobs = jobs});
     return search.reachesError    ? Unsafe
            : !search.sets.empty() ? "the plant can lose its way to the marked states"
                                   : unfinished(search.limit);
   }
-  SafetySearch safety = decideSafety(loop, {.stopAtFirst = true}, engine, budget).search;
+  SafetySearch safety = searchSafety(loop, {.stopAtFirst = true, .jobs = jobs}, budget);
   if (safety.error || safety.deadlock)
     return safety.error ? Unsafe : "it lets the plant deadlock";
   if (!task.goal || safety.limit != Budget::Limit::None)
     return unfinished(safety.limit);
-  std::optional<bool> misses = missesGoal(std::move(loop), task, engine, budget);
+  std::optional<bool> misses = missesGoal(std::move(loop), task, jobs, budget);
   return !misses ? unfinished(budget.causeOfFailure()) : *misses ? "a run misses the goals" : "";
 }
 

@@ -1,9 +1,8 @@
-//===- Checker.cpp - The goals of a model ---------------------------------===//
+//===- Checker.cpp - The questions about a model --------------------------===//
 
 #include "tenon/Check/Checker.h"
 
 #include "ProgramGoals.h"
-#include "Stopwatch.h"
 #include "UnaskedFaults.h"
 #include "WatchedVariables.h"
 
@@ -13,55 +12,11 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Lts/Relations.h"
-
-#include "llvm/ADT/StringSet.h"
+#include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-StringRef verdictName(Verdict verdict) {
-  switch (verdict) {
-  case Verdict::Holds:
-    return "holds";
-  case Verdict::Violated:
-    return "violated";
-  case Verdict::Unknown:
-    return "unknown";
-  }
-  llvm_unreachable("all verdicts are covered");
-}
-
-StringRef CheckResult::word() const {
-  return vacuous && verdict == Verdict::Holds ? "vacuous" : verdictName(verdict);
-}
-
-void CheckResult::setVacuous(const std::string &why) {
-  vacuous = true;
-  reason += (reason.empty() ? "" : "; ") + ("nothing was checked: " + why);
-  if (certified == true)
-    certified.reset();
-}
-
-StringRef systemOf(const Goal &goal) {
-  if (goal.kind == Goal::Kind::Interface || goal.kind == Goal::Kind::Simulates)
-    return {};
-  return goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text;
-}
-
-bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
-  return any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Vacuous && systemOf(goal) == system &&
-           isInFamily(property, goal.property.text);
-  });
-}
-
-StringRef checkKindName(CheckKind kind) {
-  static constexpr const char *Names[] = {"deadlock",    "safety",     "progress",     "ltl",
-                                          "refinement",  "simulation", "interface",    "repair",
-                                          "equivalence", "controller", "compatibility"};
-  return Names[static_cast<size_t>(kind)];
-}
 
 namespace {
 
@@ -78,37 +33,30 @@ void collectCalls(const BodyModel *body, StringSet<> &used) {
     collectCalls(alternative->body, used);
 }
 
-constexpr const char *NotYet = "this version does not check it";
-
 } // namespace
+
+Checker::Checker(Lowering &lowering, CheckOptions given)
+    : lowering(lowering), options(std::move(given)), review(std::make_unique<Review>(lowering, options)) {}
+Checker::~Checker() = default;
 
 //===----------------------------------------------------------------------===//
 // Targets
 //===----------------------------------------------------------------------===//
 
-std::vector<Checker::Target> Checker::targets() const {
+static StringRef nameOfTarget(const Model &model, std::optional<DefinitionRef> target) {
+  return target ? model.definitionName(*target) : "DEFAULT";
+}
+
+std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   const Model &model = lowering.theModel();
-  std::vector<Target> chosen;
-  auto add = [&](const DefinitionRef &definition) {
-    chosen.push_back({model.definitionName(definition).str(), definition});
-  };
-  if (!options.system.empty()) {
-    if (std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(options.system))
-      add(*definition);
-    else
-      chosen.push_back({options.system, std::nullopt}); // DEFAULT
-    return chosen;
-  }
+  std::vector<std::optional<DefinitionRef>> chosen;
   if (options.each) {
-    for (const DefinitionRef &definition : model.definitions)
-      if (!model.library.contains(model.definitionName(definition)))
-        add(definition);
+    copy_if(model.definitions, std::back_inserter(chosen),
+            [&](const DefinitionRef &definition) { return !model.library.contains(model.definitionName(definition)); });
     return chosen;
   }
-  if (model.composites.empty()) {
-    chosen.push_back({"DEFAULT", std::nullopt});
-    return chosen;
-  }
+  if (model.composites.empty())
+    return {std::nullopt};
   StringSet<> used;
   for (const CompositeModel &composite : model.composites) {
     StringSet<> own;
@@ -129,14 +77,14 @@ std::vector<Checker::Target> Checker::targets() const {
       collectCalls(local.body, used);
   for (const DefinitionRef &definition : model.definitions)
     if (definition.kind == DefinitionKind::Composite && !used.contains(model.definitionName(definition)))
-      add(definition);
+      chosen.emplace_back(definition);
   return chosen;
 }
 
 /// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
 bool Checker::compileEverything() {
-  if (options.language.ltsa || !lowering.theModel().specs.empty())
-    return true;
+  if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
+    return compiles.value_or(true);
   unsigned errors = lowering.theDiagnostics().errorCount();
   const Model &model = lowering.theModel();
   StringSet<> used;
@@ -152,38 +100,50 @@ bool Checker::compileEverything() {
   for (const ComponentModel &component : lowering.theModel().components)
     if (TermContext terms; component.extended.isValid())
       lowering.program(component, terms, {});
-  return lowering.theDiagnostics().errorCount() == errors;
+  return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
 
-std::optional<Network> Checker::networkOf(const Target &target) {
-  if (!target.definition)
+std::optional<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
+  if (!definition)
     return lowering.defaultNetwork();
-  const Model &model = lowering.theModel();
   // LTSA looks at the components of a property that is itself the target, and finds nothing.
-  if (target.definition->kind == DefinitionKind::Composite && !options.language.ltsa &&
-      model.composites[target.definition->index].modifiers.property) {
-    LtsRef whole = lowering.lts(*target.definition);
+  if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
+      lowering.theModel().composites[definition->index].modifiers.property) {
+    LtsRef whole = lowering.lts(*definition);
     return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
   }
-  return lowering.network(*target.definition);
+  return lowering.network(*definition);
+}
+
+/// The property runs beside the system and first in order, so that a violation is its own where several fail at once.
+/// Those of its labels that the system hides, or does not have, never occur.
+std::optional<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  std::optional<Network> network = networkOf(definition);
+  if (network && network->priority) { // It is decided before the property looks.
+    LtsRef whole = lowering.lts(*definition);
+    network = whole ? std::optional(networkOfOne(whole)) : std::nullopt;
+  }
+  LtsRef monitor =
+      network ? lowering.property(*lowering.theModel().findDefinition(question.property), *network) : nullptr;
+  if (!monitor)
+    return std::nullopt;
+  network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
+  return network;
+}
+
+Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
+  return {.aim = std::move(aim),
+          .network = network,
+          .question = &question,
+          .lowering = &lowering,
+          .method = {question.method.engine, /*mayDivide=*/false, question.method.isBinding},
+          .jobs = options.jobs,
+          .certify = options.certify};
 }
 
 //===----------------------------------------------------------------------===//
 // Results
 //===----------------------------------------------------------------------===//
-
-std::string Checker::limitReason() const {
-  return lowering.describeLimit();
-}
-
-CheckResult Checker::unknown(CheckKind kind, StringRef system, StringRef property, std::string reason) const {
-  CheckResult result;
-  result.kind = kind;
-  result.system = system.str();
-  result.property = property.str();
-  result.reason = std::move(reason);
-  return result;
-}
 
 std::vector<Counterexample::Step> Checker::describe(const Network &network, ArrayRef<Step> steps) {
   std::vector<Counterexample::Step> result;
@@ -205,13 +165,14 @@ Counterexample Checker::describe(const Network &network, const SafetySearch::Fin
   return counterexample;
 }
 
-std::string Checker::limitReason(const SafetyAnswer &answer) const {
-  std::string reason = lowering.theBudget().describe(answer.search.limit);
-  if (answer.search.limit == Budget::Limit::Cancelled)
-    return reason;
-  if (answer.method != SafetyMethod::Compositional && options.engine.method != SafetyMethod::Auto)
-    return reason + ", --method=compositional may need less";
-  return answer.method == SafetyMethod::Reduced ? reason : reason + ", --method=reduced may need less";
+std::string Checker::limitReason(const Task &task, const Finding &finding) const {
+  std::string reason = lowering.theBudget().describe(finding.limit), hint;
+  const EngineTable &table = *options.engines;
+  for (const Engine &engine : table.engines())
+    if (engine.input == Engine::Input::Network && &engine != finding.engine && &engine != &table.direct() &&
+        (task.method.engine || none_of(table.schedule(), [&](const Turn &turn) { return turn.engine == &engine; })))
+      hint = (", --method=" + engine.name + " may need less").str();
+  return finding.limit == Budget::Limit::Cancelled || task.method.mayDivide ? reason : reason + hint;
 }
 
 void Checker::setCertified(CheckResult &result, std::optional<bool> certified) const {
@@ -230,99 +191,109 @@ void Checker::setCertified(CheckResult &result, std::optional<bool> certified) c
   }
 }
 
-CheckResult Checker::searchResult(CheckKind kind, const Network &network, const SafetyAnswer &answer,
-                                  const std::optional<SafetySearch::Finding> &finding) const {
-  const SafetySearch &search = answer.search;
+CheckResult Checker::safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const {
   CheckResult result;
-  result.kind = kind;
-  result.method = safetyMethodName(answer.method).str();
-  result.notes = answer.notes;
-  result.system = network.name;
-  result.statistics = search.statistics;
-  result.searched = true;
-  if (finding) {
-    result.verdict = Verdict::Violated;
-    result.counterexample = describe(network, *finding);
-    result.property = lowering.unitOf(network, result.counterexample->culprit);
-    if (options.certify)
-      result.certified = canReplayTo(network, finding->trace,
-                                     kind == CheckKind::Deadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error);
-  } else if (search.limit != Budget::Limit::None) {
-    result.reason = limitReason(answer);
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
+    const Network &network = *task.network;
+    ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
+    result.method = finding.engine->name;
+    result.statistics = search->statistics;
+    result.searched = !task.method.mayDivide || search->statistics.states != 0;
+    if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
+      result.verdict = Verdict::Violated;
+      result.counterexample = describe(network, *found);
+      if (options.certify)
+        result.certified = canReplayTo(network, found->trace, fault);
+    } else if (search->limit != Budget::Limit::None) {
+      result.reason = limitReason(task, finding);
+    } else {
+      result.verdict = Verdict::Holds;
+      if (options.certify)
+        setCertified(result, certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
+    }
   } else {
-    result.verdict = Verdict::Holds;
-    if (!options.certify)
-      return result;
-    setCertified(result,
-                 certifyAbsence(network, kind == CheckKind::Deadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error,
-                                lowering.theBudget(), options.maxCertifiedMoves));
+    result = std::get<CheckResult>(finding.found);
   }
+  result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
+  result.answeredBy = finding.engine;
+  append_range(result.notes, finding.notes);
+  if (task.method.mayDivide) {
+    result.method = "auto";
+    result.engine = finding.engine->name;
+  }
+  StringRef property = task.question->property,
+            culprit = result.counterexample ? result.counterexample->culprit : StringRef();
+  if (property.empty())
+    result.property = task.network && !culprit.empty() ? lowering.unitOf(*task.network, culprit) : culprit.str();
+  else if (!culprit.empty() && culprit != property)
+    result.reason = "the system itself reaches ERROR, in " + culprit.str();
   return result;
 }
 
-void Checker::add(CheckResult result, double seconds, const Goal *goal) {
-  result.seconds = seconds;
-  if (goal)
-    result.expectation = static_cast<Expectation>(goal->expectation);
+void Checker::add(const Question &question, CheckResult result) {
+  result.system = question.system;
+  if (result.property.empty())
+    result.property = question.property;
+  if (question.aim == Goal::Kind::Repair)
+    result.kind = CheckKind::Repair;
+  result.expectation = question.expectation;
+  result.seconds = std::exchange(watch, {}).seconds();
   results.push_back(std::move(result));
 }
 
+void Checker::addUnknown(const Question &question, CheckKind kind, StringRef property, std::string reason) {
+  CheckResult result;
+  result.kind = kind;
+  result.property = property;
+  result.reason = std::move(reason);
+  if (question.method.isBinding)
+    result.method = question.method.engine->name;
+  add(question, std::move(result));
+}
+
+void Checker::addLimit(const Question &question) {
+  if (lowering.limit() != Budget::Limit::None)
+    addUnknown(question, kindOf(question), "", lowering.describeLimit());
+}
+
 //===----------------------------------------------------------------------===//
-// Checks
+// Questions
 //===----------------------------------------------------------------------===//
 
 void Checker::diagnose() {
+  const Model &model = lowering.theModel();
   lowering.tolerateMissingControllers();
-  for (const CompositeModel &composite : lowering.theModel().composites)
+  for (const CompositeModel &composite : model.composites)
     if (composite.control != ControlKind::None)
       lowering.controlTask(composite);
   lowering.warnOfDeferred();
   if (!compileEverything())
     return;
-  Review review(lowering, options);
-  for (const Goal &goal : lowering.theModel().goals)
-    if (!systemOf(goal).empty())
-      review.warnOfUnasked(systemOf(goal), &goal, nullptr);
-  if (lowering.theModel().goals.empty())
-    for (const Target &target : targets())
-      review.warnOfUnasked(target.name, nullptr, nullptr);
+  for (const Goal &goal : model.goals)
+    if (Question question(options, goal); question.isAboutClosedSystem())
+      review->warnOfUnasked(question, nullptr);
+  if (model.goals.empty())
+    for (std::optional<DefinitionRef> target : targets())
+      review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
 }
 
-std::vector<CheckResult> Checker::run() {
+std::vector<CheckResult> Checker::run(StringRef system) {
   const Model &model = lowering.theModel();
+  std::vector<CheckResult> all;
+  bool useGoals = !model.goals.empty() && system.empty() && !options.each;
+  std::vector<std::optional<DefinitionRef>> chosen;
+  if (!useGoals)
+    chosen = system.empty() ? targets() : std::vector{model.findDefinition(system)};
+  isOnlyTarget = system.empty() && chosen.size() == 1;
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  Review review(lowering, options);
-  std::vector<CheckResult> all;
-  auto answer = [&](const Goal *goal, const Target *target) {
-    if (refuseWatchedVariables(goal ? systemOf(*goal) : StringRef(target->name), goal, lowering))
-      return;
-    // The warnings come first, because the slip that they name may be why the search uses up the budget.
-    if (StringRef system = goal ? systemOf(*goal) : target->name; options.review && !system.empty())
-      review.warnAbout(system);
-    if (goal)
-      checkGoal(*goal);
-    else
-      checkTarget(*target);
-    if (options.review)
-      review.run(results, goal);
-    llvm::move(results, std::back_inserter(all));
-    results.clear();
-  };
-  if (options.goal) {
-    answer(&*options.goal, nullptr);
-    return all;
-  }
-  bool useGoals = !model.goals.empty() && options.system.empty() && !options.each;
-  if (useGoals)
-    for (const Goal &goal : model.goals)
-      answer(&goal, nullptr);
-  else
-    for (const Target &target : targets())
-      answer(nullptr, &target);
+  for (const Goal &goal : useGoals ? ArrayRef(model.goals) : std::nullopt)
+    llvm::move(ask({options, goal}), std::back_inserter(all));
+  for (std::optional<DefinitionRef> target : chosen)
+    llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
   if (options.review) {
-    std::vector<CheckResult> controllers = checkControllers(!useGoals && options.system.empty());
+    std::vector<CheckResult> controllers = checkControllers(!useGoals && system.empty(), system);
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
@@ -331,288 +302,286 @@ std::vector<CheckResult> Checker::run() {
   return all;
 }
 
-void Checker::checkTarget(const Target &target) {
-  Stopwatch watch;
+std::vector<CheckResult> Checker::ask(const Question &question) {
+  lowering.tolerateMissingControllers();
+  if (options.review)
+    compileEverything();
+  return answer(question, lowering.theModel().findDefinition(question.system));
+}
+
+std::vector<CheckResult> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
+  if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
+    return {};
+  // The warnings come first, because the slip that they name may be why the search uses up the budget.
+  if (options.review && question.isAboutClosedSystem())
+    review->warnAbout(question.system);
+  watch = {};
+  dispatch(question, definition);
+  if (options.review)
+    review->run(results, question);
+  return std::exchange(results, {});
+}
+
+CheckKind Checker::kindOf(const Question &question) const {
   const Model &model = lowering.theModel();
-  ProgramGoals programs(lowering, options);
-  if (programs.isSystem(target.name)) {
-    std::vector<CheckResult> found = programs.checkTarget(target.name);
-    for (CheckResult &result : found)
-      add(std::move(result), watch.seconds());
-    if (!found.empty())
-      checkDataLiveness(target, results.back());
-    return;
-  }
-  std::optional<Network> network = networkOf(target);
-  if (!network) {
-    if (lowering.limit() == Budget::Limit::None)
-      return;
-    add(unknown(CheckKind::Deadlock, target.name, "", limitReason()), watch.seconds());
-    add(unknown(CheckKind::Safety, target.name, "", limitReason()), 0);
-  } else if (network->components.empty()) {
-    SMRange where = target.definition && target.definition->kind == DefinitionKind::Composite
-                        ? model.composites[target.definition->index].name.range
-                        : SMRange();
-    lowering.theDiagnostics().error(where, target.definition ? "'" + target.name + "' is composed of nothing"
-                                                             : "there is nothing to check: the model has no process");
-    return;
-  } else {
-    SafetyOptions safety;
-    safety.stopAtFirst = options.language.ltsa;
-    SafetyAnswer answer = decide(*network, safety);
-    const SafetySearch &search = answer.search;
-    CheckResult deadlock = searchResult(CheckKind::Deadlock, *network, answer, search.deadlock);
-    CheckResult error = searchResult(CheckKind::Safety, *network, answer, search.error);
-    error.notes.clear(); // They are the search's, which both share.
-    if (safety.stopAtFirst && (search.error || search.deadlock)) {
-      CheckResult &other = search.error ? deadlock : error;
-      if (other.verdict == Verdict::Holds) {
-        other.verdict = Verdict::Unknown;
-        other.certified.reset();
-        other.reason = "the search ended at the first finding, as LTSA's does";
-      }
-    }
-    add(std::move(deadlock), watch.seconds());
-    add(std::move(error), 0);
-    return checkLiveness(target, network, answer, "");
-  }
-  checkLiveness(target, network, {}, limitReason());
-}
-
-std::string Checker::obstacleTo(StringRef name, bool isSafety) const {
-  const SystemModel *system = lowering.theModel().findSystem(name);
-  return !system ? std::string() : isSafety ? whyNotExplicit(*system) : whyInfinite(*system);
-}
-
-void Checker::checkDataLiveness(const Target &target, CheckResult &safety) {
-  const Model &model = lowering.theModel();
-  std::string obstacle = obstacleTo(target.name, /*isSafety=*/false);
-  std::optional<Network> network;
-  SafetyAnswer explored;
-  if (obstacle.empty())
-    network = networkOf(target);
-  if (safety.verdict == Verdict::Violated)
-    explored.search.error.emplace();
-  if (network && explored.search.error)
-    return checkLiveness(target, network, explored, "");
-  if (network) {
-    SafetyOptions safetyOptions;
-    safetyOptions.wantError = false;
-    explored = decide(*network, safetyOptions);
-  } else if (obstacle.empty()) {
-    obstacle = lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
-    lowering.setLimit(Budget::Limit::None);
-  }
-  if (!network && model.progressTests.empty())
-    safety.notes.push_back("progress of every action was not checked: " +
-                           (obstacle.empty() ? "the product was not explored" : obstacle));
-  checkLiveness(target, network, explored, obstacle);
-}
-
-/// The file's progress tests, or the default one, and its assertions.
-void Checker::checkLiveness(const Target &target, const std::optional<Network> &network, const SafetyAnswer &known,
-                            const std::string &obstacle) {
-  const Model &model = lowering.theModel();
-  std::vector<const ProgressTest *> tests;
-  for (const ProgressTest &test : model.progressTests)
-    tests.push_back(&test);
-  // It is the purpose of a controller that some actions do not happen.
-  if (!tests.empty() || ((network || !model.findSystem(target.name)) && model.specs.empty())) {
-    if (network)
-      checkProgress(*network, target.name, tests, nullptr, &known);
-    else
-      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
-        add(unknown(CheckKind::Progress, target.name, tests.empty() ? "" : tests[i]->name, obstacle), 0);
-  }
-  for (const AssertionModel &assertion : model.assertions) {
-    // Beside a spec, an assertion without temporal operators is the name of a condition.
-    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
-      continue;
-    if (!network)
-      add(unknown(CheckKind::Ltl, target.name, assertion.name.text, obstacle), 0);
-    else if (known.search.error && known.method != SafetyMethod::Direct && !isSafety(model, *assertion.formula))
-      add(unknown(CheckKind::Ltl, target.name, assertion.name.text, SettledByError), 0);
-    else
-      checkFormula(*network, target.name, assertion);
-  }
-}
-
-bool Checker::runElsewhere(const Goal &goal) {
-  std::vector<CheckResult> found;
-  Stopwatch watch;
-  bool isTaken = any_of(options.runners, [&](const GoalRunner &run) { return run(goal, lowering, found); });
-  for (CheckResult &result : found)
-    add(std::move(result), watch.seconds(), &goal);
-  return isTaken;
-}
-
-void Checker::checkGoal(const Goal &goal) {
-  if (runElsewhere(goal))
-    return;
-  ProgramGoals programs(lowering, options);
-  if (programs.handles(goal)) {
-    Stopwatch watch;
-    if (std::optional<CheckResult> result = programs.check(goal))
-      add(std::move(*result), watch.seconds(), &goal);
-    return;
-  }
-  switch (goal.kind) {
+  const AssertionModel *formula = model.findAssertion(question.property);
+  switch (question.aim.value_or(Goal::Kind::DeadlockFree)) {
   case Goal::Kind::DeadlockFree:
-    return checkDeadlockFree(goal);
-  case Goal::Kind::Satisfies:
-    return checkSatisfies(goal, goal.subject.text);
-  case Goal::Kind::Repair:
-    return checkSatisfies(goal, goal.system.text);
+    return CheckKind::Deadlock;
   case Goal::Kind::Refines:
-    return checkRefines(goal);
+    return CheckKind::Refinement;
   case Goal::Kind::Simulates:
-    return checkSimulates(goal);
+    return CheckKind::Simulation;
   case Goal::Kind::Interface:
-    return add(unknown(CheckKind::Interface, goal.subject.text, goal.property.text, NotYet), 0, &goal);
+    return CheckKind::Interface;
+  case Goal::Kind::Satisfies:
+  case Goal::Kind::Repair:
+    break;
   }
+  if (formula && !formula->property && !model.findProcess(question.property) && !model.findComposite(question.property))
+    return CheckKind::Ltl;
+  return model.findDefinition(question.property) || model.findObserver(question.property) ? CheckKind::Safety
+                                                                                          : CheckKind::Progress;
 }
 
-void Checker::checkDeadlockFree(const Goal &goal) {
-  Stopwatch watch;
-  std::optional<Network> network =
-      networkOf({goal.subject.text.str(), lowering.theModel().findDefinition(goal.subject.text)});
-  if (!network) {
-    if (lowering.limit() != Budget::Limit::None)
-      add(unknown(CheckKind::Deadlock, goal.subject.text, "", limitReason()), watch.seconds(), &goal);
+void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
+  CheckKind kind = kindOf(question);
+  if (StringRef name = question.goal ? question.goal->method.text : "";
+      question.aim == Goal::Kind::Satisfies && !name.empty() && !options.engines->findMethod(name)) {
+    addUnknown(question, kind, "",
+               ("there is no method '" + name + "'" + suggestion(name, options.engines->methodNames())).str());
+    results.back().method = name;
     return;
   }
-  SafetyOptions safety;
-  safety.wantError = false;
-  SafetyAnswer answer = decide(*network, safety);
-  add(searchResult(CheckKind::Deadlock, *network, answer, answer.search.deadlock), watch.seconds(), &goal);
-}
-
-/// Whether hiding and priority of the network mean the same with a property beside it: nothing hidden is the
-/// property's.
-bool Checker::seesOnly(const Network &network, const Alphabet &alphabet) {
-  if (network.priority)
-    return false;
-  for (Action action = 1; network.hiding && action <= alphabet.size(); ++action)
-    if (network.visible(alphabet.label(action)) == LabelTable::Tau)
-      return false;
-  return true;
-}
-
-/// The system as one component, its own hiding and priority carried out.
-std::optional<Network> Checker::composedNetwork(StringRef system) {
-  LtsRef whole = lowering.lts(*lowering.theModel().findDefinition(system));
-  return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
-}
-
-static std::vector<LabelId> absentLabels(const Lts &property, const Network &system) {
-  std::vector<LabelId> absent;
-  for (LabelId label : property.alphabet().labels())
-    if (none_of(system.components, [label](const Component &c) { return c.lts->alphabet().contains(label); }))
-      absent.push_back(label);
-  return absent;
-}
-
-/// Puts a property in front of the components. Its labels that the system does not have never occur.
-void Checker::addMonitor(Network &network, const LtsRef &monitor, const Goal &goal) {
-  std::vector<LabelId> foreign = absentLabels(*monitor, network);
-  network.components.insert(network.components.begin(), {goal.property.text.str(), monitor});
-  if (foreign.empty())
+  if (kind == CheckKind::Refinement)
+    return checkRefines(question);
+  if (kind == CheckKind::Simulation) {
+    // Silent steps, and actions that the system does not have, are not its concern, as in `refines`.
+    if (std::optional<CheckResult> result = checkSimulation({lowering, question.property}, {lowering, question.system},
+                                                            {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
+      result->property = question.property;
+      add(question, std::move(*result));
+    }
     return;
-  LtsBuilder nobody(network.table);
-  for (LabelId label : foreign)
-    nobody.addLabel(label);
-  nobody.addState();
-  network.components.push_back({"nobody", std::make_shared<const Lts>(nobody.build("nobody"))});
+  }
+  const Engine *engine = question.method.engine;
+  if (kind == CheckKind::Interface || (engine && engine->input == Engine::Input::Source)) {
+    Task task = taskFor(question, SafetyAim());
+    if (kind == CheckKind::Interface)
+      task.method = {};
+    Expected<Finding> finding = task.method.engine ? engine->attempt(task, lowering.theBudget()) : decide(task);
+    if (!finding && question.method.isBinding)
+      return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
+    if (!finding)
+      return fallBack(question, definition, engine->refusal(finding.takeError()));
+    auto *result = std::get_if<CheckResult>(&finding->found);
+    if (!result)
+      return addLimit(question);
+    result->answeredBy = finding->engine;
+    return add(question, std::move(*result));
+  }
+  if (!question.aim)
+    return checkDefaults(question, definition);
+  if (kind == CheckKind::Deadlock || kind == CheckKind::Safety)
+    return checkSafetyGoal(question, definition);
+  checkLivenessGoal(question, definition);
 }
 
-/// The property runs beside the system and first in order, so that a violation is its own where several fail at once.
-void Checker::checkSatisfies(const Goal &goal, StringRef system) {
-  Stopwatch watch;
+void Checker::fallBack(Question question, std::optional<DefinitionRef> definition, std::string why) {
+  question.method = {};
+  dispatch(question, definition);
+  if (!results.empty())
+    results.front().notes.push_back(std::move(why));
+}
+
+void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
+  bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
+  Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  task.method.mayDivide = question.method.mayDivide && any_of(options.engines->schedule(), [&](const Turn &turn) {
+                            return turn.engine->input == Engine::Input::Source && turn.engine->obstacle(task).empty();
+                          });
+  if (lowering.theDiagnostics().errorCount() != errors)
+    return;
+  std::optional<ProgramSystem> programs;
+  std::optional<Network> network;
+  if (!task.method.mayDivide && takesPrograms(question, lowering))
+    programs = lowerPrograms(question, lowering);
+  else
+    network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
+  // A goal is written once, and must still be answered when its components have grown.
+  if (!network && !programs && question.goal && question.method.isBinding &&
+      lowering.limit() == Budget::Limit::States) {
+    std::string why = question.method.engine->refusal(createStringError(lowering.describeLimit()));
+    lowering.setLimit(Budget::Limit::None);
+    return fallBack(question, definition, std::move(why));
+  }
+  if (!network && !programs)
+    return addLimit(question);
+  task.network = network ? &*network : nullptr;
+  task.programs = programs ? &*programs : nullptr;
+  if (Finding finding = decide(task); !std::holds_alternative<std::monostate>(finding.found))
+    add(question, safetyResult(task, finding, isDeadlock));
+}
+
+void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  StringRef property = goal.property.text;
-  const AssertionModel *formula = model.findAssertion(property);
-  bool isSafety = model.findProcess(property) || model.findComposite(property) || (formula && formula->property);
-  const AssertionModel *assertion = isSafety ? nullptr : formula;
+  const AssertionModel *assertion = model.findAssertion(question.property);
   if (assertion && lowering.reportDeferred(assertion->deferredErrors))
     return;
-  CheckKind kind = isSafety ? CheckKind::Safety : assertion ? CheckKind::Ltl : CheckKind::Progress;
-  if (!goal.method.empty() && goal.method != "direct" && goal.method != "auto" && goal.kind == Goal::Kind::Satisfies) {
-    CheckResult result = unknown(kind, system, property, "this version does not have the method '" + goal.method + "'");
-    result.method = goal.method;
-    return add(std::move(result), 0, &goal);
-  }
-  if (std::string obstacle = obstacleTo(system, isSafety); !obstacle.empty())
-    return add(unknown(kind, system, property, std::move(obstacle)), 0, &goal);
-  std::optional<Network> network = networkOf({system.str(), model.findDefinition(system)});
-  if (network && assertion)
-    return checkFormula(*network, system, *assertion, &goal);
-  if (network && !isSafety)
-    return checkProgress(*network, system, progressTestsOf(property), &goal);
-  LtsRef monitor = network && isSafety ? lowering.property(*model.findDefinition(property), *network) : nullptr;
-  if (network && monitor && !seesOnly(*network, monitor->alphabet()) && (network = composedNetwork(system)))
-    monitor = lowering.property(*model.findDefinition(property), *network);
-  if (!network || !monitor) {
-    if (lowering.limit() != Budget::Limit::None)
-      add(unknown(kind, system, property, limitReason()), watch.seconds(), &goal);
-    return;
-  }
-  addMonitor(*network, monitor, goal);
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  SafetyAnswer answer = decide(*network, safety);
-  CheckResult result = searchResult(CheckKind::Safety, *network, answer, answer.search.error);
-  if (result.counterexample && result.counterexample->culprit != property)
-    result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
-  result.system = system.str();
-  result.property = property.str();
-  if (goal.kind == Goal::Kind::Repair)
-    result.kind = CheckKind::Repair;
-  add(std::move(result), watch.seconds(), &goal);
+  const SystemModel *data = model.findSystem(question.system);
+  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
+    return addUnknown(question, kindOf(question), "", std::move(obstacle));
+  std::optional<Network> network = networkOf(definition);
+  if (!network)
+    return addLimit(question);
+  if (assertion)
+    return checkFormula(question, *network, *assertion);
+  std::vector<const ProgressTest *> tests; // An indexed definition gives several.
+  for (const ProgressTest &test : model.progressTests)
+    if (isInFamily(test.name, question.property))
+      tests.push_back(&test);
+  checkProgress(question, *network, tests);
 }
 
-/// Silent steps, and actions that Q does not have, are not its concern, as in `refines`.
-void Checker::checkSimulates(const Goal &goal) {
-  Stopwatch watch;
-  std::optional<CheckResult> result = checkSimulation({lowering, goal.property.text}, {lowering, goal.subject.text},
-                                                      {/*weak=*/true, /*ignoreForeign=*/true}, options.certify);
-  if (!result)
-    return;
-  result->system = goal.subject.text.str();
-  result->property = goal.property.text.str();
-  add(std::move(*result), watch.seconds(), &goal);
-}
-
-void Checker::checkRefines(const Goal &goal) {
-  Stopwatch watch;
-  LtsRef left = lowering.lts(*lowering.theModel().findDefinition(goal.subject.text));
-  LtsRef right =
-      left ? lowering.property(*lowering.theModel().findDefinition(goal.property.text), left->alphabet()) : nullptr;
-  CheckResult result = unknown(CheckKind::Refinement, goal.subject.text, goal.property.text, "");
-  if (!left || !right) {
-    if (lowering.limit() == Budget::Limit::None)
-      return;
-    result.reason = limitReason();
-    return add(std::move(result), watch.seconds(), &goal);
-  }
+void Checker::checkRefines(const Question &question) {
+  const Model &model = lowering.theModel();
+  LtsRef left = lowering.lts(*model.findDefinition(question.system));
+  LtsRef right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : nullptr;
+  if (!right)
+    return addLimit(question);
   Expected<ComparisonResult> comparison = refinesTraces(*left, *right, lowering.theBudget());
   if (!comparison) {
     lowering.outOfBudget(comparison.takeError());
-    result.reason = limitReason();
-    return add(std::move(result), watch.seconds(), &goal);
+    return addLimit(question);
   }
+  CheckResult result;
+  result.kind = CheckKind::Refinement;
   result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
   if (!comparison->equivalent) {
     Counterexample counterexample;
     for (const std::string &action : comparison->trace)
       counterexample.trace.emplace_back().action = action;
     result.counterexample = std::move(counterexample);
-    result.reason = (goal.property.text + " does not have this trace of " + goal.subject.text).str();
+    result.reason = question.property + " does not have this trace of " + question.system;
   }
   if (options.certify && comparison->equivalent)
     setCertified(result, certifyRefinement(*left, *right, lowering.theBudget()));
   else if (options.certify)
     result.certified = certifyDifference(*left, *right, *comparison);
-  add(std::move(result), watch.seconds(), &goal);
+  add(question, std::move(result));
+}
+
+//===----------------------------------------------------------------------===//
+// The default checks
+//===----------------------------------------------------------------------===//
+
+void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+  if (takesPrograms(question, lowering))
+    return checkDataDefaults(question, definition);
+  std::optional<Network> network = networkOf(definition);
+  if (!network) {
+    if (lowering.limit() == Budget::Limit::None)
+      return;
+    for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
+      addUnknown(question, kind, "", lowering.describeLimit());
+    return checkLiveness(question, network, {SafetySearch()}, lowering.describeLimit());
+  }
+  if (network->components.empty()) {
+    SMRange where = definition && definition->kind == DefinitionKind::Composite
+                        ? lowering.theModel().composites[definition->index].name.range
+                        : SMRange();
+    lowering.theDiagnostics().error(where, definition ? "'" + question.system + "' is composed of nothing"
+                                                      : "there is nothing to check: the model has no process");
+    return;
+  }
+  bool stopsAtFirst = lowering.language().ltsa;
+  Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
+  Finding finding = decide(task);
+  for (bool isDeadlock : {true, false}) {
+    CheckResult result = safetyResult(task, finding, isDeadlock);
+    if (stopsAtFirst && result.verdict == Verdict::Holds && finding.verdict() == Verdict::Violated) {
+      result.verdict = Verdict::Unknown;
+      result.certified.reset();
+      result.reason = "the search ended at the first finding, as LTSA's does";
+    }
+    add(question, std::move(result));
+    finding.notes.clear(); // They are the search's, which both share.
+  }
+  results.back().seconds = 0;
+  checkLiveness(question, network, finding, "");
+}
+
+void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  std::optional<ProgramSystem> programs = lowerPrograms(question, lowering);
+  if (!programs && lowering.limit() == Budget::Limit::None)
+    return;
+  bool isUnsafe = false;
+  for (bool isDeadlock : {false, true}) {
+    if (!programs) {
+      addUnknown(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", lowering.describeLimit());
+      continue;
+    }
+    Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+    task.programs = &*programs;
+    // A race that corrupts data has a great many states behind it, and they all go when it is mended.
+    constexpr size_t NearStates = 20'000;
+    task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
+    add(question, safetyResult(task, decide(task), isDeadlock));
+    if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
+      results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
+    isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;
+  }
+  std::swap(results.front(), results.back());
+
+  // The remaining checks need transition systems.
+  std::string obstacle = whyInfinite(*model.findSystem(question.system));
+  std::optional<Network> network = obstacle.empty() ? networkOf(definition) : std::nullopt;
+  Finding explored{SafetySearch()};
+  if (isUnsafe) {
+    std::get<SafetySearch>(explored.found).error.emplace();
+    explored.engine = &options.engines->direct();
+  } else if (network) {
+    explored = decide(taskFor(question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}, &*network));
+  }
+  if (!network && obstacle.empty()) {
+    obstacle = lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
+    lowering.setLimit(Budget::Limit::None);
+  }
+  if (!network && model.progressTests.empty())
+    results.back().notes.push_back("progress of every action was not checked: " +
+                                   (obstacle.empty() ? "the product was not explored" : obstacle));
+  checkLiveness(question, network, explored, obstacle);
+}
+
+/// The file's progress tests, or the default one, and its assertions.
+void Checker::checkLiveness(const Question &question, const std::optional<Network> &network, const Finding &known,
+                            const std::string &obstacle) {
+  const Model &model = lowering.theModel();
+  std::vector<const ProgressTest *> tests;
+  for (const ProgressTest &test : model.progressTests)
+    tests.push_back(&test);
+  // It is the purpose of a controller that some actions do not happen.
+  if (!tests.empty() || ((network || !model.findSystem(question.system)) && model.specs.empty())) {
+    if (network)
+      checkProgress(question, *network, tests, &known);
+    else
+      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
+        addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
+  }
+  bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
+  for (const AssertionModel &assertion : model.assertions) {
+    // Beside a spec, an assertion without temporal operators is the name of a condition.
+    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
+      continue;
+    if (!network)
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
+    else if (isSettled && !isSafety(model, *assertion.formula))
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
+    else
+      checkFormula(question, *network, assertion);
+  }
 }
 
 } // namespace tenon

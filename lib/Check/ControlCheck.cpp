@@ -2,7 +2,7 @@
 
 #include "tenon/Check/ControlCheck.h"
 
-#include "Stopwatch.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Check/Checker.h"
 #include "tenon/Formats/Formats.h"
@@ -208,16 +208,16 @@ std::optional<CheckResult> checkControl(const CompositeModel &composite, Lowerin
   return result;
 }
 
-std::vector<CheckResult> Checker::checkControllers(bool wantsAll) {
+std::vector<CheckResult> Checker::checkControllers(bool wantsAll, StringRef wanted) {
   constexpr uint64_t MaxWrittenStates = 2000;
   std::vector<CheckResult> found;
   for (const CompositeModel &composite : lowering.theModel().composites)
-    if (composite.hasVerdict() && (wantsAll || composite.name.text == options.system))
-      if (std::optional<CheckResult> result = checkControl(composite, lowering, options.engine.jobs, MaxWrittenStates))
+    if (composite.hasVerdict() && (wantsAll || composite.name.text == wanted))
+      if (std::optional<CheckResult> result = checkControl(composite, lowering, options.jobs, MaxWrittenStates))
         found.push_back(std::move(*result));
   for (const std::shared_ptr<ControlTask> &task : lowering.controlTasks())
     if (task->solution && none_of(found, [&](const CheckResult &r) { return r.system == task->problem.plant.name; }))
-      found.push_back(checkControl(*task, lowering, options.engine.jobs, MaxWrittenStates));
+      found.push_back(checkControl(*task, lowering, options.jobs, MaxWrittenStates));
   return found;
 }
 

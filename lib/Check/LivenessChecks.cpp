@@ -2,13 +2,12 @@
 
 #include "BoundedActions.h"
 #include "ProgramGoals.h"
-#include "Stopwatch.h"
 #include "SystemActions.h"
 
 #include "tenon/Certify/Lasso.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Check/LivenessMethod.h"
 #include "tenon/Check/Review.h"
+#include "tenon/Check/SearchEngines.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Lts/LabelSpelling.h"
@@ -62,7 +61,7 @@ void Checker::markIfVacuous(CheckResult &result, ArrayRef<LabelId> watched, cons
   copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
   if (!options.review || watched.empty() || (!present.empty() && (!formula || result.verdict != Verdict::Holds)))
     return;
-  if (!present.empty() && !Review(lowering, options).neverDoes(result.system, present, &result))
+  if (!present.empty() && !review->neverDoes(result.system, present, &result))
     return;
   SystemActions actions(result.system, lowering);
   // To ask whether a channel ever carries some value is to look at the channel.
@@ -74,14 +73,6 @@ void Checker::markIfVacuous(CheckResult &result, ArrayRef<LabelId> watched, cons
 //===----------------------------------------------------------------------===//
 // Progress
 //===----------------------------------------------------------------------===//
-
-std::vector<const ProgressTest *> Checker::progressTestsOf(StringRef name) const {
-  std::vector<const ProgressTest *> tests;
-  for (const ProgressTest &test : lowering.theModel().progressTests)
-    if (isInFamily(test.name, name))
-      tests.push_back(&test);
-  return tests;
-}
 
 /// A terminal set without actions violates every other test.
 static bool holdsInDeadlock(const ProgressRequirement &requirement) {
@@ -118,10 +109,12 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   return labels;
 }
 
-void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<const ProgressTest *> tests,
-                            const Goal *goal, const SafetyAnswer *known) {
-  Stopwatch watch;
-  Network network = watched(whole, options.language);
+void Checker::checkProgress(const Question &question, const Network &whole, ArrayRef<const ProgressTest *> tests,
+                            const Finding *known) {
+  StringRef system = question.system;
+  const SafetySearch *faults = known ? &std::get<SafetySearch>(known->found) : nullptr;
+  bool hasDeadlock = faults && faults->deadlock;
+  Network network = watched(whole, lowering.language());
   std::vector<ProgressRequirement> requirements;
   Alphabet occurring = network.visibleAlphabet();
   for (const ProgressTest *test : tests)
@@ -132,29 +125,29 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
   if (tests.empty())
     requirements.push_back({false,
                             {},
-                            recurringByDefault(system, occurring, known && known->search.deadlock, lowering),
+                            recurringByDefault(system, occurring, hasDeadlock, lowering),
                             true,
-                            isProtocol(lowering.theModel(), system) && known && !known->search.deadlock});
-  bool isDecided = known && known->search.deadlock && !options.language.ltsa && none_of(requirements, holdsInDeadlock);
-  if (!isDecided && known && known->search.error) {
+                            isProtocol(lowering.theModel(), system) && known && !hasDeadlock});
+  bool isDecided = hasDeadlock && !lowering.language().ltsa && none_of(requirements, holdsInDeadlock);
+  if (!isDecided && faults && faults->error) {
     for (size_t i = 0; i < requirements.size(); ++i)
-      add(unknown(CheckKind::Progress, system, tests.empty() ? "" : tests[i]->name, SettledByError), 0);
+      addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, SettledByError);
     return;
   }
-  SafetyEngine engine = options.engine;
-  bool isExplored = known && known->method == SafetyMethod::Direct && !known->exceedsOneProcess;
+  const Engine *direct = &options.engines->direct();
+  Task task = taskFor(question, ProgressAim(requirements), &network);
+  bool isExplored = known && known->engine == direct && !known->exceedsOneProcess;
   if (known && known->exceedsOneProcess)
-    engine.method = SafetyMethod::Auto;
-  if (isExplored && !known->search.deadlock)
-    engine.method = SafetyMethod::Direct;
+    task.method = {};
+  if (isExplored && !hasDeadlock)
+    task.method = {direct};
   // The default test alone is no reason to explore a product that was left alone so far.
-  LivenessAnswer<ProgressSearch> answer =
-      isDecided ? LivenessAnswer<ProgressSearch>{violatedBy(*known->search.deadlock, known->search.statistics,
-                                                            requirements.size()),
-                                                 known->method}
-                : decideProgress(network, requirements, engine, lowering.theBudget(),
-                                 /*mayGiveUp=*/tests.empty() && !isExplored);
-  const ProgressSearch &search = answer.search;
+  constexpr uint64_t PatientStates = uint64_t(1) << 20;
+  task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
+  Finding finding = isDecided ? Finding{.found = violatedBy(*faults->deadlock, faults->statistics, requirements.size()),
+                                        .engine = known->engine}
+                              : decide(task);
+  const auto &search = std::get<ProgressSearch>(finding.found);
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
   std::vector<LabelId> named;
@@ -162,30 +155,29 @@ void Checker::checkProgress(const Network &whole, StringRef system, ArrayRef<con
     append_range(named, concat<const LabelId>(requirement.condition, requirement.labels));
   // An indexed goal that is expected to fail fails if one of its instances does.
   bool anyViolated = any_of(search.violations, [](const auto &violations) { return violations.count != 0; });
-  bool onlyViolated = goal && goal->expectation == Goal::Expectation::Violated && anyViolated;
+  bool onlyViolated = question.expectation == Expectation::Violated && anyViolated;
   for (size_t i = 0; i < requirements.size(); ++i) {
     if (onlyViolated && search.violations[i].count == 0)
       continue;
     CheckResult result = progressResult(network, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
-    result.method = safetyMethodName(answer.method).str();
-    result.notes = answer.notes;
+    result.answeredBy = finding.engine;
+    result.method = finding.engine->name;
+    result.notes = finding.notes;
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
       ProgressClaim claim{requirements[i], {}, {}};
       for (uint32_t set : search.violations[i].sets)
         claim.sets.push_back(&search.sets[set]);
-      if (claim.sets.empty() || (!isDecided && answer.method == SafetyMethod::Direct))
+      if (claim.sets.empty() || (!isDecided && finding.engine == direct))
         claim.count = search.violations[i].count;
       setCertified(result, certifyProgress(network, claim, lowering.theBudget()));
     }
-    if (goal)
+    if (question.aim)
       markIfVacuous(result, named, occurring);
-    if (goal && goal->kind == Goal::Kind::Repair)
-      result.kind = CheckKind::Repair;
-    add(std::move(result), i == 0 ? watch.seconds() : 0, goal);
+    add(question, std::move(result));
   }
 }
 
@@ -331,23 +323,26 @@ static void expandOverValues(FormulaOverValues &result, const AssertionModel &as
   result.formula = overValues(assertion.formula, lowering, occurring);
 }
 
-void Checker::checkFormula(const Network &whole, StringRef system, const AssertionModel &assertion, const Goal *goal) {
-  Stopwatch watch;
-  Network network = watched(whole, options.language);
+void Checker::checkFormula(const Question &asked, const Network &whole, const AssertionModel &assertion) {
+  StringRef system = asked.system;
+  Network network = watched(whole, lowering.language());
   Alphabet occurring = network.visibleAlphabet();
   FormulaOverValues expanded;
   if (lowering.hasChannels())
     expandOverValues(expanded, assertion, lowering, occurring);
   FormulaQuestion question{lowering.hasChannels() ? expanded.model : lowering.theModel(),
                            lowering.hasChannels() ? *expanded.formula : *assertion.formula,
-                           options.fair ? Choice::Fair : Choice::Arbitrary, false};
+                           asked.meaning.fair ? Choice::Fair : Choice::Arbitrary, false};
   if (!expectsVacuous(lowering.theModel(), system, assertion.name.text))
     warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
-  auto [search, method, notes] = decideFormula(network, question, options.engine, lowering.theBudget());
+  Finding finding = decideFormula(network, question, lowering.theBudget(),
+                                  [&](FormulaAim aim) { return decide(taskFor(asked, std::move(aim), &network)); });
+  const auto &search = std::get<AcceptanceSearch>(finding.found);
   CheckResult result;
-  result.method = safetyMethodName(method).str();
-  result.notes = notes;
+  if ((result.answeredBy = finding.engine))
+    result.method = finding.engine->name;
+  result.notes = finding.notes;
   result.statistics = search.statistics;
   result.searched = search.statistics.states != 0;
   if (search.limit != Budget::Limit::None) {
@@ -362,16 +357,16 @@ void Checker::checkFormula(const Network &whole, StringRef system, const Asserti
   }
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
-  result.kind = goal && goal->kind == Goal::Kind::Repair ? CheckKind::Repair : CheckKind::Ltl;
+  result.kind = CheckKind::Ltl;
   result.system = system.str();
   result.property = assertion.name.text.str();
   // The default checks ask every assertion of every system, also of those that it was not written for.
-  if (goal || (options.system.empty() && targets().size() == 1)) {
+  if (asked.aim || isOnlyTarget) {
     std::vector<LabelId> labels;
     collectLabels(question.model, question.formula, labels);
     markIfVacuous(result, labels, occurring, &question);
   }
-  add(std::move(result), watch.seconds(), goal);
+  add(asked, std::move(result));
 }
 
 } // namespace tenon

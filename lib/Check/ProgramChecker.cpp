@@ -13,8 +13,8 @@
 #include "FiniteSearch.h"
 #include "HornEngine.h"
 #include "IntervalAnalysis.h"
-#include "Stopwatch.h"
 #include "SymbolicSearch.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Support/Host/Worker.h"
 

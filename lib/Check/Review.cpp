@@ -73,14 +73,14 @@ Review::Subject &Review::subjectOf(StringRef system) {
   return *subject;
 }
 
-void Review::warnOfUnasked(StringRef system, const Goal *goal, CheckResult *result) {
+void Review::warnOfUnasked(const Question &question, CheckResult *result) {
+  StringRef system = question.system;
   Subject &subject = subjectOf(system);
   // A property by itself reaches ERROR by design.
   if (!std::exchange(subject.isSearched, true) && lowering.limit() == Budget::Limit::None &&
       !all_of(subject.actions.participants, std::mem_fn(&Participant::isProperty))) {
     warnOfMaskedFaults(system, result, lowering, options);
-    subject.hasUncheckedError =
-        goal && goal->range.isValid() && warnOfUncheckedError(system, result, lowering, options);
+    subject.hasUncheckedError = question.goal && warnOfUncheckedError(system, result, lowering, options);
     lowering.setLimit(Budget::Limit::None); // Later goals are not to suffer from a limit that was met here.
   }
   if (subject.hasUncheckedError && result && result->kind == CheckKind::Deadlock && result->verdict == Verdict::Holds &&
@@ -93,16 +93,17 @@ void Review::warnOfUnasked(StringRef system, const Goal *goal, CheckResult *resu
 //===----------------------------------------------------------------------===//
 
 /// Formulas and progress tests have no alphabet of their own; LivenessChecks.cpp looks at their actions.
-std::optional<Review::Watcher> Review::watcherOf(const Goal &goal) {
+std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   const Model &model = lowering.theModel();
-  Watcher watcher{goal.property.text.str(), goal.property.range};
+  Watcher watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
   if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.place.isValid())
     watcher.place = process->name.range; // The command line has named it.
   std::vector<LabelId> alphabet;
   DenseSet<LabelId> allowed;
-  const SystemModel *system = model.findSystem(systemOf(goal));
+  const SystemModel *system = model.findSystem(question.system);
   if (const ObserverModel *unbound = model.findObserver(watcher.name); unbound && system) {
-    auto observer = goal.observer ? goal.observer : bindObserver(*unbound, *system, model, lowering.theDiagnostics());
+    auto observer =
+        question.observer() ? question.observer() : bindObserver(*unbound, *system, model, lowering.theDiagnostics());
     if (!observer)
       return std::nullopt;
     alphabet = observer->alphabet;
@@ -169,18 +170,16 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
       builder.add(start, label, ErrorState);
     return std::make_shared<const Lts>(builder.build("NEVER"));
   };
-  if (ProgramGoals(lowering, options).isSystem(name) &&
-      (!result || !result->engine.empty() || (result->kind == CheckKind::Repair && !result->searched))) {
+  if (const Engine *engine = result ? result->answeredBy : nullptr;
+      engine ? engine->input == Engine::Input::Programs
+             : (!result || result->kind == CheckKind::Repair) && takesPrograms({options, name}, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels));
     followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
-    ProgramCheckOptions quickly;
-    quickly.maxSets = FewSets;
-    quickly.engines = {/*States=*/true, /*Search=*/true};
-    return checkProgram(*system, isAsked ? ProgramCheckOptions() : quickly, lowering.theBudget()).verdict ==
-           Verdict::Holds;
+    Task task{.aim = SafetyAim(), .programs = &*system, .maxSets = isAsked ? 0 : FewSets};
+    return decide(task, *options.engines, lowering.theBudget()).verdict() == Verdict::Holds;
   }
   const SystemModel *data = model.findSystem(name);
   std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
@@ -198,20 +197,22 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
     if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
       component.lts = withoutErrors(*component.lts);
   network->components.push_back({"NEVER", never});
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  safety.maxStates = std::max(FewStates, result ? result->statistics.states : 0);
-  SafetySearch search = searchSafety(*network, safety, lowering.theBudget());
-  SafetyEngine engine = options.engine;
-  for (SafetyMethod method : {SafetyMethod::Reduced, SafetyMethod::Compositional})
-    if (!search.error && search.limit == Budget::Limit::States && result &&
-        result->method == safetyMethodName(method)) {
-      engine.method = method;
-      search = decideSafety(*network, safety, engine, lowering.theBudget()).search;
-    }
-  if (isAsked && !search.error && search.limit == Budget::Limit::States)
-    search = decideSafety(*network, {.wantDeadlock = false}, options.engine, lowering.theBudget()).search;
-  return !search.error && search.limit == Budget::Limit::None;
+  const Engine *direct = &options.engines->direct(), *winner = result ? result->answeredBy : nullptr;
+  auto search = [&](const Engine *engine, uint64_t maxStates) {
+    Task task{.aim = SafetyAim(),
+              .network = &*network,
+              .method = {engine},
+              .jobs = engine == direct ? 1 : options.jobs,
+              .maxStates = maxStates};
+    return decide(task, *options.engines, lowering.theBudget());
+  };
+  uint64_t maxStates = std::max(FewStates, result ? result->statistics.states : 0);
+  Finding finding = search(direct, maxStates);
+  if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network)
+    finding = search(winner, maxStates);
+  if (finding.limit == Budget::Limit::States && isAsked)
+    finding = search(nullptr, 0);
+  return finding.verdict() == Verdict::Holds;
 }
 
 void Review::markIfVacuous(CheckResult &result, const Watcher &watcher, const SystemActions &actions) {
@@ -229,7 +230,7 @@ void Review::markIfVacuous(CheckResult &result, const Watcher &watcher, const Sy
 
 /// A property hides a deadlock by steps of its own, or by ending the run in ERROR before it gets there.
 std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
-  if (options.language.ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
+  if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   // Nobody has asked for this search, so it is kept in proportion to the `seconds` of the one that was asked for.
@@ -238,10 +239,10 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
   budget.inherit(lowering.theBudget());
   budget.limitTo(LeastSeconds + Factor * seconds);
   Lowering unwatched = lowering.withoutProperties(unheard, budget);
-  CheckOptions question = options;
-  question.review = false;
-  question.goal.emplace().subject.text = subject.actions.system;
-  std::vector<CheckResult> found = Checker(unwatched, question).run();
+  CheckOptions unreviewed = options;
+  unreviewed.review = false;
+  std::vector<CheckResult> found =
+      Checker(unwatched, unreviewed).ask({options, subject.actions.system, Goal::Kind::DeadlockFree});
   if (found.empty() || found.front().verdict == Verdict::Holds)
     return std::nullopt;
   for (const Watcher &watcher : subject.watchers)
@@ -280,22 +281,22 @@ void Review::annotate(CheckResult &result, Subject &subject) {
     }
 }
 
-void Review::run(std::vector<CheckResult> &results, const Goal *goal) {
+void Review::run(std::vector<CheckResult> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
-  if (goal && goal->kind == Goal::Kind::Simulates)
-    warnAbout(goal->property.text);
-  if (goal && systemOf(*goal).empty())
+  if (question.aim == Goal::Kind::Simulates)
+    warnAbout(question.property);
+  if (!question.isAboutClosedSystem())
     return;
   Subject &subject = subjectOf(results.front().system);
   if (subject.actions.participants.empty())
     return;
   // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
-  if (std::optional<Watcher> watcher = goal && isWatchable ? watcherOf(*goal) : std::nullopt) {
+  if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     // An observer gets this warning when it is bound to the system.
-    if (goal->kind != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), systemOf(*goal), watcher->name) &&
+    if (question.aim != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
   }
@@ -319,7 +320,7 @@ void Review::run(std::vector<CheckResult> &results, const Goal *goal) {
         results.push_back(std::move(*hidden)); // It comes last, so that the others keep their places in the JSON.
       }
     }
-  warnOfUnasked(subject.actions.system, goal, &results.front());
+  warnOfUnasked(question, &results.front());
   for (CheckResult &result : results) {
     annotate(result, subject);
     if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)

@@ -2,7 +2,7 @@
 
 #include "tenon/Check/SimulationCheck.h"
 
-#include "Stopwatch.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Certify/CertifySimulation.h"
 

@@ -113,7 +113,7 @@ void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &
     const CompositeModel &whole = *within[next];
     std::vector<const CompositeModel *> parts = compositesIn(whole, model);
     // In LTSA's reading, errors must stay hidden in a part that is not used with its default parameters.
-    if (!options.language.ltsa)
+    if (!lowering.language().ltsa)
       within.insert(parts.begin(), parts.end());
     erase_if(parts,
              [&](const CompositeModel *part) { return !whole.prioritySet || !isOnlyUnderPriority(*part, model); });
@@ -127,31 +127,30 @@ void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &
 //===----------------------------------------------------------------------===//
 
 static std::optional<Counterexample> dataRunToError(const SystemModel &data, const CheckResult *checked,
-                                                    Lowering &lowering) {
+                                                    Lowering &lowering, const EngineTable &engines) {
   constexpr size_t FewSets = 100;
   // If the check has gone through all states, it knows whether there is something to find.
-  bool isKnown = checked && checked->kind == CheckKind::Deadlock && checked->verdict == Verdict::Holds &&
-                 checked->engine == programEngineName(ProgramEngine::States);
-  if (isKnown && checked->reason != EndsInError)
+  std::optional<bool> known = checked ? checked->reachesError : std::nullopt;
+  if (known == false)
     return std::nullopt;
   std::optional<ProgramSystem> system = lowerSystem(data, lowering);
   if (!system)
     return std::nullopt;
-  ProgramCheckOptions quickly;
-  quickly.maxStates = isKnown ? SIZE_MAX : UnaskedStates;
-  ProgramAnswer answer = checkProgram(*system, quickly, lowering.theBudget());
+  auto look = [&](uint64_t maxStates, uint64_t maxSets) {
+    Task task{.aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets};
+    return std::get<CheckResult>(decide(task, engines, lowering.theBudget()).found);
+  };
+  CheckResult answer = look(known ? UINT64_MAX : UnaskedStates, 0);
   // Single states give up early where a value has too many choices.
-  if (answer.verdict == Verdict::Unknown && answer.states < UnaskedStates) {
-    quickly = {.engines = {/*States=*/false, /*Search=*/true}, .maxSets = FewSets};
-    answer = checkProgram(*system, quickly, lowering.theBudget());
-  }
-  return answer.run ? std::optional(describeRun(*system, *answer.run)) : std::nullopt;
+  if (answer.verdict == Verdict::Unknown && answer.statistics.states < UnaskedStates)
+    answer = look(0, FewSets);
+  return answer.counterexample;
 }
 
 static std::optional<Counterexample> runToError(StringRef name, const CheckResult *checked, Lowering &lowering,
                                                 const CheckOptions &options) {
-  if (ProgramGoals(lowering, options).isSystem(name))
-    return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering);
+  if (takesPrograms({options, name}, lowering))
+    return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering, *options.engines);
   std::optional<Network> network = lowering.networkNamed(name);
   if (!network || none_of(network->components, [](const Component &c) { return c.lts->hasError(); }))
     return std::nullopt;

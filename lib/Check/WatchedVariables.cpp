@@ -21,18 +21,18 @@ public:
         addVariables(leaf);
   }
 
-  bool run(const Goal *goal) {
+  bool run(const Question &question) {
     for (const AssertionModel &assertion : model.assertions)
-      if (goal ? assertion.name.text == goal->property.text : !assertion.constraint)
+      if (question.aim ? assertion.name.text == question.property : !assertion.constraint)
         checkFormula(assertion);
     for (const ProgressTest &test : model.progressTests)
-      if (!goal || isInFamily(test.name, goal->property.text))
+      if (!question.aim || isInFamily(test.name, question.property))
         for (LabelId label : concat<const LabelId>(test.condition, test.labels))
           check(label, [&] { return test.range; });
-    if (goal && goal->observer)
-      checkObserver(*goal->observer);
-    else if (goal && model.findDefinition(goal->property.text))
-      checkProperties(goal->property.text);
+    if (question.observer())
+      checkObserver(*question.observer());
+    else if (question.aim && model.findDefinition(question.property))
+      checkProperties(question.property);
     if (any_of(system.leaves, isWatcher))
       checkProperties(system.name);
     return !reported.empty();
@@ -148,9 +148,9 @@ private:
 
 } // namespace
 
-bool refuseWatchedVariables(StringRef system, const Goal *goal, Lowering &lowering) {
-  const SystemModel *data = lowering.theModel().findSystem(system);
-  return data && WatchedVariables(*data, lowering).run(goal);
+bool refuseWatchedVariables(const Question &question, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  return data && WatchedVariables(*data, lowering).run(question);
 }
 
 } // namespace tenon

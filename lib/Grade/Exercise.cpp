@@ -220,7 +220,7 @@ void Exercise::chooseGoals(Lowering &lowering) {
       leaveUngraded(number);
       continue;
     }
-    goals.emplace_back(goal).method.clear();
+    goals.emplace_back(goal).method = {};
     goals.back().range = written->theModel().goals[number].range;
     std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
     if (goal.subject.text != mainSystem())
@@ -250,6 +250,7 @@ Error Exercise::load(StringRef file, const Budget &budget) {
   Expected<std::string> text = readSavedText(path = file);
   if (!text)
     return text.takeError();
+  settings.check = options.check;
   settings.sema = options.sema;
   settings.sema.labels = std::make_shared<LabelTable>();
   written = std::make_unique<LoadedModel>(*text, file, settings, budget);
@@ -391,13 +392,9 @@ Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lo
     if (whole->hasError() && !system.reference.hasError())
       erring = whole;
   }
-  CheckOptions check;
-  check.goal = goal;
+  CheckOptions check = options.check;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
-  check.fair = options.fair;
-  check.language = settings.sema.language;
-  check.engine.method = SafetyMethod::Direct;
-  std::vector<CheckResult> results = Checker(lowering, check).run();
+  std::vector<CheckResult> results = Checker(lowering, check).ask({check, goal});
   if (results.empty())
     return {"unknown"};
   auto result = find_if_not(results, std::mem_fn(&CheckResult::asWanted));

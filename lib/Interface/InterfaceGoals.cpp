@@ -333,34 +333,46 @@ std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQue
   return InterfaceTask(lowering, question, options).check(given);
 }
 
-GoalRunner interfaceGoals(const InterfaceOptions &options) {
-  return [options](const Goal &goal, Lowering &lowering, std::vector<CheckResult> &results) {
-    if (goal.kind != Goal::Kind::Interface)
-      return false;
-    const Model &model = lowering.theModel();
-    InterfaceQuestion question;
-    question.component = *model.findDefinition(goal.subject.text);
-    question.property = model.findDefinition(goal.property.text);
-    std::optional<CheckResult> found;
+namespace {
+
+class InterfaceEngine : public Engine {
+public:
+  explicit InterfaceEngine(InterfaceOptions options) : Engine("", "", Input::Source), options(std::move(options)) {}
+
+  std::string obstacle(const Task &task) const override {
+    return task.question && task.question->aim == Goal::Kind::Interface ? "" : "it is for interfaces";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &) const override {
+    const Model &model = task.lowering->theModel();
+    const Question &asked = *task.question;
+    InterfaceQuestion question{*model.findDefinition(asked.system), model.findDefinition(asked.property), ""};
     InterfaceOptions chosen = options;
-    const SystemModel *data = model.findSystem(goal.subject.text);
-    if (data && (model.findObserver(goal.property.text) || !whyInfinite(*data).empty())) {
+    chosen.reading = asked.meaning.reading;
+    chosen.certify = task.certify;
+    const SystemModel *data = model.findSystem(asked.system);
+    if (data && (model.findObserver(asked.property) || !whyInfinite(*data).empty())) {
       chosen.method = InterfaceOptions::Method::MayMust;
-      question.observer = question.property ? "" : goal.property.text.str();
+      question.observer = question.property ? "" : asked.property;
     }
+    std::optional<CheckResult> found;
     if (question.property || !question.observer.empty()) {
-      found = findInterface(lowering, question, chosen);
+      found = findInterface(*task.lowering, question, chosen);
     } else {
-      found.emplace();
-      found->kind = CheckKind::Interface;
-      found->system = goal.subject.text.str();
-      found->property = goal.property.text.str();
+      found.emplace().kind = CheckKind::Interface;
       found->reason = "interfaces are for properties that are processes";
     }
-    if (found)
-      results.push_back(std::move(*found));
-    return true;
-  };
+    return found ? Finding{std::move(*found)} : Finding();
+  }
+
+private:
+  InterfaceOptions options;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> interfaceEngine(InterfaceOptions options) {
+  return std::make_unique<InterfaceEngine>(std::move(options));
 }
 
 } // namespace tenon

@@ -2,7 +2,6 @@
 
 #include "Tasks.h"
 
-#include "tenon/Check/Checker.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Syntax/Benchmark.h"
 
@@ -12,17 +11,15 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-SemaOptions Snapshot::sema() const {
-  SemaOptions sema;
-  sema.language = options.language;
-  sema.overrides = options.overrides;
-  return sema;
+std::unique_ptr<Workspace> Snapshot::open(const Budget &budget) const {
+  auto workspace = parsed.model ? std::make_unique<Workspace>(options.workspace, budget, parsed.model.get()) : nullptr;
+  return workspace && workspace->analyze() ? std::move(workspace) : nullptr;
 }
 
 const Model *Snapshot::model(NamedValues *values) const {
   if (!parsed.model)
     return nullptr;
-  SemaOptions sema = this->sema();
+  SemaOptions sema = options.workspace.sema;
   sema.values = values;
   return parsed.model->analyze(sema);
 }
@@ -103,15 +100,12 @@ json::Value analyzeTask(const Snapshot &snapshot, bool lower) {
     readForeign(*foreign);
     return diagnosticsOf(snapshot);
   }
-  const Model *model = snapshot.model();
-  if (model && lower && !snapshot.options.language.ltsa) {
-    Budget budget;
+  Budget budget;
+  if (std::unique_ptr<Workspace> workspace = snapshot.open(budget);
+      workspace && lower && !workspace->lowering().language().ltsa) {
     budget.setTimeout(snapshot.options.lookSeconds);
     budget.setMaxMemory(snapshot.options.maxMemory);
-    Lowering lowering(*model, snapshot.parsed.diagnostics(), budget, snapshot.options.language);
-    if (snapshot.options.maxStates)
-      lowering.setMaxStates(snapshot.options.maxStates);
-    Checker(lowering, {}).diagnose();
+    workspace->diagnose();
   }
   return diagnosticsOf(snapshot);
 }

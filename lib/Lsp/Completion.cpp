@@ -422,9 +422,10 @@ void Completer::offerGoal() {
   if (last == "satisfies" || last == "for")
     return properties();
   if (last == "using" || word(1) == "using") {
-    for (StringRef method :
-         {"auto", "direct", "reduced", "compositional", "asym-learn", "asym-sat", "symmetric", "circular", "nway",
-          "simulation", "exact", "approximate", "aggressive", "restriction", "best", "mutation"})
+    std::vector<StringRef> methods = standardEngines()->methodNames();
+    if (first == "repair")
+      methods.assign(repairMethodNames().begin(), repairMethodNames().end());
+    for (StringRef method : methods)
       add(method, 13, "method", '2');
     return;
   }

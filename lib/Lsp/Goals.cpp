@@ -2,14 +2,9 @@
 
 #include "Tasks.h"
 
-#include "tenon/AssumeGuarantee/DataRule.h"
-#include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/RepairReport.h"
-#include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Interface/InterfaceGoals.h"
-#include "tenon/Repair/RepairGoals.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -117,16 +112,6 @@ static json::Object resultJson(const Snapshot &snapshot, const CheckResult &resu
   return entry;
 }
 
-static CheckOptions checkOptions(const ServerOptions &options) {
-  CheckOptions check;
-  check.engine.jobs = options.jobs;
-  check.language = options.language;
-  VerifyOptions rules;
-  rules.jobs = options.jobs;
-  check.runners = {interfaceGoals({}), dataRuleRunner({.jobs = rules.jobs}), ruleRunner(rules)};
-  return check;
-}
-
 static json::Value checkProgram(const Snapshot &snapshot) {
   Budget budget;
   limit(budget, snapshot.options);
@@ -147,28 +132,16 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
   Budget budget;
   limit(budget, snapshot.options);
   json::Array results;
-  if (const Model *model = snapshot.model()) {
-    Lowering lowering(*model, snapshot.parsed.diagnostics(), budget, snapshot.options.language);
-    if (snapshot.options.maxStates)
-      lowering.setMaxStates(snapshot.options.maxStates);
-    bool hasGoals = false;
-    for (const Goal &goal : model->goals) {
-      std::optional<GoalNumber> number = definitionAt(snapshot.parsed, goal.range);
-      hasGoals = true;
-      if (wanted && number != wanted)
-        continue;
-      CheckOptions options = checkOptions(snapshot.options);
-      options.goal = goal;
-      for (const CheckResult &result : Checker(lowering, options).run())
-        results.push_back(resultJson(snapshot, result, {number, goal.range}));
-    }
-    if (!hasGoals) {
-      CheckOptions options = checkOptions(snapshot.options);
-      if (wanted && *wanted < snapshot.parsed.definitions().size())
-        options.system = snapshot.parsed.definitions()[*wanted]->name.name.str();
-      for (const CheckResult &result : Checker(lowering, options).run())
+  if (std::unique_ptr<Workspace> workspace = snapshot.open(budget)) {
+    for (const Goal &goal : workspace->model().goals)
+      if (std::optional<GoalNumber> number = definitionAt(snapshot.parsed, goal.range); !wanted || number == wanted)
+        for (const CheckResult &result : workspace->ask(workspace->question(goal)))
+          results.push_back(resultJson(snapshot, result, {number, goal.range}));
+    ArrayRef<const ast::Definition *> definitions = snapshot.parsed.definitions();
+    if (workspace->model().goals.empty())
+      for (const CheckResult &result :
+           workspace->check(wanted && *wanted < definitions.size() ? definitions[*wanted]->name.name : ""))
         results.push_back(resultJson(snapshot, result, placeOf(snapshot.parsed, result)));
-    }
   }
   return json::Object{{"results", std::move(results)}, {"diagnostics", diagnosticsOf(snapshot)}};
 }
@@ -234,48 +207,27 @@ static json::Value repairProgram(const Snapshot &snapshot) {
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
 }
 
-/// What a goal asks of its system.
-static Goal::Kind askedBy(ast::GoalDefinition::GoalKind kind) {
-  switch (kind) {
-  case ast::GoalDefinition::GoalKind::DeadlockFree:
-    return Goal::Kind::DeadlockFree;
-  case ast::GoalDefinition::GoalKind::Refines:
-    return Goal::Kind::Refines;
-  case ast::GoalDefinition::GoalKind::Simulates:
-    return Goal::Kind::Simulates;
-  default:
-    return Goal::Kind::Satisfies;
-  }
-}
-
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
   if (snapshot.parsed.isC())
     return repairProgram(snapshot);
-  ArrayRef<const ast::Definition *> definitions = snapshot.parsed.definitions();
-  const auto *goal =
-      number && *number < definitions.size() ? dyn_cast<ast::GoalDefinition>(definitions[*number]) : nullptr;
-  using Kind = ast::GoalDefinition::GoalKind;
-  if (!goal || goal->goal == Kind::Interface)
-    return failed("there is no goal there that a repair could be for");
-  RepairQuestion question{(goal->goal == Kind::Repair ? goal->system : goal->subject).name.str(),
-                          goal->goal == Kind::Repair ? goal->subject.name.str() : std::string(),
-                          goal->property.name.str(), askedBy(goal->goal)};
   Budget budget;
   limit(budget, snapshot.options);
+  std::unique_ptr<Workspace> workspace = snapshot.open(budget);
+  if (!workspace)
+    return failed("the model has errors");
+  ArrayRef<Goal> goals = workspace->model().goals;
+  const Goal *goal =
+      find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });
+  if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
+    return failed("there is no goal there that a repair could be for");
+  RepairTask task = RepairTask::of(*goal);
   RepairSettings settings;
-  settings.engine.jobs = snapshot.options.jobs;
-  settings.sema = snapshot.sema();
-  settings.runners = checkOptions(snapshot.options).runners;
-  StringRef method = goal->method && goal->goal == Kind::Repair ? goal->method->name : StringRef();
-  if (method == "mutation") {
-    Expected<MutationReport> report =
-        reportMutations(snapshot.parsed.text(), snapshot.document.path, question, settings, mutationOptions(), budget);
+  if (task.method == RepairMethod::Mutation) {
+    Expected<MutationReport> report = workspace->mutate(task, settings, mutationOptions());
     return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
   }
   settings.alternatives = ShownAlternatives;
-  settings.method = findRepairMethod(method).value_or(RepairMethod::Best);
-  Expected<CheckResult> result =
-      repairSource(snapshot.parsed.text(), snapshot.document.path, question, settings, budget);
+  Expected<CheckResult> result = workspace->repair(task, settings);
   if (!result)
     return failed(toString(result.takeError()));
   json::Array fixes;

@@ -59,9 +59,8 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   budget.setTimeout(snapshot.options.lookSeconds);
   budget.setMaxMemory(snapshot.options.maxMemory);
   DiagnosticEngine ignored(snapshot.parsed.sources());
-  Lowering lowering(model, ignored, budget, snapshot.options.language);
-  if (snapshot.options.maxStates)
-    lowering.setMaxStates(snapshot.options.maxStates);
+  Lowering lowering(model, ignored, budget, snapshot.options.workspace.sema.language);
+  lowering.setMaxStates(snapshot.options.workspace.maxStates);
   std::optional<Network> network = lowering.network(definition);
   LtsRef lts = network ? lowering.lts(definition) : nullptr;
   if (lts) {

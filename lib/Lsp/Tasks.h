@@ -22,7 +22,8 @@ struct Snapshot {
   const ServerOptions &options;
   PositionEncoding encoding;
 
-  SemaOptions sema() const;
+  /// A workspace of the model, analyzed; null if it has errors, and for C.
+  std::unique_ptr<Workspace> open(const Budget &budget) const;
   /// The model, analyzed; null if it has errors, and for C.
   const Model *model(NamedValues *values = nullptr) const;
 };

@@ -50,6 +50,14 @@ LtsRef Network::overRules(LtsRef lts) const {
   }));
 }
 
+LtsRef Network::seenPartOf(const Lts &property) const {
+  Alphabet occurring = rules();
+  return std::make_shared<const Lts>(mapLabels(property, [&](LabelId rule, llvm::SmallVectorImpl<LabelId> &images) {
+    if (occurring.contains(rule) && visible(rule) != LabelTable::Tau)
+      images.push_back(rule);
+  }));
+}
+
 Network networkOfOne(LtsRef lts) {
   Network network;
   network.name = lts->name();

@@ -160,7 +160,7 @@ private:
     options.place = settings.place;
     options.goal = settings.goal;
     options.learner = settings.learner;
-    options.check.jobs = settings.engine.jobs;
+    options.check.jobs = settings.check.jobs;
     if (&limits != &budget)
       options.maxWork = BriefWork;
     return options;

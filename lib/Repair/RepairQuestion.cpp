@@ -2,8 +2,6 @@
 
 #include "tenon/Repair/RepairSearch.h"
 
-#include "llvm/ADT/StringSwitch.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -29,19 +27,19 @@ std::string RepairQuestion::statement() const {
   return system + (kind == Goal::Kind::Satisfies ? " satisfies " : " ") + aim();
 }
 
+ArrayRef<StringLiteral> repairMethodNames() {
+  static constexpr StringLiteral Names[] = {"exact", "approximate", "aggressive", "restriction", "best", "mutation"};
+  return Names;
+}
+
 StringRef repairMethodName(RepairMethod method) {
-  static constexpr const char *Names[] = {"exact", "approximate", "aggressive", "restriction", "best", "mutation"};
-  return Names[static_cast<size_t>(method)];
+  return repairMethodNames()[static_cast<size_t>(method)];
 }
 
 std::optional<RepairMethod> findRepairMethod(StringRef name) {
-  return StringSwitch<std::optional<RepairMethod>>(name)
-      .Case("exact", RepairMethod::Exact)
-      .Case("approximate", RepairMethod::Approximate)
-      .Case("aggressive", RepairMethod::Aggressive)
-      .Case("restriction", RepairMethod::Restriction)
-      .Case("best", RepairMethod::Best)
-      .Default(std::nullopt);
+  ArrayRef<StringLiteral> names = repairMethodNames();
+  const StringLiteral *found = find(names, name);
+  return found == names.end() ? std::nullopt : std::optional(static_cast<RepairMethod>(found - names.begin()));
 }
 
 } // namespace tenon

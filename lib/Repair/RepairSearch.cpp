@@ -4,7 +4,6 @@
 
 #include "RepairTarget.h"
 
-
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -15,14 +14,11 @@ namespace tenon {
 // Questions
 //===----------------------------------------------------------------------===//
 
-static CheckOptions checkOptionsOf(const RepairSettings &settings) {
-  CheckOptions options;
-  options.reading = settings.reading;
-  options.engine = settings.engine;
-  options.language = settings.sema.language;
-  options.review = false;
+static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews = false, bool certifies = false) {
+  CheckOptions options = settings.check;
+  options.review = reviews;
+  options.certify = certifies;
   options.maxCertifiedMoves = 8'000'000; // That takes some seconds.
-
   return options;
 }
 
@@ -53,23 +49,21 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
 
 static std::optional<CheckResult> worstResultOf(const RepairQuestion &question, Lowering &lowering,
                                                 const RepairSettings &settings, bool reviews, bool certifies) {
-  CheckOptions options = checkOptionsOf(settings);
-  options.review = reviews;
-  options.certify = certifies;
-  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
+  CheckOptions options = checkOptionsOf(settings, reviews, certifies);
+  Question asked(options, question.system, question.kind, question.property);
   const Model &model = lowering.theModel();
-  if (question.kind == Goal::Kind::DeadlockFree
-          ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
-          : question.kind == Goal::Kind::Satisfies &&
-                (question.property.empty() || question.property == DefaultProgress))
-    options.system = question.system;
-  else
-    options.goal = Goal{question.kind, {}, {question.system, {}}, {}, {question.property, {}}, {}, {}, {}};
-  if (question.kind == Goal::Kind::Interface)
-    options.runners = settings.runners;
-  std::vector<CheckResult> results = Checker(lowering, options).run();
-  erase_if(results,
-           [&](const CheckResult &result) { return !options.goal && !asksTheSame(questionOf(result), question); });
+  for (const Goal &goal : model.goals)
+    if (goal.kind == question.kind && goal.subject.text == question.system && goal.property.text == question.property)
+      asked.method = Question(options, goal).method;
+  asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
+  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
+  bool isDefault = question.kind == Goal::Kind::DeadlockFree
+                       ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
+                       : question.kind == Goal::Kind::Satisfies &&
+                             (question.property.empty() || question.property == DefaultProgress);
+  Checker checker(lowering, options);
+  std::vector<CheckResult> results = isDefault ? checker.run(question.system) : checker.ask(asked);
+  erase_if(results, [&](const CheckResult &result) { return isDefault && !asksTheSame(questionOf(result), question); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
@@ -289,7 +283,7 @@ private:
   }
 
   std::unique_ptr<StateSpace> spaceFor(StringRef system, StringRef property, Lowering &lowering) const {
-    return spaceOf(system, lowering, {property, /*showsHidden=*/true, settings.reading, numbers});
+    return spaceOf(system, lowering, {property, /*showsHidden=*/true, settings.check.meaning.reading, numbers});
   }
 
   Baseline *baselineOf(const std::string &system) {

@@ -201,7 +201,7 @@ Expected<RepairTarget> TargetFinder::run() {
   const SystemModel *system = model.findSystem(question.system);
   if (Error error = system ? addComponents(*system) : addNetwork())
     return error;
-  target.system.reading = settings.reading;
+  target.system.reading = settings.check.meaning.reading;
   if (is_contained(target.editable, target.definition))
     return std::move(target);
   if (!target.copies.empty() || question.component.empty())

@@ -84,7 +84,7 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   goal.system = nameOf(definition.system);
   goal.property = nameOf(definition.property);
   if (definition.method)
-    goal.method = definition.method->name.str();
+    goal.method = nameOf(*definition.method);
   bool good = checkSystemName(definition.subject);
   switch (definition.goal) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:

@@ -19,9 +19,9 @@ namespace {
 
 class ModelPageWriter {
 public:
-  ModelPageWriter(const Frontend &source, Lowering &modelLowering, StringRef fileName, const ModelPageOptions &wanted)
-      : frontend(source), lowering(modelLowering), file(fileName), options(wanted),
-        automata(modelLowering, wanted.maxTransitions), systems(modelLowering, automata, wanted) {}
+  ModelPageWriter(Workspace &workspace, StringRef fileName, const ModelPageOptions &wanted)
+      : workspace(workspace), frontend(workspace.frontend()), lowering(workspace.lowering()), file(fileName),
+        options(wanted), automata(lowering, wanted.maxTransitions), systems(lowering, automata, wanted) {}
 
   std::string data(ArrayRef<CheckResult> results);
 
@@ -31,11 +31,8 @@ private:
   std::optional<size_t> automatonOf(StringRef source);
   void writeRepairs(json::OStream &json) const;
   void writeRepair(const Goal &goal, json::OStream &json) const;
-  StringRef text() const {
-    const SourceMgr &sources = frontend.sourceManager();
-    return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
-  }
 
+  Workspace &workspace;
   const Frontend &frontend;
   Lowering &lowering;
   StringRef file;
@@ -112,20 +109,17 @@ static CheckResult failedRepair(const RepairQuestion &question, Error error) {
 
 /// Each goal is about the file as it is.
 void ModelPageWriter::writeRepair(const Goal &goal, json::OStream &json) const {
-  RepairQuestion question{goal.system.text.str(), goal.subject.text.str(), goal.property.text.str()};
-  if (goal.method == "mutation") {
-    Expected<MutationReport> report =
-        reportMutations(text(), file, question, options.repair, options.mutation, lowering.theBudget());
-    return report ? writeJson(*report, json) : writeJson(failedRepair(question, report.takeError()), json);
+  RepairTask task = RepairTask::of(goal);
+  if (task.method == RepairMethod::Mutation) {
+    Expected<MutationReport> report = workspace.mutate(task, options.repair, options.mutation);
+    return report ? writeJson(*report, json) : writeJson(failedRepair(task.question, report.takeError()), json);
   }
-  RepairSettings settings = options.repair;
-  settings.method = findRepairMethod(goal.method).value_or(RepairMethod::Best);
-  Expected<CheckResult> result = repairSource(text(), file, question, settings, lowering.theBudget());
-  writeJson(result ? *result : failedRepair(question, result.takeError()), json);
+  Expected<CheckResult> result = workspace.repair(task, options.repair);
+  writeJson(result ? *result : failedRepair(task.question, result.takeError()), json);
 }
 
 void ModelPageWriter::writeRepairs(json::OStream &json) const {
-  const std::string &system = options.check.system;
+  const std::string &system = options.system;
   json.attributeArray("repairs", [&] {
     for (const Goal &goal : lowering.theModel().goals)
       if (goal.kind == Goal::Kind::Repair && (system.empty() || goal.system.text == system))
@@ -159,12 +153,12 @@ std::string ModelPageWriter::data(ArrayRef<CheckResult> results) {
   });
 }
 
-std::optional<Page> modelPage(Frontend &frontend, Lowering &lowering, StringRef file, const ModelPageOptions &options) {
-  std::vector<CheckResult> results = Checker(lowering, options.check).run();
-  if (frontend.diagnosticEngine().hasErrors())
+std::optional<Page> modelPage(Workspace &workspace, StringRef file, const ModelPageOptions &options) {
+  std::vector<CheckResult> results = workspace.check(options.system);
+  if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  std::string data = ModelPageWriter(frontend, lowering, file, options).data(results);
-  if (frontend.diagnosticEngine().hasErrors())
+  std::string data = ModelPageWriter(workspace, file, options).data(results);
+  if (workspace.diagnostics().hasErrors())
     return std::nullopt;
   return Page{sys::path::filename(file).str(), std::move(data)};
 }

@@ -33,7 +33,7 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
   std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())
     return system;
-  system->reading = options.check.reading;
+  system->reading = options.repair.check.meaning.reading;
   bool isProperty = model().findObserver(property) || model().findProcess(property) || model().findComposite(property);
   if (!isProperty)
     return std::nullopt;

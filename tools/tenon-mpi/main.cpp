@@ -144,10 +144,11 @@ static ExitCode checkAndLeave(Session &session) {
 /// The supervisor ends the process. It gets a thread of its own, because MPI has to be left by the one that joined it.
 static void lead(Options &options) {
   options.maxMemory = memoryOfRank(options.maxMemory);
-  if (options.engine.method == SafetyMethod::Auto)
-    options.engine.method = SafetyMethod::Direct;
+  std::shared_ptr<const EngineTable> table = standardEngines();
+  if (!options.method)
+    options.method = &table->direct();
   Session session(options);
-  options.engine.sharedSearch = std::bind_front(searchTogether, std::ref(session));
+  options.engines.search.sharedSearch = std::bind_front(searchTogether, std::ref(session));
   job.session = &session;
   session.logProgress(watchSearch);
   session.onInterrupt = tellOfInterrupt;

@@ -3,7 +3,6 @@
 #include "Session.h"
 
 #include "tenon/Check/Animation.h"
-#include "tenon/Check/Checker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"
@@ -41,9 +40,9 @@ template <typename Event> std::string describeWithMovers(const Event &event) {
 /// Reads commands line by line, and answers.
 class Console {
 public:
-  Console(Session &session, Lowering &lowering, std::string name, std::unique_ptr<Animation> steps,
+  Console(Session &session, Workspace &workspace, std::string name, std::unique_ptr<Animation> steps,
           llvm::raw_fd_ostream &out)
-      : session(session), lowering(lowering), system(std::move(name)), animation(std::move(steps)), os(out) {}
+      : session(session), workspace(workspace), system(std::move(name)), animation(std::move(steps)), os(out) {}
 
   /// False if a command failed and nobody is there to correct it, or if the last `save` failed.
   bool run();
@@ -79,7 +78,8 @@ private:
   void showTrace();
 
   Session &session;
-  Lowering &lowering;
+  Workspace &workspace;
+  Lowering &lowering = workspace.lowering();
   std::string system;
   std::optional<Lowering> composedFirst; ///< It is there once a saved run has asked for it.
   std::unique_ptr<Animation> animation;
@@ -503,22 +503,23 @@ static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name
 
 ExitCode runAnimate(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  WorkspaceOptions how = session.workspaceOptions();
+  how.check.review = false;
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0], how);
+  if (!workspace)
     return ExitCode::BadInput;
-  std::string name = chosenSystem(options, *model);
-  if (Error unknown = checkSystemName(*model, name))
+  const Model &model = workspace->model();
+  std::string name = chosenSystem(options, model);
+  if (Error unknown = checkSystemName(model, name))
     return session.fail(std::move(unknown));
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(options.maxStates);
+  Lowering &lowering = workspace->lowering();
   std::unique_ptr<Animation> animation = animationOf(lowering, name);
-  if (session.printDiagnostics(frontend))
+  if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!animation)
     return session.undecided(lowering, name);
   noteInput("-");
-  bool isGood = Console(session, lowering, name, std::move(animation), outs()).run();
+  bool isGood = Console(session, *workspace, name, std::move(animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
 }
 
@@ -534,11 +535,10 @@ Expected<size_t> parseCount(StringRef text, size_t otherwise) {
 }
 
 /// Those of the goals of the file; if there are none, of the default checks.
-static std::vector<CheckResult> violationsOf(Lowering &lowering, StringRef system, CheckOptions options) {
+static std::vector<CheckResult> violationsOf(Workspace &workspace, StringRef system) {
   for (StringRef target : {StringRef(), system}) {
-    options.system = target.str();
-    options.review = false;
-    std::vector<CheckResult> results = Checker(lowering, options).run();
+
+    std::vector<CheckResult> results = workspace.check(target);
     erase_if(results, [&](const CheckResult &result) {
       return result.system != system || (!result.counterexample && result.terminalSets.empty());
     });
@@ -552,10 +552,7 @@ Error Console::loadViolation(StringRef text) {
   Expected<size_t> number = parseCount(text, 1);
   if (!number)
     return number.takeError();
-  CheckOptions options;
-  options.language = session.language();
-  options.reading = session.options().reading;
-  std::vector<CheckResult> results = violationsOf(lowering, system, std::move(options));
+  std::vector<CheckResult> results = violationsOf(workspace, system);
   if (*number == 0 || *number > results.size())
     return problem(results.empty()
                        ? Twine("no violation of ") + system + " was found"
@@ -637,7 +634,7 @@ std::string Console::commandOf(size_t step) const {
 bool Console::composeAsSaved(size_t number, StringRef wanted) {
   const Model &model = lowering.theModel();
   if (!composedFirst)
-    composedFirst.emplace(model, lowering.theDiagnostics(), session.budget(), session.language()).composeLikeLtsa();
+    composedFirst.emplace(model, lowering.theDiagnostics(), session.budget(), lowering.language()).composeLikeLtsa();
   std::unique_ptr<Animation> other;
   if (!model.findSystem(system)) {
     other = animationOf(*composedFirst, system);

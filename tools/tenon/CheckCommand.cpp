@@ -2,10 +2,7 @@
 
 #include "Session.h"
 
-#include "tenon/AssumeGuarantee/DataRule.h"
-#include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/CProgram/BoundedChecker.h"
-#include "tenon/Check/Checker.h"
 #include "tenon/Emit/Report.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -38,35 +35,17 @@ static void nameRepairs(const Model &model, FileReport &report) {
 /// False if the file has errors.
 static bool checkFile(Session &session, const std::string &file, FileReport &report) {
   report.file = file;
-  Frontend frontend;
-  const Model *model = session.load(frontend, file);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(file);
+  if (!workspace)
     return false;
-  CheckOptions options;
-  options.system = session.options().system;
-  options.each = session.options().each;
-  options.certify = session.options().certify;
-  options.engine = session.options().engine;
-  options.fair = session.options().fair;
-  options.reading = session.options().reading;
-  options.language = session.language();
-  VerifyOptions rules;
-  rules.jobs = session.options().jobs;
-  rules.certify = options.certify;
-  options.runners = {
-      interfaceGoals(session.options().interface),
-      dataRuleRunner({.reading = session.options().reading, .jobs = rules.jobs, .certify = rules.certify}),
-      ruleRunner(rules)};
-  if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(*model, options.system)) {
+  StringRef system = session.options().system;
+  if (Error unknown = system.empty() ? Error::success() : checkSystemName(workspace->model(), system)) {
     session.fail(std::move(unknown));
     return false;
   }
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), options.language);
-  lowering.setMaxStates(session.options().maxStates);
-  lowering.setJobs(session.options().jobs);
-  report.results = Checker(lowering, options).run();
-  nameRepairs(*model, report);
-  return !session.printDiagnostics(frontend);
+  report.results = workspace->check(system);
+  nameRepairs(workspace->model(), report);
+  return !session.printDiagnostics(*workspace);
 }
 
 /// Files in C are one program.

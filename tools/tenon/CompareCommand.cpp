@@ -25,10 +25,9 @@ namespace {
 /// A file whose names are its own.
 struct LoadedFile {
   std::string path;
-  Frontend frontend;
-  std::optional<Lowering> lowering;
+  std::unique_ptr<Workspace> workspace;
 
-  const Model &model() const { return *frontend.model(); }
+  const Model &model() const { return workspace->model(); }
 };
 
 /// One of the two definitions that are compared.
@@ -57,15 +56,12 @@ static bool load(const Session &session, ArrayRef<std::string> paths, std::deque
   bool isGood = true;
   auto labels = std::make_shared<LabelTable>();
   for (const std::string &path : paths) {
-    LoadedFile &file = files.emplace_back();
-    file.path = path;
-    const Model *model = session.load(file.frontend, path, takesDefinitions(path, paths), labels);
-    isGood &= model != nullptr;
-    if (!model)
-      continue;
-    file.lowering.emplace(*model, file.frontend.diagnosticEngine(), session.budget(), session.language());
-    file.lowering->setMaxStates(session.options().maxStates);
-    file.lowering->setJobs(session.options().jobs);
+    WorkspaceOptions how = session.workspaceOptions();
+    how.sema.labels = labels;
+    if (!takesDefinitions(path, paths))
+      how.sema.overrides.clear();
+    files.push_back({path, session.open(path, how)});
+    isGood &= files.back().workspace != nullptr;
   }
   return isGood;
 }
@@ -76,7 +72,7 @@ static Error chooseIn(LoadedFile &file, const std::string &wanted, Side &side) {
   const Model &model = file.model();
   side.file = &file;
   side.name = wanted;
-  if (!wanted.empty() && !isAutomaton(file.frontend.format())) {
+  if (!wanted.empty() && !isAutomaton(file.workspace->frontend().format())) {
     Error unknown = checkSystemName(model, wanted);
     return unknown ? problem("'" + file.path + "': " + toString(std::move(unknown))) : Error::success();
   }
@@ -116,7 +112,7 @@ static Error choose(const Options &options, std::deque<LoadedFile> &files, Side 
 static bool printDiagnostics(const Session &session, std::deque<LoadedFile> &files) {
   bool isBad = false;
   for (LoadedFile &file : files)
-    isBad |= session.printDiagnostics(file.frontend);
+    isBad |= session.printDiagnostics(*file.workspace);
   return isBad;
 }
 
@@ -147,12 +143,12 @@ static CheckResult describe(const ComparisonResult &comparison, Equivalence rela
 static std::vector<std::string> costsOf(const Side &old, const Side &now, const Budget &budget) {
   if (old.file == now.file || budget.exceeded() != Budget::Limit::None)
     return {};
-  std::vector<Rational> numbers = numbersOf(old.name, *old.file->lowering);
-  append_range(numbers, numbersOf(now.name, *now.file->lowering));
+  std::vector<Rational> numbers = numbersOf(old.name, old.file->workspace->lowering());
+  append_range(numbers, numbersOf(now.name, now.file->workspace->lowering()));
   std::vector<Behavior> behaviors;
   for (const Side *side : {&old, &now}) {
     std::unique_ptr<StateSpace> space =
-        spaceOf(side->name, *side->file->lowering, {.property = "", .numbers = numbers});
+        spaceOf(side->name, side->file->workspace->lowering(), {.property = "", .numbers = numbers});
     if (!space)
       return {};
     behaviors.push_back(behaviorOf(*space, side->isInfinite() ? ThoroughWork / 100 : ThoroughWork, budget));
@@ -177,8 +173,8 @@ static std::optional<CheckResult> simulate(const Session &session, std::deque<Lo
                                            const Side &right) {
   const SimulationOptions &simulation = *session.options().simulation;
   std::optional<CheckResult> result =
-      checkSimulation({*left.file->lowering, left.name, left.title}, {*right.file->lowering, right.name, right.title},
-                      simulation, /*certify=*/false);
+      checkSimulation({left.file->workspace->lowering(), left.name, left.title},
+                      {right.file->workspace->lowering(), right.name, right.title}, simulation, /*certify=*/false);
   if (printDiagnostics(session, files) || !result)
     return std::nullopt;
   result->method = simulation.weak ? "weak-simulation" : "simulation";
@@ -195,7 +191,7 @@ ExitCode runCompare(Session &session) {
   if (Error unknown = choose(options, files, left, right))
     return session.fail(std::move(unknown));
   for (const Side *side : {&left, &right})
-    warnOfDroppedAcceptance(*side->file->lowering, side->name);
+    warnOfDroppedAcceptance(side->file->workspace->lowering(), side->name);
   if (options.simulation) {
     std::optional<CheckResult> result = simulate(session, files, left, right);
     return result ? write(session, paths, std::move(*result)) : ExitCode::BadInput;
@@ -207,7 +203,7 @@ ExitCode runCompare(Session &session) {
       session.warn(Warning::ChangedBehavior, cost);
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
-    Lowering &lowering = *side->file->lowering;
+    Lowering &lowering = side->file->workspace->lowering();
     systems.push_back(lowering.ltsNamed(side->name));
     if (!systems.back())
       return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);

@@ -14,9 +14,10 @@ namespace tenon::driver {
 
 /// The file's text in the standard layout; nullopt, with the diagnostics printed, if it has errors.
 static std::optional<std::string> formatted(Session &session, const std::string &file, bool &changed) {
-  Frontend frontend;
+  Workspace workspace({}, session.budget());
+  Frontend &frontend = workspace.frontend();
   if (!frontend.parse(file)) {
-    session.printDiagnostics(frontend);
+    session.printDiagnostics(workspace);
     return std::nullopt;
   }
   if (frontend.format() != InputFormat::Source) {

@@ -42,19 +42,19 @@ static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file
 
 LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem) {
   problem = ExitCode::BadInput;
-  Frontend frontend;
-  const Model *model = session.load(frontend, file, false);
-  if (!model)
+  WorkspaceOptions how = session.workspaceOptions();
+  how.sema.overrides.clear(); // They are for the model.
+  std::unique_ptr<Workspace> workspace = session.open(file, how);
+  if (!workspace)
     return nullptr;
-  Expected<DefinitionRef> definition = onlyDefinition(*model, file, wanted);
+  Expected<DefinitionRef> definition = onlyDefinition(workspace->model(), file, wanted);
   if (!definition) {
     session.fail(definition.takeError());
     return nullptr;
   }
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(session.options().maxStates);
+  Lowering &lowering = workspace->lowering();
   LtsRef lts = lowering.lts(*definition);
-  if (!session.printDiagnostics(frontend) && !lts)
+  if (!session.printDiagnostics(*workspace) && !lts)
     problem = session.undecided(lowering, file);
   return lts;
 }

@@ -2,7 +2,6 @@
 
 #include "Session.h"
 
-#include "tenon/Check/Checker.h"
 #include "tenon/Grade/Grade.h"
 
 using namespace llvm;
@@ -20,22 +19,18 @@ static GradeOptions gradeOptions(const Session &session) {
   how.maxStates = options.maxStates;
   how.searchStates = options.searchStates;
   how.jobs = options.jobs;
-  how.fair = options.fair;
-  how.sema.language = session.language();
-  how.sema.overrides = options.definitions;
+  WorkspaceOptions asking = session.workspaceOptions();
+  how.sema = asking.sema;
+  how.check = asking.check;
+  how.check.jobs = 1; // The jobs are for the submissions.
   return how;
 }
 
 /// A slip in the exercise, such as a missing include with goals, changes every grade.
 static void warnAboutExercise(const Session &session) {
-  Frontend frontend;
-  if (const Model *model = session.load(frontend, session.options().arguments.front())) {
-    Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-    lowering.setMaxStates(session.options().maxStates);
-    CheckOptions check;
-    check.language = session.language();
-    Checker(lowering, check).diagnose();
-    session.printDiagnostics(frontend);
+  if (std::unique_ptr<Workspace> workspace = session.open(session.options().arguments.front())) {
+    workspace->diagnose();
+    session.printDiagnostics(*workspace);
   }
 }
 

@@ -20,7 +20,7 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
     return question;
   if (!model.findDefinition(options.property) && model.findAssertion(options.property))
     return problem("interfaces are for properties that are processes; '" + options.property + "' is an assertion");
-  if (options.interface.method == InterfaceOptions::Method::MayMust && model.findObserver(options.property)) {
+  if (options.engines.interface.method == InterfaceOptions::Method::MayMust && model.findObserver(options.property)) {
     question.observer = options.property;
     return question;
   }
@@ -46,25 +46,21 @@ static ExitCode report(Session &session, CheckResult result) {
 
 ExitCode runInterface(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
-  Expected<InterfaceQuestion> question = questionOf(*model, options);
+  const Model &model = workspace->model();
+  Expected<InterfaceQuestion> question = questionOf(model, options);
   if (!question)
     return session.fail(question.takeError());
   LtsRef given;
   if (ExitCode problem = ExitCode::BadInput; !options.given.empty())
     if (given = loadGiven(session, options.given, options.component + "Interface", problem); !given)
       return problem;
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(session.options().maxStates);
-  double begin = session.seconds();
-  std::optional<CheckResult> result = given ? checkInterface(lowering, *question, *given, options.interface)
-                                            : findInterface(lowering, *question, options.interface);
-  if (session.printDiagnostics(frontend) || !result)
+  std::optional<CheckResult> result = workspace->interface(*question, options.engines.interface, given.get());
+  if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
-  result->seconds = session.seconds() - begin;
+
   return report(session, std::move(*result));
 }
 

@@ -36,17 +36,16 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, const DefinitionRef
   return row;
 }
 
-static ExitCode runStatistics(Session &session, Frontend &frontend, const Model &model) {
+static ExitCode runStatistics(Session &session, Workspace &workspace) {
+  const Model &model = workspace.model();
   const Options &options = session.options();
-  Lowering lowering(model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(session.options().maxStates);
-  lowering.setJobs(session.options().jobs);
+  Lowering &lowering = workspace.lowering();
   std::vector<DefinitionStatistics> rows;
   bool undecided = false;
   for (const DefinitionRef &definition : model.definitions)
     if (options.arguments.size() == 1 || model.definitionName(definition) == options.arguments[1])
       rows.push_back(statisticsOf(lowering, definition, undecided));
-  bool errors = session.printDiagnostics(frontend);
+  bool errors = session.printDiagnostics(workspace);
   Error problem = session.outcome().write([&](raw_ostream &os) {
     if (options.json)
       writeStatisticsJson(options.arguments[0], rows, session.outcome().diagnostics(), os);
@@ -88,13 +87,11 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
   llvm_unreachable("all formats are covered");
 }
 
-static ExitCode emitPromela(Session &session, Frontend &frontend, const Model &model, StringRef name) {
-  Lowering lowering(model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(session.options().maxStates);
-  lowering.setJobs(session.options().jobs);
+static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef name) {
+  Lowering &lowering = workspace.lowering();
   std::optional<Network> network = lowering.networkNamed(name);
   warnOfDroppedAcceptance(lowering, name);
-  if (session.printDiagnostics(frontend))
+  if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   if (!network)
     return session.undecided(lowering, name);
@@ -103,12 +100,11 @@ static ExitCode emitPromela(Session &session, Frontend &frontend, const Model &m
 }
 
 /// A benchmark as the source that it is read as.
-static ExitCode emitSource(Session &session, Frontend &frontend) {
-  const SourceMgr &sources = frontend.sourceManager();
-  if (session.printDiagnostics(frontend))
+static ExitCode emitSource(Session &session, Workspace &workspace) {
+  if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   Error problem = session.outcome().write([&](raw_ostream &os) {
-    os << sources.getMemoryBuffer(frontend.files().back().bufferId)->getBuffer();
+    os << workspace.text();
     return Error::success();
   });
   return problem ? session.fail(std::move(problem)) : ExitCode::Success;
@@ -127,30 +123,29 @@ static Expected<StringRef> onlyName(const Model &model) {
 
 ExitCode runLts(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
+  const Model &model = workspace->model();
   if (options.arguments.size() > 1)
-    if (Error unknown = checkSystemName(*model, options.arguments[1]))
+    if (Error unknown = checkSystemName(model, options.arguments[1]))
       return session.fail(std::move(unknown));
   if (options.stats)
-    return runStatistics(session, frontend, *model);
+    return runStatistics(session, *workspace);
   EmitFormat format = options.json ? EmitFormat::Json : options.emit.value_or(EmitFormat::Fsp);
-  if (options.arguments.size() == 1 && format == EmitFormat::Fsp && frontend.format() == InputFormat::Benchmark)
-    return emitSource(session, frontend);
-  Expected<StringRef> chosen = options.arguments.size() > 1 ? StringRef(options.arguments[1]) : onlyName(*model);
+  if (options.arguments.size() == 1 && format == EmitFormat::Fsp &&
+      workspace->frontend().format() == InputFormat::Benchmark)
+    return emitSource(session, *workspace);
+  Expected<StringRef> chosen = options.arguments.size() > 1 ? StringRef(options.arguments[1]) : onlyName(model);
   if (!chosen)
     return session.fail(chosen.takeError());
   StringRef name = *chosen;
   if (!options.json && options.emit == EmitFormat::Promela)
-    return emitPromela(session, frontend, *model, name);
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(session.options().maxStates);
-  lowering.setJobs(session.options().jobs);
+    return emitPromela(session, *workspace, name);
+  Lowering &lowering = workspace->lowering();
   LtsRef lts = lowering.ltsNamed(name);
   warnOfDroppedAcceptance(lowering, name);
-  if (session.printDiagnostics(frontend))
+  if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!lts)
     return session.undecided(lowering, name);

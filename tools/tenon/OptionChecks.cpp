@@ -45,13 +45,18 @@ static std::string noCommand(StringRef name) {
 }
 
 static bool checkRuleOptions(const Options &options) {
-  if (!options.rule && !options.isAutomatic && !options.split.empty())
-    return usageError("--split is for auto and for rules: asym-learn, asym-sat, symmetric, circular, nway, simulation");
-  if (!options.rule && !options.emitAssumption.empty())
-    return usageError("--emit-assumption is for rules: asym-learn, asym-sat, symmetric, circular, nway, simulation");
-  bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
-  bool mayAssume = isAsymmetric || (options.rule == Rule::Simulation && options.assumptionFile.empty());
-  if (!mayAssume && (!options.assume.empty() || !options.assumptionFile.empty()))
+  const VerifyOptions &rules = options.engines.rules;
+  std::string names;
+  for (auto table = standardEngines(); const Engine &engine : table->engines())
+    if (engine.input == Engine::Input::Source && !engine.name.empty())
+      names += (names.empty() ? "" : ", ") + engine.name.str();
+  if (options.method && !options.usesRule() && !rules.split.items.empty())
+    return usageError("--split is for auto and for rules: " + names);
+  if (!options.usesRule() && !options.emitAssumption.empty())
+    return usageError("--emit-assumption is for rules: " + names);
+  bool mayAssume = options.uses(Rule::AsymLearn) || options.uses(Rule::AsymSat) ||
+                   (options.uses(Rule::Simulation) && options.assumptionFile.empty());
+  if (!mayAssume && (!rules.assume.empty() || !options.assumptionFile.empty()))
     return usageError(
         "--assume and --assumption are for the methods that begin with asym-, --assume for simulation, too");
   return true;
@@ -66,7 +71,7 @@ static bool checkMutations(const Options &options) {
 static bool checkProgramRepair(const Options &options) {
   if (!all_of(options.arguments, isCFile))
     return usageError("C programs, files that end in .c, are repaired without other files");
-  if (options.repairMethod)
+  if (options.repairMethod && !options.isMutation())
     return usageError("--method=" + repairMethodName(*options.repairMethod) +
                       " is for components; C programs have mutation");
   if (!options.emitSource.empty() && options.arguments.size() > 1)
@@ -83,9 +88,9 @@ static bool checkComponentRepair(const Options &options) {
     return usageError(options.forPrograms + " is for C programs, files that end in .c");
   if (options.hasNoNames)
     return usageError("--component, --system and --property take names");
-  if (options.isMutation && options.hasPlace)
+  if (options.isMutation() && options.hasPlace)
     return usageError("--place is for constraints, not for mutations");
-  if (options.repairMethod && !options.forMutations.empty())
+  if (options.repairMethod && !options.isMutation() && !options.forMutations.empty())
     return usageError(options.forMutations + " is for --method=mutation");
   return checkMutations(options);
 }
@@ -99,7 +104,7 @@ static bool isSameFile(StringRef a, StringRef b) {
 
 Error checkOutputsSpareInputs(const Options &options) {
   StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
-  bool isReport = options.diff || options.json || options.isMutation || options.isProgramRepair();
+  bool isReport = options.diff || options.json || options.isMutation() || options.isProgramRepair();
   bool isRepair = options.command == Command::Repair;
   bool isSource = options.command == Command::Fmt || (isRepair && !isReport);
   if (Error error = checkReplaceable(options.output, isSource ? source : ""))

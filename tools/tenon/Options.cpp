@@ -140,22 +140,33 @@ cl::opt<bool> certify("certify",
                       cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
                       cl::cat(category));
 
-ChoiceOption<SafetyMethod> method(
-    "method", cl::desc("How deadlock, safety and liveness are decided"), cl::init(SafetyMethod::Auto),
-    cl::values(clEnumValN(SafetyMethod::Auto, "auto",
-                          "try direct, then compositional if the system is large (default)"),
-               clEnumValN(SafetyMethod::Direct, "direct",
-                          "visit all reachable states; traces to a deadlock or ERROR are shortest"),
-               clEnumValN(SafetyMethod::Reduced, "reduced", "skip states by partial-order and symmetry reduction"),
-               clEnumValN(SafetyMethod::Compositional, "compositional", "compose and minimize, two parts at a time")),
-    cl::sub(checkCommand), cl::cat(category));
+/// The commands that answer goals, and so take the options that say how.
+cl::SubCommandGroup askingCommands{&checkCommand, &verifyCommand, &repairCommand, &animateCommand,
+                                   &viewCommand,  &gradeCommand,  &lspCommand};
+
+/// Adds the methods of the table as the values of an option.
+struct TableMethods {
+  std::shared_ptr<const EngineTable> table = standardEngines();
+
+  template <typename Option> void apply(Option &option) const {
+    option.getParser().addLiteralOption("auto", nullptr,
+                                        "let the engines take turns; verify also tries rules (default)");
+    for (const Engine &engine : table->engines())
+      if (!engine.name.empty())
+        option.getParser().addLiteralOption(engine.name, &engine, engine.summary);
+  }
+} const tableMethods;
+ChoiceOption<const Engine *> method("method", cl::desc("How goals are decided that name no method"), cl::init(nullptr),
+                                    tableMethods, cl::sub(checkCommand), cl::sub(verifyCommand),
+                                    cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand),
+                                    cl::sub(lspCommand), cl::cat(category));
 enum class EnginePart { PartialOrder, Symmetry, Compression };
 ChoiceListOption<EnginePart>
     without("without", cl::desc("Turn off these parts of the search, separated by commas"), cl::CommaSeparated,
             cl::values(clEnumValN(EnginePart::PartialOrder, "por", "partial-order reduction"),
                        clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
-            cl::sub(checkCommand), cl::cat(category));
+            cl::sub(askingCommands), cl::cat(category));
 
 cl::opt<unsigned> unwind("unwind",
                          cl::desc("C: follow each loop for at most N rounds, and recursion N deep (default: 5)"),
@@ -261,42 +272,13 @@ ChoiceOption<ConstraintReading> constraints(
     cl::values(clEnumValN(ConstraintReading::Urgent, "urgent", "as soon as it reaches the constraint (default)"),
                clEnumValN(ConstraintReading::Interleaved, "interleaved",
                           "at any later time; components may move first")),
-    cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(repairCommand), cl::sub(animateCommand),
-    cl::sub(viewCommand), cl::cat(category));
+    cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<OnOff>
     fair("fair", cl::desc("Whether temporal formulas assume fair choice"), cl::init(OnOff::On),
          cl::values(clEnumValN(OnOff::On, "on", "a choice that recurs for ever is made in every way (default)"),
                     clEnumValN(OnOff::Off, "off", "a formula must hold for every infinite run")),
-         cl::sub(checkCommand), cl::sub(gradeCommand), cl::cat(category));
+         cl::sub(askingCommands), cl::cat(category));
 
-enum class VerifyMethod {
-  Auto,
-  Direct,
-  Reduced,
-  Compositional,
-  AsymLearn,
-  AsymSat,
-  Symmetric,
-  Circular,
-  NWay,
-  Simulation
-};
-ChoiceOption<VerifyMethod> verifyMethod(
-    "method", cl::desc("How the property is decided"), cl::init(VerifyMethod::Auto),
-    cl::values(clEnumValN(VerifyMethod::Auto, "auto", "try direct, then rules and compositional too (default)"),
-               clEnumValN(VerifyMethod::Direct, "direct", "visit all reachable states; traces to ERROR are shortest"),
-               clEnumValN(VerifyMethod::Reduced, "reduced", "skip states by partial-order and symmetry reduction"),
-               clEnumValN(VerifyMethod::Compositional, "compositional", "compose and minimize, two parts at a time"),
-               clEnumValN(VerifyMethod::AsymLearn, "asym-learn",
-                          "learn an assumption (default with --assume, --assumption, --emit-assumption)"),
-               clEnumValN(VerifyMethod::AsymSat, "asym-sat", "find the smallest assumption with a SAT solver"),
-               clEnumValN(VerifyMethod::Symmetric, "symmetric", "learn an assumption for each side"),
-               clEnumValN(VerifyMethod::Circular, "circular",
-                          "find the smallest two assumptions that rely on each other"),
-               clEnumValN(VerifyMethod::NWay, "nway", "like circular, for any number of sides; not always smallest"),
-               clEnumValN(VerifyMethod::Simulation, "simulation",
-                          "check that the property, which may be any process, simulates the system")),
-    cl::sub(verifyCommand), cl::cat(category));
 ChoiceOption<SatEncoding>
     encoding("encoding", cl::desc("circular, nway: how assumptions are encoded for the SAT solver"),
              cl::init(SatEncoding::OneHot),
@@ -319,19 +301,18 @@ cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assum
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
                                     cl::cat(category));
 
-enum class RepairChoice { Exact, Approximate, Aggressive, Restriction, Best, Mutation };
-ChoiceOption<RepairChoice> repairMethod(
-    "method", cl::desc("How repairs are found"), cl::init(RepairChoice::Best),
-    cl::values(clEnumValN(RepairChoice::Exact, "exact", "learn an assumption, and remove each error trace alone"),
-               clEnumValN(RepairChoice::Approximate, "approximate",
+ChoiceOption<RepairMethod> repairMethod(
+    "method", cl::desc("How repairs are found"), cl::init(RepairMethod::Best),
+    cl::values(clEnumValN(RepairMethod::Exact, "exact", "learn an assumption, and remove each error trace alone"),
+               clEnumValN(RepairMethod::Approximate, "approximate",
                           "like exact, but remove all traces that end with the same step"),
-               clEnumValN(RepairChoice::Aggressive, "aggressive",
+               clEnumValN(RepairMethod::Aggressive, "aggressive",
                           "like exact, but remove all traces that end in the same state"),
-               clEnumValN(RepairChoice::Restriction, "restriction",
+               clEnumValN(RepairMethod::Restriction, "restriction",
                           "search only edits that take behavior away; for FSP processes"),
-               clEnumValN(RepairChoice::Best, "best",
+               clEnumValN(RepairMethod::Best, "best",
                           "search all kinds of edits, and take the best repair (default for models)"),
-               clEnumValN(RepairChoice::Mutation, "mutation",
+               clEnumValN(RepairMethod::Mutation, "mutation",
                           "list the smallest repairs at one --level (always used for C)")),
     cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<Placement> place(
@@ -422,61 +403,18 @@ bool parseDefinitions(Options &options) {
 }
 
 bool parseInterface(Options &options) {
-  options.interface.method = interfaceMethod;
-  options.interface.learner = learner;
-  options.interface.certify = certify;
-  options.interface.abstraction = abstraction;
-  options.interface.maxPredicates = maxPredicates;
+  options.engines.interface.method = interfaceMethod;
+  options.engines.interface.learner = learner;
+
+  options.engines.interface.abstraction = abstraction;
+  options.engines.interface.maxPredicates = maxPredicates;
   for (const std::string &text : interfaceAlphabet) {
     Expected<std::vector<std::string>> labels = expandLabelList(text);
     if (!labels)
       return usageError("--alphabet: " + toString(labels.takeError()));
-    append_range(options.interface.alphabet, map_range(*labels, canonicalName));
+    append_range(options.engines.interface.alphabet, map_range(*labels, canonicalName));
   }
   return true;
-}
-
-void chooseMethod(Options &options) {
-  // Who speaks of an assumption wants a rule that has one.
-  bool isAboutAssumption =
-      !options.assume.empty() || !options.assumptionFile.empty() || !options.emitAssumption.empty();
-  if (verifyMethod.getNumOccurrences() == 0 && isAboutAssumption) {
-    options.rule = Rule::AsymLearn;
-    return;
-  }
-  switch (verifyMethod) {
-  case VerifyMethod::Auto:
-    options.isAutomatic = true;
-    options.engine.method = SafetyMethod::Auto; // Where no rule applies.
-    break;
-  case VerifyMethod::Direct:
-    options.engine.method = SafetyMethod::Direct;
-    break;
-  case VerifyMethod::Reduced:
-    options.engine.method = SafetyMethod::Reduced;
-    break;
-  case VerifyMethod::Compositional:
-    options.engine.method = SafetyMethod::Compositional;
-    break;
-  case VerifyMethod::AsymLearn:
-    options.rule = Rule::AsymLearn;
-    break;
-  case VerifyMethod::AsymSat:
-    options.rule = Rule::AsymSat;
-    break;
-  case VerifyMethod::Symmetric:
-    options.rule = Rule::Symmetric;
-    break;
-  case VerifyMethod::Circular:
-    options.rule = Rule::Circular;
-    break;
-  case VerifyMethod::NWay:
-    options.rule = Rule::NWay;
-    break;
-  case VerifyMethod::Simulation:
-    options.rule = Rule::Simulation;
-    break;
-  }
 }
 
 void chooseRelation(Options &options) {
@@ -571,23 +509,22 @@ static void readCommonOptions(Options &options) {
   constexpr size_t BytesForJob = size_t(64) << 20;
   size_t mostJobs =
       std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
-  options.jobs = options.engine.jobs = std::min<size_t>(jobs, mostJobs);
+  options.jobs = std::min<size_t>(jobs, mostJobs);
   options.ltsa = compatibility == Compatibility::Ltsa;
 }
 
 /// What is checked, and how; for other commands, too.
 static void readCheckOptions(Options &options) {
-  options.engine.method = method;
-  options.engine.reductions = {!is_contained(without, EnginePart::PartialOrder),
-                               !is_contained(without, EnginePart::Symmetry)};
-  options.engine.compress = !is_contained(without, EnginePart::Compression);
+  options.method = method;
+  options.engines.search.reductions = {!is_contained(without, EnginePart::PartialOrder),
+                                       !is_contained(without, EnginePart::Symmetry)};
+  options.engines.search.compress = !is_contained(without, EnginePart::Compression);
   options.system = canonicalName(systemName);
   options.component = canonicalName(componentName);
   options.property = canonicalName(propertyName);
   options.each = each;
   options.certify = certify;
-  options.fair = fair == OnOff::On;
-  options.reading = constraints;
+  options.meaning = {fair == OnOff::On, constraints};
   options.unwind = unwind;
   options.isMath = integers == Integers::Math;
   options.checkBounds = checkBounds;
@@ -599,12 +536,13 @@ static void readCheckOptions(Options &options) {
 }
 
 static void readProofOptions(Options &options) {
+  VerifyOptions &rules = options.engines.rules;
   for (StringRef names : splitNames)
     if (std::optional<SmallVector<StringRef, 8>> items = splitOutsideBrackets(names, ','))
-      append_range(options.split, map_range(*items, canonicalName));
+      append_range(rules.split.items, map_range(*items, canonicalName));
     else
-      options.split.push_back(canonicalName(names));
-  options.assume = canonicalName(assume);
+      rules.split.items.push_back(canonicalName(names));
+  rules.assume = canonicalName(assume);
   // In these calls, names of definitions follow the file.
   if (options.command == Command::Lts || options.command == Command::Animate ||
       (options.command == Command::Compare && options.arguments.size() == 3))
@@ -613,10 +551,12 @@ static void readProofOptions(Options &options) {
   options.assumptionFile = assumptionFile;
   options.emitAssumption = emitAssumption;
   options.given = given;
-  options.learning = {learner, alphabetRefinement == OnOff::On};
-  options.encoding = encoding;
-  if (options.command == Command::Verify)
-    chooseMethod(options);
+  rules.learning = {learner, alphabetRefinement == OnOff::On};
+  rules.encoding = encoding;
+  // Who speaks of an assumption wants a rule that has one.
+  if (options.command == Command::Verify && method.getNumOccurrences() == 0 &&
+      !(assume.empty() && assumptionFile.empty() && emitAssumption.empty()))
+    options.method = tableMethods.table->findMethod(ruleName(Rule::AsymLearn))->engine;
 }
 
 static void readRepairOptions(Options &options) {
@@ -629,9 +569,8 @@ static void readRepairOptions(Options &options) {
   options.localization = localization == OnOff::On;
   options.replay = replay == OnOff::On;
   options.fixedFunctions.assign(fixedFunctions.begin(), fixedFunctions.end());
-  if (repairMethod.getNumOccurrences() && repairMethod != RepairChoice::Mutation)
-    options.repairMethod = static_cast<RepairMethod>(repairMethod.getValue());
-  options.isMutation = repairMethod == RepairChoice::Mutation;
+  if (repairMethod.getNumOccurrences())
+    options.repairMethod = repairMethod;
   options.place = place;
   options.allowTrivial = allowTrivial;
   if (alternatives.getNumOccurrences())

@@ -3,14 +3,10 @@
 #ifndef TENON_TOOLS_TENON_OPTIONS_H
 #define TENON_TOOLS_TENON_OPTIONS_H
 
-#include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Check/SafetyMethod.h"
+#include "tenon/Ask/Workspace.h"
 #include "tenon/Formats/LabelNames.h"
-#include "tenon/Interface/InterfaceGoals.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Simulation.h"
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Repair/RepairGoals.h"
 #include "tenon/Support/InputFormat.h"
 
 #include <algorithm>
@@ -56,13 +52,14 @@ struct Options {
   uint64_t maxStates = 0;               ///< Of a component with data, as a transition system.
   std::optional<uint64_t> searchStates; ///< The same, if it was given. It also limits searches, or the graphs of view.
   unsigned jobs = 1;
-  SafetyEngine engine; ///< Its `jobs` is the one above.
+  const Engine *method = nullptr; ///< Null: auto. It is a row of the table that the help lists.
+  EngineOptions engines;
   bool ltsa = false;
   std::map<std::string, std::string> definitions;
 
   std::string system;
-  bool each = false, certify = false, fair = true;
-  ConstraintReading reading = ConstraintReading::Urgent;
+  bool each = false, certify = false;
+  Meaning meaning;
 
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
   bool isMath = false; ///< C: integers are mathematical.
@@ -81,12 +78,7 @@ struct Options {
   std::vector<std::string> fixedFunctions;
 
   std::string property;
-  std::optional<Rule> rule; ///< Verify: none for the engine's methods and for the next.
-  bool isAutomatic = false; ///< Verify: whatever answers first.
-  std::vector<std::string> split;
-  std::string assume, assumptionFile, emitAssumption;
-  LearningOptions learning;
-  SatEncoding encoding = SatEncoding::OneHot;
+  std::string assumptionFile, emitAssumption;
 
   std::optional<EmitFormat> emit;
   LabelStyle labelStyle = LabelStyle::Plain;
@@ -98,11 +90,11 @@ struct Options {
   bool inPlace = false, checkFormat = false;
 
   std::string component;
-  InterfaceOptions interface; ///< Its `certify` is the one above.
-  std::string given;          ///< A file with an interface to check.
+
+  std::string given; ///< A file with an interface to check.
 
   std::optional<RepairMethod> repairMethod; ///< None: the goal's, or the best.
-  bool isMutation = false;                  ///< Repair, of components: by mutation.
+
   Placement place = Placement::Early;
   std::optional<unsigned> alternatives;
   bool allowTrivial = false, diff = false;
@@ -113,6 +105,9 @@ struct Options {
   std::string pages;
   double secondsEach = 0, memoryEach = 0; ///< Grade: the limits are those of each submission, not of the run.
 
+  bool usesRule() const { return method && method->input == Engine::Input::Source; }
+  bool uses(Rule rule) const { return method && method->name == ruleName(rule); }
+  bool isMutation() const { return repairMethod == RepairMethod::Mutation; }
   /// Repair: of C programs, by mutation.
   bool isProgramRepair() const { return std::any_of(arguments.begin(), arguments.end(), isCFile); }
 };

@@ -3,12 +3,9 @@
 #include "RepairTasks.h"
 #include "Session.h"
 
-#include "tenon/AssumeGuarantee/DataRule.h"
-#include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
-#include "tenon/Repair/RepairGoals.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -104,77 +101,47 @@ static ExitCode writeRepairs(const Session &session, const FileReport &report, S
 // The command
 //===----------------------------------------------------------------------===//
 
-static RepairSettings settingsOf(const Session &session) {
-  const Options &options = session.options();
+static RepairSettings settingsOf(const Options &options) {
   RepairSettings settings;
   settings.place = options.place;
   settings.allowTrivial = options.allowTrivial;
   settings.alternatives = options.alternatives.value_or(1);
   settings.needsAssumption = !options.emitAssumption.empty();
-  settings.learner = options.learning.learner;
-  settings.reading = options.reading;
-  settings.engine = options.engine;
-  settings.sema.language = session.language();
-  settings.sema.overrides = options.definitions;
-  VerifyOptions rules;
-  rules.jobs = options.jobs;
-  settings.runners = {interfaceGoals(options.interface),
-                      dataRuleRunner({.reading = options.reading, .jobs = rules.jobs}), ruleRunner(rules)};
+  settings.learner = options.engines.rules.learning.learner;
   return settings;
 }
 
 /// By mutations: each task is about the file as it is.
-static ExitCode runMutations(Session &session, Frontend &frontend, const Model &model, StringRef text,
-                             ArrayRef<RepairTask> tasks) {
+static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
   std::vector<MutationReport> reports;
   for (const RepairTask &task : tasks) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), "mutation");
-    Expected<MutationReport> answer = reportMutations(text, options.arguments[0], task.question, settingsOf(session),
-                                                      mutationOptions(options), session.budget());
-    if (!answer)
-      return session.fail(answer.takeError());
-    MutationReport &report = reports.emplace_back(std::move(*answer));
-    CheckResult asWritten;
-    asWritten.kind = CheckKind::Repair;
-    asWritten.system = task.question.system;
-    asWritten.property = task.question.property;
-    asWritten.verdict = Verdict::Holds;
-    session.review(frontend, model, task.question.kind, asWritten,
-                   report.verdict == Verdict::Holds && report.repairs.empty() && !task.isDefault);
-    report.isVacuous = asWritten.vacuous && !asWritten.asWanted();
-    if (report.isVacuous)
-      report.summary = asWritten.reason;
-    if (!asWritten.vacuous && !asWritten.asWanted()) {
-      report.verdict = asWritten.verdict == Verdict::Unknown ? Verdict::Unknown : Verdict::Violated;
-      report.summary = asWritten.reason;
-    }
+    if (Error error =
+            workspace.mutate(task, settingsOf(options), mutationOptions(options)).moveInto(reports.emplace_back()))
+      return session.fail(std::move(error));
   }
-  session.printDiagnostics(frontend);
+  session.printDiagnostics(workspace);
   return writeMutations(session, reports);
 }
 
 ExitCode runRepair(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
-  RepairSettings settings = settingsOf(session);
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  Expected<std::vector<RepairTask>> tasks = repairTasks(lowering, settings, options);
-  if (frontend.diagnosticEngine().hasErrors()) {
+  const Model &model = workspace->model();
+  Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, options);
+  if (workspace->diagnostics().hasErrors()) {
     consumeError(tasks.takeError());
-    session.printDiagnostics(frontend);
+    session.printDiagnostics(*workspace);
     return ExitCode::BadInput;
   }
   if (!tasks)
     return session.fail(tasks.takeError());
-  const SourceMgr &sources = frontend.sourceManager();
-  std::string before = sources.getMemoryBuffer(frontend.files().back().bufferId)->getBuffer().str(), text = before;
-  auto isMutation = [&](const RepairTask &task) {
-    return options.isMutation || (!options.repairMethod && task.isMutation);
-  };
+  for (RepairTask &task : *tasks)
+    task.method = options.repairMethod.value_or(task.method.value_or(RepairMethod::Best));
+  auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
   if (any_of(*tasks, isMutation)) {
     if (!all_of(*tasks, isMutation))
       return session.fail(problem("some goals ask for mutation and others do not: --component, --system and --property "
@@ -183,37 +150,29 @@ ExitCode runRepair(Session &session) {
       return session.fail(problem("--emit-assumption: mutations are proved without an assumption"));
     if (Error error = checkReplaceable(options.output)) // It would get a list of repairs, not source.
       return session.fail(std::move(error));
-    return runMutations(session, frontend, *model, before, *tasks);
+    return runMutations(session, *workspace, *tasks);
   }
   if (!options.forMutations.empty())
     return session.fail(problem(options.forMutations + " is for --method=mutation"));
-  auto hasData = [&](const RepairTask &task) { return model->findSystem(task.question.system) != nullptr; };
+  auto hasData = [&](const RepairTask &task) { return model.findSystem(task.question.system) != nullptr; };
   if (options.hasPlace && none_of(*tasks, hasData))
     return session.fail(problem("--place is for components with data: there are no constraints in processes"));
   auto isComponent = [&](const RepairTask &task) {
-    const SystemModel *system = model->findSystem(task.question.system);
+    const SystemModel *system = model.findSystem(task.question.system);
     return system && (task.question.component.empty()
                           ? all_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.component != nullptr; })
-                          : model->findComponent(task.question.component) != nullptr);
+                          : model.findComponent(task.question.component) != nullptr);
   };
   if (options.repairMethod == RepairMethod::Restriction && all_of(*tasks, isComponent))
     return session.fail(problem("--method=restriction is for processes; a component with data gets constraints, by "
                                 "the other methods"));
   FileReport report{options.arguments[0], {}};
-  auto repair = [&](const RepairTask &task) -> Expected<CheckResult> {
-    settings.method = options.repairMethod.value_or(task.method.value_or(RepairMethod::Best));
-    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
-                          repairMethodName(settings.method));
-    double begin = session.seconds();
-    Expected<CheckResult> result = repairSource(text, options.arguments[0], task.question, settings, session.budget());
-    if (!result)
-      return result;
-    result->seconds = session.seconds() - begin;
-    if (!result->repair->source.empty())
+  std::string text = workspace->text().str();
+  auto repair = [&](const RepairTask &task) {
+    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
+    Expected<CheckResult> result = workspace->repair(task, settingsOf(options), text);
+    if (result && !result->repair->source.empty())
       text = result->repair->source;
-    else if (text != before && result->verdict == Verdict::Holds)
-      result->reason = "nothing to repair after the other changes";
-    session.review(frontend, *model, task.question.kind, *result, text == before && !task.isDefault);
     return result;
   };
   size_t lastRepaired = 0;
@@ -230,8 +189,8 @@ ExitCode runRepair(Session &session) {
   for (auto [task, result] : zip(ArrayRef(*tasks).take_front(lastRepaired), report.results))
     if (Error error = result.verdict == Verdict::Violated ? repair(task).moveInto(result) : Error::success())
       return session.fail(std::move(error));
-  session.printDiagnostics(frontend);
-  return writeRepairs(session, report, before, text);
+  session.printDiagnostics(*workspace);
+  return writeRepairs(session, report, workspace->text(), text);
 }
 
 } // namespace tenon::driver

@@ -131,9 +131,7 @@ static std::vector<RepairTask> goalsFor(const Model &model, const Options &optio
   for (const Goal &goal : model.goals)
     if (goal.kind == Goal::Kind::Repair && fits(options.component, goal.subject.text) &&
         fits(options.system, goal.system.text) && fits(options.property, goal.property.text))
-      tasks.push_back({{goal.system.text.str(), goal.subject.text.str(), goal.property.text.str()},
-                       findRepairMethod(goal.method),
-                       goal.method == "mutation"});
+      tasks.push_back(RepairTask::of(goal));
   return tasks;
 }
 
@@ -158,7 +156,9 @@ static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSetting
         (fits(options.property, question.property) || fits(options.property, question.aim())) &&
         none_of(known, isSame) && none_of(tasks, isSame))
       tasks.push_back(
-          {question, std::nullopt, !known.empty() && known.front().isMutation, lowering.theModel().goals.empty()});
+          {question,
+           !known.empty() && known.front().method == RepairMethod::Mutation ? known.front().method : std::nullopt,
+           lowering.theModel().goals.empty()});
   }
   return tasks;
 }
@@ -179,8 +179,9 @@ static Expected<std::vector<RepairTask>> completed(const Model &model, const Opt
                  "': --property NAME says what it is to satisfy" + listed(properties));
 }
 
-Expected<std::vector<RepairTask>> repairTasks(Lowering &lowering, const RepairSettings &settings,
-                                              const Options &options) {
+Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Options &options) {
+  Lowering &lowering = workspace.lowering();
+  RepairSettings settings = workspace.repairSettings();
   const Model &model = lowering.theModel();
   if (Error wrong = checkNames(model, options))
     return wrong;

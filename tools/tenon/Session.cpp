@@ -4,7 +4,6 @@
 
 #include "OptionChecks.h"
 
-#include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
@@ -147,19 +146,29 @@ double Session::seconds() const {
   return std::chrono::duration<double>(Budget::Clock::now() - start).count();
 }
 
-const Model *Session::load(Frontend &frontend, StringRef file, bool isModel, std::shared_ptr<LabelTable> labels) const {
-  SemaOptions sema;
-  sema.labels = std::move(labels);
-  sema.language = language();
-  if (isModel)
-    sema.overrides = settings.definitions;
-  known.beginInput(file, frontend.diagnosticEngine());
-  const Model *model = frontend.parse(file) ? frontend.analyze(sema) : nullptr;
-  if (model)
-    known.keep(frontend.diagnosticEngine());
+WorkspaceOptions Session::workspaceOptions() const {
+  WorkspaceOptions how{.check = {.engines = standardEngines(settings.engines),
+                                 .meaning = settings.meaning,
+                                 .jobs = settings.jobs,
+                                 .certify = settings.certify,
+                                 .each = settings.each},
+                       .maxStates = settings.maxStates};
+  if (settings.method)
+    how.check.method.engine = how.check.engines->findMethod(settings.method->name)->engine;
+  how.sema.language = {settings.ltsa};
+  how.sema.overrides = settings.definitions;
+  return how;
+}
+
+std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) const {
+  auto workspace = std::make_unique<Workspace>(std::move(how), limits);
+  known.beginInput(file, workspace->diagnostics());
+  bool isGood = workspace->load(file);
+  if (isGood)
+    known.keep(workspace->diagnostics());
   else
-    printDiagnostics(frontend);
-  return checkOutputs() ? model : nullptr;
+    printDiagnostics(*workspace);
+  return checkOutputs() && isGood ? std::move(workspace) : nullptr;
 }
 
 bool Session::checkOutputs() const {
@@ -184,47 +193,11 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   return checkOutputs() ? program : nullptr;
 }
 
-void Session::review(Frontend &frontend, const Model &model, Goal::Kind kind, CheckResult &result,
-                     bool isAsWritten) const {
-  Lowering lowering(model, frontend.diagnosticEngine(), limits, language());
-  lowering.setMaxStates(settings.maxStates);
-  CheckOptions check;
-  check.language = language();
-  Review reviewer(lowering, check);
-  StringRef property = result.property;
-  property.consume_front("refines "); // A repair names its aim.
-  bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model, result.system, property);
-  if (!isAsWritten || (kind != Goal::Kind::Satisfies && !wantsVacuous))
-    return reviewer.warnAbout(result.system);
-  Goal goal;
-  goal.kind = kind;
-  goal.subject.text = result.system;
-  goal.property.text = property;
-  if (wantsVacuous) {
-    // Only the checker knows what a formula or a progress test watches.
-    check.goal = goal;
-    check.reading = settings.reading;
-    std::vector<CheckResult> answers = Checker(lowering, check).run();
-    result.expectation = Expectation::Vacuous;
-    result.vacuous = any_of(answers, std::mem_fn(&CheckResult::vacuous));
-    if (Budget::Limit limit = limits.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
-      result.verdict = Verdict::Unknown;
-      result.reason = limits.describe(limit);
-    } else if (!result.vacuous && result.kind == CheckKind::Repair) {
-      result.reason = "no repair: it holds, but is expected to be vacuous";
-    }
-    return;
-  }
-  std::vector<CheckResult> results{result};
-  reviewer.run(results, &goal);
-  result = std::move(results.front());
-}
-
-bool Session::printDiagnostics(Frontend &frontend) const {
+bool Session::printDiagnostics(const Workspace &workspace) const {
   clearProgressLine();
-  frontend.diagnosticEngine().print(errs());
-  known.keep(frontend.diagnosticEngine());
-  return frontend.diagnosticEngine().hasErrors();
+  workspace.diagnostics().print(errs());
+  known.keep(workspace.diagnostics());
+  return workspace.diagnostics().hasErrors();
 }
 
 ExitCode Session::fail(Error error, ExitCode code) const {

@@ -8,10 +8,6 @@
 
 #include "tenon/CProgram/CFrontend.h"
 #include "tenon/CProgram/MutationRepair.h"
-#include "tenon/Check/Verdict.h"
-#include "tenon/Emit/MutationReport.h"
-#include "tenon/Lower/Lower.h"
-#include "tenon/Sema/Frontend.h"
 #include "tenon/Support/ExitCode.h"
 
 namespace tenon::driver {
@@ -25,7 +21,8 @@ public:
 
   const Options &options() const { return settings; }
   const Budget &budget() const { return limits; }
-  LanguageOptions language() const { return {settings.ltsa}; }
+  /// What the command line says of reading and asking.
+  WorkspaceOptions workspaceOptions() const;
   double seconds() const;
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }
@@ -34,19 +31,15 @@ public:
   /// Called by the supervisor as soon as an ending signal has come; may be null.
   void (*onInterrupt)() = nullptr;
 
-  /// Parses and analyzes one file into `frontend`; null, with the diagnostics printed, if that fails.
-  /// The values of -D are for the model; a file beside it goes without. `labels` is as in SemaOptions.
-  const Model *load(Frontend &frontend, llvm::StringRef file, bool isModel = true,
-                    std::shared_ptr<LabelTable> labels = nullptr) const;
+  /// Loads one file; null, with the diagnostics printed, if that fails.
+  std::unique_ptr<Workspace> open(llvm::StringRef file) const { return open(file, workspaceOptions()); }
+  std::unique_ptr<Workspace> open(llvm::StringRef file, WorkspaceOptions how) const;
   /// Parses and analyzes files that are one C program; null, if that fails. Prints the diagnostics, whatever they are.
   const seq::Program *load(CFrontend &frontend, llvm::ArrayRef<std::string> files) const;
-  /// Reviews a result that no Checker has given (Check/Review.h). Unless it is about the model as written, there are
-  /// only warnings.
-  void review(Frontend &frontend, const Model &model, Goal::Kind kind, CheckResult &result, bool isAsWritten) const;
   /// Returns false, with an error printed, if an output would replace a file that has been read so far.
   bool checkOutputs() const;
   /// Prints the diagnostics to standard error; whether there were errors.
-  bool printDiagnostics(Frontend &frontend) const;
+  bool printDiagnostics(const Workspace &workspace) const;
   /// Prints and keeps a warning that is about the run, and not about an input.
   void warn(Warning kind, const std::string &message) const;
   /// Applies --strict to the exit code of a command.

@@ -2,7 +2,6 @@
 
 #include "Session.h"
 
-#include "tenon/Check/ControlCheck.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -32,17 +31,16 @@ static Expected<std::vector<const CompositeModel *>> wantedControllers(const Mod
 
 ExitCode runSynthesize(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
-  auto wanted = wantedControllers(*model, ArrayRef(options.arguments).drop_front());
+  const Model &model = workspace->model();
+  auto wanted = wantedControllers(model, ArrayRef(options.arguments).drop_front());
   if (!wanted) {
-    session.printDiagnostics(frontend);
+    session.printDiagnostics(*workspace);
     return session.fail(wanted.takeError());
   }
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(options.maxStates);
+  Lowering &lowering = workspace->lowering();
   if (wanted->size() > 1)
     lowering.tolerateMissingControllers();
   FileReport file{options.arguments[0], {}};
@@ -50,14 +48,14 @@ ExitCode runSynthesize(Session &session) {
   for (const CompositeModel *composite : *wanted) {
     session.outcome().ask(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
                           composite->name.text, composite->spec.text, "direct");
-    if (std::optional<CheckResult> result = checkControl(*composite, lowering, options.jobs, UINT64_MAX)) {
+    if (std::optional<CheckResult> result = workspace->synthesize(*composite)) {
       hasSource |= result->control && result->control->automaton;
       session.outcome().keep(FileReport{file.file, {*result}});
       file.results.push_back(std::move(*result));
     }
   }
   lowering.warnOfDeferred();
-  if (session.printDiagnostics(frontend) || file.results.size() != wanted->size())
+  if (session.printDiagnostics(*workspace) || file.results.size() != wanted->size())
     return ExitCode::BadInput;
   // The file may hold an earlier controller, which a report of failure must not replace.
   if (!hasSource && !options.json && options.output != "-") {

@@ -2,7 +2,6 @@
 
 #include "Session.h"
 
-#include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Support/Input.h"
@@ -10,7 +9,6 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/MemoryBuffer.h"
 
 using namespace llvm;
 
@@ -35,7 +33,7 @@ static Error checkQuestion(const Model &model, const Options &options) {
     return unknown;
   if (model.findObserver(options.property))
     return Error::success();
-  if (model.findDefinition(options.property) && options.rule == Rule::Simulation)
+  if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
     return Error::success(); // Any process specifies what may be done.
   if (model.findDefinition(options.property))
     return checkIsProperty(model, options.property);
@@ -44,9 +42,9 @@ static Error checkQuestion(const Model &model, const Options &options) {
       any_of(model.progressTests, [&](const ProgressTest &test) { return test.name == options.property; });
   if (!isAssertion && !isProgress)
     return findDefinition(model, options.property).takeError();
-  if (!options.rule)
+  if (!options.usesRule())
     return Error::success();
-  return problem("--method=" + ruleName(*options.rule) + " is for properties that are processes; '" + options.property +
+  return problem("--method=" + options.method->name + " is for properties that are processes; '" + options.property +
                  "' is " + (isAssertion ? "an assertion" : "a progress test") + " (without --method it is checked)");
 }
 
@@ -58,35 +56,24 @@ static bool isComponent(StringRef file) {
          });
 }
 
-static DataRuleOptions dataRuleOptions(const Options &options) {
-  return {options.split, options.assume, options.learning.learner, options.reading, options.jobs, options.certify};
-}
-
 /// An assumption about a component with data, read beside the model.
-static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const Model &model, const Goal &goal) {
+static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const Question &question) {
   const Options &options = session.options();
   ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
-  const SourceMgr &sources = frontend.sourceManager();
-  SemaOptions sema;
-  sema.language = session.language();
-  sema.overrides = options.definitions;
-  Frontend both;
-  const Model *extended = nullptr;
-  if (both.parseText(sources.getMemoryBuffer(frontend.files().back().bufferId)->getBuffer(), options.arguments[0]) &&
-      both.parseText((*given)->getBuffer(), options.assumptionFile))
-    extended = both.analyze(sema);
+  Workspace both(workspace.options(), session.budget());
+  Frontend &frontend = both.frontend();
   std::optional<CheckResult> result;
-  if (extended) {
+  if (frontend.parseText(workspace.text(), options.arguments[0]) &&
+      frontend.parseText((*given)->getBuffer(), options.assumptionFile) && both.analyze()) {
     std::vector<const ComponentModel *> assumptions;
-    for (const ComponentModel &component : extended->components)
-      if (both.sourceManager().FindBufferContainingLoc(component.range.Start) == both.files().back().bufferId)
+    for (const ComponentModel &component : both.model().components)
+      if (frontend.sourceManager().FindBufferContainingLoc(component.range.Start) == frontend.files().back().bufferId)
         assumptions.push_back(&component);
     if (assumptions.empty())
       return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
-    Lowering lowering(*extended, both.diagnosticEngine(), session.budget(), sema.language);
-    result = checkAssumptions(goal, assumptions, lowering, dataRuleOptions(options));
+    result = both.askAssuming(question, assumptions, options.engines.rules);
   }
   if (!result) {
     session.printDiagnostics(both);
@@ -94,8 +81,8 @@ static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const M
   }
   if (result->assumptions.size() == 1)
     result->assumptions.front().automaton.source = (*given)->getBuffer().str();
-  session.review(frontend, model, Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
-  session.printDiagnostics(frontend);
+  workspace.review(Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
+  session.printDiagnostics(workspace);
   FileReport report{options.arguments[0], {std::move(*result)}};
   Error failure = writeReport(session, report);
   return failure ? session.fail(std::move(failure)) : exitCodeOf(report.results);
@@ -103,54 +90,29 @@ static ExitCode verifyByAssumption(Session &session, Frontend &frontend, const M
 
 ExitCode runVerify(Session &session) {
   const Options &options = session.options();
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
-  if (Error unknown = checkQuestion(*model, options))
+  const Model &model = workspace->model();
+  if (Error unknown = checkQuestion(model, options))
     return session.fail(std::move(unknown));
-  Goal goal;
-  goal.kind = Goal::Kind::Satisfies;
-  goal.subject.text = options.system;
-  goal.property.text = options.property;
-  if (!options.assumptionFile.empty() && model->findSystem(options.system) && isComponent(options.assumptionFile))
-    return verifyByAssumption(session, frontend, *model, goal);
-  VerifyOptions verification;
-  verification.split.items = options.split;
-  verification.assume = options.assume;
-  verification.learning = options.learning;
-  verification.encoding = options.encoding;
-  verification.jobs = options.jobs;
-  verification.certify = options.certify;
+  Question question = workspace->question(options.system, Goal::Kind::Satisfies, options.property);
+  question.method.isBinding = question.method.engine != nullptr;
+  question.method.mayDivide = question.method.engine == nullptr;
   if (!options.assumptionFile.empty()) {
+    if (model.findSystem(options.system) && isComponent(options.assumptionFile))
+      return verifyByAssumption(session, *workspace, question);
     ExitCode problem;
     LtsRef given = loadGiven(session, options.assumptionFile, "Assumption", problem);
     if (!given)
       return problem;
-    Expected<LtsRef> assumption = asAssumption(*given, model->labels);
-    if (!assumption)
-      return session.fail(assumption.takeError());
-    verification.assumption = *assumption;
+    if (Error error = asAssumption(*given, model.labels).moveInto(question.assumption))
+      return session.fail(std::move(error));
   }
-  if (options.rule)
-    goal.method = ruleName(*options.rule).str();
-  else if (options.isAutomatic)
-    goal.method = "auto";
-  CheckOptions check;
-  check.certify = options.certify;
-  check.engine = options.engine;
-  check.reading = options.reading;
-  check.language = session.language();
-  check.goal = goal;
-  if (expectsVacuous(*model, goal.subject.text, goal.property.text))
-    check.goal->expectation = Goal::Expectation::Vacuous;
-  if (!verification.assumption)
-    check.runners.push_back(dataRuleRunner(dataRuleOptions(options)));
-  check.runners.push_back(ruleRunner(verification));
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), check.language);
-  lowering.setMaxStates(session.options().maxStates);
-  FileReport report{options.arguments[0], Checker(lowering, check).run()};
-  if (session.printDiagnostics(frontend) || report.results.empty())
+  if (expectsVacuous(model, options.system, options.property))
+    question.expectation = Expectation::Vacuous;
+  FileReport report{options.arguments[0], workspace->ask(question)};
+  if (session.printDiagnostics(*workspace) || report.results.empty())
     return ExitCode::BadInput;
   auto writeFiles = [&]() -> Error {
     if (options.emitAssumption.empty() || report.results.front().assumptions.empty())

@@ -2,8 +2,6 @@
 
 #include "Session.h"
 
-#include "tenon/AssumeGuarantee/DataRule.h"
-#include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/View/ModelPage.h"
 
 using namespace llvm;
@@ -25,26 +23,13 @@ static ExitCode write(const Session &session, Page page) {
   return problem ? session.fail(std::move(problem)) : ExitCode::Success;
 }
 
-static ModelPageOptions optionsOf(const Session &session) {
-  const Options &options = session.options();
-  VerifyOptions rules;
-  rules.jobs = options.jobs;
+static ModelPageOptions optionsOf(const Options &options, const Workspace &workspace) {
   ModelPageOptions page;
   if (options.searchStates)
     page.maxStates = *options.searchStates;
-  page.check.system = options.system;
-  page.check.reading = options.reading;
-  page.check.engine = options.engine;
-  page.check.language = session.language();
-  page.check.runners = {interfaceGoals(options.interface),
-                        dataRuleRunner({.reading = options.reading, .jobs = rules.jobs, .certify = rules.certify}),
-                        ruleRunner(rules)};
+  page.system = options.system;
+  page.repair = workspace.repairSettings();
   page.repair.alternatives = options.alternatives.value_or(3);
-  page.repair.reading = options.reading;
-  page.repair.engine = options.engine;
-  page.repair.sema.language = session.language();
-  page.repair.sema.overrides = options.definitions;
-  page.repair.runners = page.check.runners;
   page.mutation = mutationOptions(options);
   return page;
 }
@@ -63,16 +48,15 @@ ExitCode runView(Session &session) {
   const Options &options = session.options();
   if (options.isProgramRepair())
     return viewProgram(session);
-  Frontend frontend;
-  const Model *model = session.load(frontend, options.arguments[0]);
-  if (!model)
+  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
+  if (!workspace)
     return ExitCode::BadInput;
-  if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(*model, options.system))
+  const Model &model = workspace->model();
+  if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
     return session.fail(std::move(unknown));
-  Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
-  lowering.setMaxStates(options.maxStates);
-  std::optional<Page> page = modelPage(frontend, lowering, options.arguments[0], optionsOf(session));
-  if (session.printDiagnostics(frontend) || !page)
+
+  std::optional<Page> page = modelPage(*workspace, options.arguments[0], optionsOf(options, *workspace));
+  if (session.printDiagnostics(*workspace) || !page)
     return ExitCode::BadInput;
   return write(session, std::move(*page));
 }

@@ -28,8 +28,7 @@ struct Decomposition {
     std::string name;
     std::vector<Component> components;
   };
-  std::vector<Side> sides;           ///< Together, the sides hold all components of `whole` except the property.
-  std::vector<LabelId> absentLabels; ///< The labels of the property that the system does not have.
+  std::vector<Side> sides; ///< Together, the sides hold all components of `whole` except the property.
 };
 
 /// How the user wants the system to be divided. Each item names a side by one or several operands or components of the

@@ -4,13 +4,14 @@
 #define TENON_ASSUMEGUARANTEE_RULEGOALS_H
 
 #include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Check/Checker.h"
+#include "tenon/Check/Engine.h"
 
 namespace tenon {
 
-/// Answers the goals `check S satisfies P using RULE`, where the rule may be `auto`. The rule of `options` is that of
-/// the goal. Systems that `auto` cannot divide, and properties that are not processes, are left to the checker.
-GoalRunner ruleRunner(VerifyOptions options);
+/// The engine of a rule, for safety properties that are processes. The learned asymmetric rule also takes any data
+/// (DataRule.h). Of the options, `rule`, `assumption`, `jobs` and `certify` play no part. A system that the rule cannot
+/// divide is an error in the source if the rule is binding, and else an obstacle.
+std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
 /// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not
 /// take to ERROR, or any deterministic process without silent steps.

@@ -28,8 +28,8 @@ enum class Rule {
 
 /// `asym-learn`, …
 llvm::StringRef ruleName(Rule rule);
-/// The rule of that name.
-std::optional<Rule> findRule(llvm::StringRef name);
+/// Its line in the help.
+llvm::StringRef ruleSummary(Rule rule);
 
 struct VerifyOptions {
   Rule rule = Rule::AsymLearn;

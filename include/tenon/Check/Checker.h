@@ -1,119 +1,87 @@
-//===- tenon/Check/Checker.h - The goals of a model -----------------------===//
+//===- tenon/Check/Checker.h - The questions about a model ----------------===//
 
 #ifndef TENON_CHECK_CHECKER_H
 #define TENON_CHECK_CHECKER_H
 
-#include "tenon/Certify/Certify.h"
-#include "tenon/Check/SafetyMethod.h"
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Engine.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Search/Liveness.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/StringSet.h"
 
-#include <functional>
-#include <string>
-#include <vector>
-
 namespace tenon {
 
-/// A runner lets a library above this one answer goals. It returns true if the goal is one of its own; it then adds its
-/// results, or none if the diagnostics of the lowering say why.
-using GoalRunner = std::function<bool(const Goal &goal, Lowering &lowering, std::vector<CheckResult> &results)>;
+class Review;
 
-struct CheckOptions {
-  /// Check this definition instead of the model's goals.
-  std::string system;
-  /// Every definition is a target of its own.
-  bool each = false;
-  /// Re-check every verdict with the independent interpreter.
-  bool certify = false;
-  uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
-  /// If set, temporal formulas assume fair choice, where every enabled transition has positive probability. Otherwise
-  /// they must hold for every infinite run.
-  bool fair = true;
-  /// Systems with data: when a property's constraints are taken.
-  ConstraintReading reading = ConstraintReading::Urgent;
-  /// How deadlock and safety are decided.
-  SafetyEngine engine;
-  LanguageOptions language;
-  /// Each goal of the file is offered to these runners, in order, before the checker answers it itself.
-  std::vector<GoalRunner> runners;
-  /// Answer this instead of the model's goals.
-  std::optional<Goal> goal;
-  /// The results are for a person, and are reviewed (Review.h).
-  bool review = true;
-};
-
-/// Answers the goals of a model; without goals, the default checks: deadlock, safety, progress and assertions of every
-/// composite that no other uses, or of the composition DEFAULT of all processes if there is no composite.
+/// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
+/// table decide, and describes, certifies and reviews what they find.
+///
+/// Errors in the model that show while it is lowered go to the lowering's diagnostics; the results are then incomplete.
 class Checker {
 public:
-  Checker(Lowering &lowering, CheckOptions options) : lowering(lowering), options(std::move(options)) {}
+  Checker(Lowering &lowering, CheckOptions options);
+  Checker(const Checker &) = delete;
+  ~Checker();
 
-  /// Errors in the model that show while it is lowered are in the lowering's diagnostics; the results are then
-  /// incomplete.
-  std::vector<CheckResult> run();
+  /// Answers one question. The default checks and a family of progress tests have several results.
+  std::vector<CheckResult> ask(const Question &question);
+  /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
+  /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
+  /// composite. If `system` names a definition, that one gets the default checks instead.
+  std::vector<CheckResult> run(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
+  Review &reviewer() { return *review; }
   /// Names the actions and components in what a search has found.
   static Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
-  struct Target {
-    std::string name;
-    std::optional<DefinitionRef> definition; ///< None: DEFAULT.
-  };
-  std::vector<Target> targets() const;
+  /// The definitions that get the default checks. Nullopt stands for DEFAULT.
+  std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
-  /// The verdicts on the controllers that other checks have needed, or on all.
-  std::vector<CheckResult> checkControllers(bool wantsAll);
+  /// The verdicts on the controllers that other checks have needed, and on all or on the wanted one.
+  std::vector<CheckResult> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
-  void checkTarget(const Target &target);
-  /// Runs the remaining default checks of a system with data, namely those that need transition systems.
-  void checkDataLiveness(const Target &target, CheckResult &safety);
-  /// Why a question about the definition has no answer on transition systems, if it has data; otherwise empty.
-  std::string obstacleTo(llvm::StringRef system, bool isSafety) const;
+  /// `definition` is that of the question's system. A name alone may stand for two.
+  std::vector<CheckResult> answer(const Question &question, std::optional<DefinitionRef> definition);
+  void dispatch(const Question &question, std::optional<DefinitionRef> definition);
+  /// Leaves a question to `auto`, and tells why.
+  void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
+  void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
+  void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
   /// `known` is the result of the search for deadlock and ERROR. If there is no network, `obstacle` says why.
-  void checkLiveness(const Target &target, const std::optional<Network> &network, const SafetyAnswer &known,
+  void checkLiveness(const Question &question, const std::optional<Network> &network, const Finding &known,
                      const std::string &obstacle);
-  void checkGoal(const Goal &goal);
-  bool runElsewhere(const Goal &goal);
-  void checkSatisfies(const Goal &goal, llvm::StringRef system);
-  static bool seesOnly(const Network &network, const Alphabet &alphabet);
-  std::optional<Network> composedNetwork(llvm::StringRef system);
-  void addMonitor(Network &network, const LtsRef &monitor, const Goal &goal);
-  void checkDeadlockFree(const Goal &goal);
-  void checkRefines(const Goal &goal);
-  void checkSimulates(const Goal &goal);
-  /// The network to explore for a target; its `property` modifier takes effect, as do all where `whole` says so.
-  std::optional<Network> networkOf(const Target &target);
-  /// Makes an Unknown result, for use when a budget has ended or an earlier result leaves the question open.
-  CheckResult unknown(CheckKind kind, llvm::StringRef system, llvm::StringRef property, std::string reason) const;
-  std::string limitReason() const;
-  static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
-  SafetyAnswer decide(const Network &network, const SafetyOptions &safety) const {
-    return decideSafety(network, safety, options.engine, lowering.theBudget());
-  }
+  void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
+  void checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition);
+  void checkRefines(const Question &question);
+  CheckKind kindOf(const Question &question) const;
+
+  /// The network to explore; its `property` modifier takes effect.
+  std::optional<Network> networkOf(std::optional<DefinitionRef> definition);
+  std::optional<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
+  Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
+  /// Describes and certifies what was found about deadlock, or else about ERROR.
+  CheckResult safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Why a search ended without an answer, and what to try.
-  std::string limitReason(const SafetyAnswer &answer) const;
-  CheckResult searchResult(CheckKind kind, const Network &network, const SafetyAnswer &answer,
-                           const std::optional<SafetySearch::Finding> &finding) const;
+  std::string limitReason(const Task &task, const Finding &finding) const;
+  static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
   /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
   /// because the budget ended. In the latter case, Holds becomes Unknown.
   void setCertified(CheckResult &result, std::optional<bool> certified) const;
-  void add(CheckResult result, double seconds, const Goal *goal = nullptr);
+  /// Gives a result the names and the expectation of its question, and the time since the result before.
+  void add(const Question &question, CheckResult result);
+  void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);
+  /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
+  void addLimit(const Question &question);
 
   // LivenessChecks.cpp
-  /// Returns all progress tests of this name. An indexed definition gives several.
-  std::vector<const ProgressTest *> progressTestsOf(llvm::StringRef name) const;
   /// Checks all `tests` on the network in one search. If there are none, it checks the default test.
-  void checkProgress(const Network &network, llvm::StringRef system, llvm::ArrayRef<const ProgressTest *> tests,
-                     const Goal *goal = nullptr, const SafetyAnswer *known = nullptr);
-  void checkFormula(const Network &network, llvm::StringRef system, const AssertionModel &assertion,
-                    const Goal *goal = nullptr);
+  void checkProgress(const Question &question, const Network &network, llvm::ArrayRef<const ProgressTest *> tests,
+                     const Finding *known = nullptr);
+  void checkFormula(const Question &question, const Network &network, const AssertionModel &assertion);
   void explain(CheckResult &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const;
   void markIfVacuous(CheckResult &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
@@ -124,16 +92,14 @@ private:
                              const ProgressSearch &search, size_t number) const;
 
   Lowering &lowering;
-  CheckOptions options;
-  std::vector<CheckResult> results;
+  const CheckOptions options;
+  std::unique_ptr<Review> review;
+  std::optional<bool> compiles;     ///< What compileEverything() has found.
+  bool isOnlyTarget = false;        ///< The default checks of the file are about one system.
+  std::vector<CheckResult> results; ///< Of the question at hand.
+  Stopwatch watch;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };
-
-/// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.
-llvm::StringRef systemOf(const Goal &goal);
-
-/// Whether a goal of the model about this system and property says `expect vacuous`.
-bool expectsVacuous(const Model &model, llvm::StringRef system, llvm::StringRef property);
 
 } // namespace tenon
 

@@ -24,17 +24,17 @@ public:
 
   /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
   void warnAbout(llvm::StringRef system) { subjectOf(system); }
-  /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if `goal` is
-  /// one of the file and none asks for it. The searches are bounded by work, and run once for each system. `result` is
-  /// the answer to the goal or the first default check; both may be null.
-  void warnOfUnasked(llvm::StringRef system, const Goal *goal, CheckResult *result);
+  /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
+  /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
+  /// `result` is the first answer to the question, or null.
+  void warnOfUnasked(const Question &question, CheckResult *result);
 
-  /// Reviews the results of one goal, or without a goal those of the default checks of one system:
+  /// Reviews the results of one question:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
   ///   the alphabets leave that open, a search looks for the first such action.
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
-  void run(std::vector<CheckResult> &results, const Goal *goal);
+  void run(std::vector<CheckResult> &results, const Question &question);
 
   /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
   /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
@@ -44,7 +44,7 @@ private:
   struct Subject;
   struct Watcher;
   Subject &subjectOf(llvm::StringRef system);
-  std::optional<Watcher> watcherOf(const Goal &goal);
+  std::optional<Watcher> watcherOf(const Question &question);
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
   void markIfVacuous(CheckResult &result, const Watcher &watcher, const SystemActions &actions);
   std::optional<CheckResult> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);

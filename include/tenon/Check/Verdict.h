@@ -17,6 +17,8 @@
 
 namespace tenon {
 
+class Engine;
+
 enum class Verdict { Holds, Violated, Unknown };
 
 /// What was asked; the names are those of the JSON output.
@@ -180,7 +182,8 @@ struct CheckResult {
   std::string system;
   std::string property; ///< Empty where the kind says it all.
   std::string method = "direct";
-  std::string engine; ///< The engine that answered, if several could. It may change from run to run.
+  std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
+  const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
@@ -207,6 +210,9 @@ struct CheckResult {
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
   std::vector<std::string> without; ///< Deadlock: the properties that were taken out of the system.
 
+  /// Deadlock: whether runs end in ERROR, if the search has found that out.
+  std::optional<bool> reachesError;
+
   /// `why` becomes part of the reason. A vacuous result has no certificate.
   void setVacuous(const std::string &why);
   /// The word that people see: the verdict, but `vacuous` for a goal that holds because nothing was checked.
@@ -216,6 +222,9 @@ struct CheckResult {
            verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
   }
 };
+
+/// The remark on a system that is free of deadlock and can reach ERROR.
+constexpr const char *EndsInError = "but some runs end in ERROR";
 
 llvm::StringRef verdictName(Verdict verdict);
 llvm::StringRef checkKindName(CheckKind kind);

@@ -3,6 +3,7 @@
 #ifndef TENON_GRADE_GRADE_H
 #define TENON_GRADE_GRADE_H
 
+#include "tenon/Check/Question.h"
 #include "tenon/Sema/Sema.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/PlacedDiagnostic.h"
@@ -21,7 +22,7 @@ struct GradeOptions {
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
-  bool fair = true;
+  CheckOptions check; ///< How the goals are answered.
   SemaOptions sema;
 };
 

@@ -7,9 +7,10 @@
 #ifndef TENON_INTERFACE_INTERFACEGOALS_H
 #define TENON_INTERFACE_INTERFACEGOALS_H
 
-#include "tenon/Check/Checker.h"
+#include "tenon/Check/Engine.h"
 #include "tenon/Interface/Interface.h"
 #include "tenon/Interface/MayMust.h"
+#include "tenon/Lower/Lower.h"
 #include "tenon/Program/ProgramSystem.h"
 
 #include "llvm/Support/Error.h"
@@ -62,8 +63,9 @@ std::optional<CheckResult> findDataInterface(Lowering &lowering, const Interface
 std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                           const InterfaceOptions &options);
 
-/// Answers the goals `interface M for P`.
-GoalRunner interfaceGoals(const InterfaceOptions &options);
+/// The engine for the goals `interface M for P`. It takes may and must abstractions where the data needs them. Of the
+/// options, `reading` and `certify` play no part.
+std::unique_ptr<Engine> interfaceEngine(InterfaceOptions options);
 
 /// Returns the labels that a list like `a, b[1..3].{x, y}` stands for, as dotted text. Of FSP's syntax for sets, only
 /// names and numbers are accepted. An error says what is wrong.

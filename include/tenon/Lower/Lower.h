@@ -132,6 +132,7 @@ public:
   bool mayAllocate(size_t bytes);
 
   const Model &theModel() const { return model; }
+  const LanguageOptions &language() const { return options; }
   Evaluator &theEvaluator() { return evaluator; }
   DiagnosticEngine &theDiagnostics() { return diagnostics; }
   const Budget &theBudget() const { return budget; }

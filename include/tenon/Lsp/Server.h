@@ -13,23 +13,19 @@
 #ifndef TENON_LSP_SERVER_H
 #define TENON_LSP_SERVER_H
 
-#include "tenon/Sema/Evaluator.h"
+#include "tenon/Ask/Workspace.h"
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 
 namespace tenon::lsp {
 
 struct ServerOptions {
-  LanguageOptions language;
-  std::map<std::string, std::string> overrides; ///< -D
-  double checkSeconds = 60;                     ///< The time limit for a check or a repair that the user asked for.
-  double lookSeconds = 2; ///< The time limit for information shown unasked: sizes and warnings of lowering.
-  double maxMemory = 4;   ///< GiB, of one worker.
-  unsigned jobs = 1;      ///< Threads of a check.
-  uint64_t maxStates = 0; ///< The state limit for a component with data.
+  WorkspaceOptions workspace;
+  double checkSeconds = 60; ///< The time limit for a check or a repair that the user asked for.
+  double lookSeconds = 2;   ///< The time limit for information shown unasked: sizes and warnings of lowering.
+  double maxMemory = 4;     ///< GiB, of one worker.
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 

@@ -72,6 +72,9 @@ struct Network {
   RestRule restRule() const;
   /// Prepares an LTS to run beside the components: each label is replaced by the rules that have it, if there are any.
   LtsRef overRules(LtsRef lts) const;
+  /// A property over rules, without those that the components do not have or that the network hides, which never occur
+  /// as the property sees them.
+  LtsRef seenPartOf(const Lts &property) const;
 };
 
 /// The network that has only this component.

@@ -25,6 +25,8 @@ enum class RepairMethod {
 };
 llvm::StringRef repairMethodName(RepairMethod method);
 std::optional<RepairMethod> findRepairMethod(llvm::StringRef name);
+/// The names of all methods, in their order.
+llvm::ArrayRef<llvm::StringLiteral> repairMethodNames();
 
 /// What is to be repaired. All names are the source's.
 struct RepairQuestion {
@@ -49,11 +51,8 @@ struct RepairSettings {
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
   LearnerKind learner = LearnerKind::ObservationTable;
   AssumptionGoal goal = AssumptionGoal::Auto;
-  ConstraintReading reading = ConstraintReading::Urgent;
-  SafetyEngine engine; ///< Of the checks of the whole system.
   SemaOptions sema;
-  /// These answer the file's other goals, so that their expectations can be brought up to date.
-  std::vector<GoalRunner> runners;
+  CheckOptions check; ///< How each version of the model is checked.
 };
 
 /// Verifies or repairs one component. `text` is the file's, `file` its name, for the diff and for what it includes. The

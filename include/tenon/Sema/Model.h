@@ -386,7 +386,7 @@ struct Goal {
   Name subject;
   Name system;
   Name property;
-  std::string method; ///< Empty: the default.
+  Name method; ///< What stands after `using`, if anything.
   Expectation expectation = Expectation::None;
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;

@@ -3,12 +3,10 @@
 #ifndef TENON_VIEW_MODELPAGE_H
 #define TENON_VIEW_MODELPAGE_H
 
+#include "tenon/Ask/Workspace.h"
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/CFrontend.h"
 #include "tenon/CProgram/MutationRepair.h"
-#include "tenon/Check/Checker.h"
-#include "tenon/Repair/RepairGoals.h"
-#include "tenon/Sema/Frontend.h"
 #include "tenon/View/Page.h"
 
 namespace tenon {
@@ -18,7 +16,7 @@ struct ModelPageOptions {
   uint64_t maxStates = DefaultStates;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  CheckOptions check;
+  std::string system; ///< If set, this definition gets the default checks, in place of the goals.
   RepairSettings repair;
   seq::MutationRepairOptions mutation; ///< These apply to C programs, and to repair goals that ask for mutation.
 
@@ -30,10 +28,9 @@ struct ModelPageOptions {
 /// components; each counterexample with the states of all components after each step, replayed with Check/Animation.h;
 /// assumptions and interfaces as automata; repairs with their diffs.
 ///
-/// `file` is the model's name, `lowering` that of what `frontend` has read. Returns nullopt after errors, which are in
+/// `file` is the model's name. Returns nullopt after errors, which are in
 /// the diagnostics. Anything that does not fit a limit is left out, and the page says why.
-std::optional<Page> modelPage(Frontend &frontend, Lowering &lowering, llvm::StringRef file,
-                              const ModelPageOptions &options);
+std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, const ModelPageOptions &options);
 
 struct ProgramPageOptions {
   seq::BoundedOptions check;

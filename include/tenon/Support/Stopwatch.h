@@ -1,7 +1,7 @@
-//===- Stopwatch.h - How long a check takes ---------------------*- C++ -*-===//
+//===- tenon/Support/Stopwatch.h - How long a check takes -----------------===//
 
-#ifndef TENON_LIB_CHECK_STOPWATCH_H
-#define TENON_LIB_CHECK_STOPWATCH_H
+#ifndef TENON_SUPPORT_STOPWATCH_H
+#define TENON_SUPPORT_STOPWATCH_H
 
 #include "tenon/Support/Budget.h"
 
@@ -19,4 +19,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_STOPWATCH_H
+#endif // TENON_SUPPORT_STOPWATCH_H

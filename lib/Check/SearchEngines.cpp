@@ -1,73 +1,20 @@
-//===- LivenessMethod.cpp - Ways to decide progress and formulas ----------===//
+//===- SearchEngines.cpp - The searches of a network, as engines ----------===//
 
-#include "tenon/Check/LivenessMethod.h"
+#include "tenon/Check/SearchEngines.h"
 
-#include "tenon/Check/Buchi.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Search/Compositional.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// The direct search takes some milliseconds for the first number, and up to a second for the second.
-static constexpr uint64_t QuickStates = uint64_t(1) << 16, PatientStates = uint64_t(1) << 20;
 static constexpr const char *NoticesOthers = "the formula notices steps that it does not name";
-
-static bool hasViolation(const ProgressSearch &search) {
-  return !search.sets.empty();
-}
-static bool hasViolation(const AcceptanceSearch &search) {
-  return search.found.has_value();
-}
 
 template <typename Search> static bool isConclusive(const Search &search) {
   return search.limit == Budget::Limit::None && !search.reachesError;
-}
-
-/// Chooses among the methods. `search` takes one and a limit of states, and fails with the reason if it does not apply.
-template <typename Search>
-static LivenessAnswer<Search> decideBy(const Network &network, const SafetyEngine &engine, bool mayGiveUp,
-                                       function_ref<Expected<Search>(SafetyMethod, uint64_t)> search) {
-  using Answer = LivenessAnswer<Search>;
-  std::string obstacle = network.priority             ? "the system has action priority"
-                         : network.components.empty() ? "the system has no components"
-                                                      : "";
-  if (engine.method == SafetyMethod::Reduced && !engine.reductions.partialOrder)
-    obstacle = "partial order is off";
-  auto directly = [&](uint64_t maxStates) { return Answer{cantFail(search(SafetyMethod::Direct, maxStates))}; };
-  auto indirectly = [&](SafetyMethod method, uint64_t maxStates) -> std::optional<Answer> {
-    if (!obstacle.empty())
-      return std::nullopt;
-    Expected<Search> found = search(method, maxStates);
-    if (found && !found->reachesError)
-      return Answer{std::move(*found), method};
-    obstacle = found ? "the system can reach ERROR" : toString(found.takeError());
-    return std::nullopt;
-  };
-  uint64_t lastLimit = mayGiveUp ? PatientStates : 0;
-  if (engine.method != SafetyMethod::Auto && engine.method != SafetyMethod::Direct) {
-    if (std::optional<Answer> answer = indirectly(engine.method, lastLimit))
-      return std::move(*answer);
-    Answer answer = directly(lastLimit);
-    answer.notes.push_back(("the " + safetyMethodName(engine.method) + " method does not apply: " + obstacle).str());
-    return answer;
-  }
-  std::optional<Answer> composed;
-  auto isDecided = [&] { return composed && composed->search.limit == Budget::Limit::None; };
-  for (uint64_t maxStates : {QuickStates, PatientStates}) {
-    if (engine.method == SafetyMethod::Direct || !obstacle.empty())
-      break;
-    if (Answer answer = directly(maxStates);
-        answer.search.limit == Budget::Limit::None || (answer.search.limit != Budget::Limit::States && !isDecided()))
-      return answer;
-    if (!isDecided())
-      composed = indirectly(SafetyMethod::Compositional, maxStates / 2);
-    // A violation waits for the longer direct search, whose runs are shorter.
-    if (isDecided() && !hasViolation(composed->search))
-      break;
-  }
-  return isDecided() || (composed && mayGiveUp) ? std::move(*composed) : directly(lastLimit);
 }
 
 /// Adds what a search or projection has cost to `total`, and says whether the question is still open.
@@ -109,6 +56,7 @@ static Network startingAt(Network network, ArrayRef<StateId> states) {
 /// can follow that run, a whole terminal set of the network takes its place.
 static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
                           const ProgressRequirement &requirement, const Budget &budget) {
+  constexpr uint64_t QuickStates = uint64_t(1) << 16;
   static_assert(QuickStates > MaxCertifiedConfigurations, "certificates are about whole sets");
   ProgressSearch rest = searchProgress(startingAt(network, set.run.entry), requirement, budget, {QuickStates});
   if (rest.limit == Budget::Limit::None) {
@@ -168,24 +116,19 @@ static ProgressSearch projectedProgress(const Network &network, ArrayRef<Progres
   return result;
 }
 
-LivenessAnswer<ProgressSearch> decideProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
-                                              const SafetyEngine &engine, const Budget &budget, bool mayGiveUp) {
-  return decideBy<ProgressSearch>(network, engine, mayGiveUp, [&](SafetyMethod method, uint64_t maxStates) {
-    if (method == SafetyMethod::Compositional)
-      return projectedProgress(network, requirements, maxStates, budget);
-    ProgressSearch search =
-        searchProgress(network, requirements, budget, {maxStates, engine.jobs, method == SafetyMethod::Reduced});
-    if (method == SafetyMethod::Direct || !isConclusive(search))
-      return search;
-    ProgressSearch result;
-    result.statistics = search.statistics;
-    for (auto [requirement, violations] : zip(requirements, search.violations)) {
-      result.violations.emplace_back();
-      if (violations.count != 0)
-        listViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement, budget);
-    }
-    return result;
-  });
+static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
+                                      const LivenessOptions &options, const Budget &budget) {
+  ProgressSearch search = searchProgress(network, requirements, budget, options);
+  if (!isConclusive(search))
+    return search;
+  ProgressSearch result;
+  result.statistics = search.statistics;
+  for (auto [requirement, violations] : zip(requirements, search.violations)) {
+    result.violations.emplace_back();
+    if (violations.count != 0)
+      listViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement, budget);
+  }
+  return result;
 }
 
 //===----------------------------------------------------------------------===//
@@ -203,27 +146,6 @@ static LtsRef asProperty(const Lts &monitor) {
       else if (t.target != s)
         return nullptr;
   return std::make_shared<const Lts>(builder.build(monitor.name()));
-}
-
-static Expected<AcceptanceSearch> searchBadPrefix(Network network, const Observer &monitor, const SafetyEngine &engine,
-                                                  uint64_t maxStates, const Budget &budget) {
-  auto last = static_cast<uint32_t>(network.components.size());
-  if (engine.method == SafetyMethod::Direct)
-    network.observer = monitor;
-  else if (LtsRef property = asProperty(*monitor.lts))
-    network.components.push_back({monitor.name, network.overRules(property)});
-  else
-    return createStringError(NoticesOthers);
-  SafetySearch search = decideSafety(network, {.wantDeadlock = false, .maxStates = maxStates}, engine, budget).search;
-  AcceptanceSearch result{{}, search.error && search.error->culprit != last, search.limit, search.statistics};
-  if (result.reachesError && network.observer)
-    return searchObserverError(network, budget); // The formula may fail later than the system.
-  if (search.error) {
-    result.found = {search.error->trace, {}};
-    for (Step &step : result.found->prefix.steps)
-      llvm::erase(step.movers, last);
-  }
-  return result;
 }
 
 //===----------------------------------------------------------------------===//
@@ -260,8 +182,8 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
 
 /// By stubborn sets if the options say so, and else by projections.
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
-                                                  const Alphabet &occurring, const LivenessOptions &options,
-                                                  const Budget &budget) {
+                                                  const LivenessOptions &options, const Budget &budget) {
+  Alphabet occurring = network.visibleAlphabet();
   std::vector<TemporalFormula> conjuncts;
   addConjuncts(question.formula, false, conjuncts);
   AcceptanceSearch result;
@@ -309,34 +231,144 @@ static Lasso withoutRests(const Lasso &source) {
   return run;
 }
 
-LivenessAnswer<AcceptanceSearch> decideFormula(const Network &network, const FormulaQuestion &question,
-                                               const SafetyEngine &engine, const Budget &budget) {
+Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                      function_ref<Finding(FormulaAim)> search) {
   Alphabet occurring = network.visibleAlphabet();
-  std::optional<Lts> monitor;
-  std::optional<BuchiAutomaton> violations;
-  if (question.byPrefix)
-    monitor = safetyMonitor(question.model, question.formula, budget, &occurring);
-  else
-    violations = violationsOf(question.formula, question, occurring, budget);
-  if (!monitor && !violations)
-    return {{{}, false, budget.causeOfFailure(), {}}};
-  if (monitor ? !monitor->hasError() : violations->isEmpty())
-    return {};
-  auto answer = decideBy<AcceptanceSearch>(
-      network, engine, /*mayGiveUp=*/false, [&](SafetyMethod method, uint64_t maxStates) -> Expected<AcceptanceSearch> {
-        if (monitor) {
-          SafetyEngine chosen = engine;
-          chosen.method = method;
-          return searchBadPrefix(network, {"", std::make_shared<const Lts>(*monitor), question.choice == Choice::Fair},
-                                 chosen, maxStates, budget);
-        }
-        LivenessOptions options{maxStates, engine.jobs, method == SafetyMethod::Reduced};
-        return method == SafetyMethod::Direct ? searchViolation(network, *violations, question.choice, options, budget)
-                                              : searchConjuncts(network, question, occurring, options, budget);
-      });
-  if (answer.search.found)
-    answer.search.found = withoutRests(*answer.search.found);
-  return answer;
+  FormulaAim aim{question};
+  if (question.byPrefix) {
+    if (std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget, &occurring))
+      aim.monitor = std::make_shared<const Lts>(std::move(*monitor));
+  } else if (std::optional<BuchiAutomaton> violations = violationsOf(question.formula, question, occurring, budget)) {
+    aim.violations = std::make_shared<const BuchiAutomaton>(std::move(*violations));
+  }
+  if (!aim.monitor && !aim.violations)
+    return {AcceptanceSearch{{}, false, budget.causeOfFailure(), {}}, budget.causeOfFailure()};
+  if (aim.monitor ? !aim.monitor->hasError() : aim.violations->isEmpty())
+    return {AcceptanceSearch()};
+  Finding finding = search(aim);
+  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
+    run = withoutRests(*run);
+  return finding;
+}
+
+//===----------------------------------------------------------------------===//
+// The engines
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class SearchEngine : public Engine {
+public:
+  enum class Technique { Direct, Reduced, Compositional };
+
+  SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
+      : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.network) {
+      const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
+      std::string why = data ? whyNotExplicit(*data) : "";
+      return why.empty() ? "the question is not about transition systems" : why;
+    }
+    bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
+    if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
+      return "";
+    if (technique == Technique::Reduced && !options.reductions.partialOrder)
+      return "partial order is off";
+    return task.network->priority                          ? "the system has action priority"
+           : task.network->components.empty() && !isSafety ? "the system has no components"
+                                                           : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const Network &network = *task.network;
+    if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
+      return safety(network, *aim, task, budget);
+    LivenessOptions how{task.maxStates, task.jobs, technique == Technique::Reduced};
+    if (const auto *aim = std::get_if<ProgressAim>(&task.aim))
+      return conclude(technique == Technique::Direct    ? searchProgress(network, *aim, budget, how)
+                      : technique == Technique::Reduced ? reducedProgress(network, *aim, how, budget)
+                                                        : projectedProgress(network, *aim, task.maxStates, budget));
+    const auto &aim = std::get<FormulaAim>(task.aim);
+    Expected<AcceptanceSearch> search =
+        aim.monitor                      ? badPrefix(network, aim, task, budget)
+        : technique == Technique::Direct ? searchViolation(network, *aim.violations, aim.question.choice, how, budget)
+                                         : searchConjuncts(network, aim.question, how, budget);
+    return search ? conclude(std::move(*search)) : search.takeError();
+  }
+
+private:
+  /// The reductions do not keep what comes after ERROR apart from what comes beside it.
+  template <typename Search> Expected<Finding> conclude(Search search) const {
+    if (search.reachesError && technique != Technique::Direct)
+      return problem("the system can reach ERROR");
+    Budget::Limit limit = search.limit;
+    return Finding{std::move(search), limit};
+  }
+
+  Finding safety(const Network &network, const SafetyAim &aim, const Task &task, const Budget &budget) const {
+    SafetyOptions how{aim.wantError, aim.wantDeadlock, aim.stopAtFirst, task.maxStates, task.jobs, options.compress};
+    Finding finding;
+    auto &search = finding.found.emplace<SafetySearch>();
+    if (technique == Technique::Compositional) {
+      search = cantFail(searchCompositional(network, how, budget));
+    } else if (technique == Technique::Reduced) {
+      ReducedSearch reduced = searchReduced(network, how, budget, options.reductions);
+      finding.notes = std::move(reduced.notes);
+      search = std::move(reduced);
+    } else if (options.sharedSearch) {
+      constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.
+      search = options.sharedSearch(network, how, budget);
+      finding.exceedsOneProcess =
+          search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
+    } else {
+      search = searchSafety(network, how, budget);
+    }
+    finding.limit = search.limit;
+    return finding;
+  }
+
+  Expected<AcceptanceSearch> badPrefix(Network network, const FormulaAim &aim, const Task &task,
+                                       const Budget &budget) const {
+    auto last = static_cast<uint32_t>(network.components.size());
+    if (technique == Technique::Direct)
+      network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    else if (LtsRef property = asProperty(*aim.monitor))
+      network.components.push_back({"", network.overRules(property)});
+    else
+      return problem(NoticesOthers);
+    auto search = std::get<SafetySearch>(safety(network, {}, task, budget).found);
+    AcceptanceSearch result{{}, search.error && search.error->culprit != last, search.limit, search.statistics};
+    if (result.reachesError && network.observer)
+      return searchObserverError(network, budget); // The formula may fail later than the system.
+    if (search.error) {
+      result.found = {search.error->trace, {}};
+      for (Step &step : result.found->prefix.steps)
+        llvm::erase(step.movers, last);
+    }
+    return result;
+  }
+
+  Technique technique;
+  SearchOptions options;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> directEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("direct",
+                                        "visit all reachable states; traces to a deadlock or ERROR are shortest",
+                                        SearchEngine::Technique::Direct, std::move(options));
+}
+
+std::unique_ptr<Engine> reducedEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("reduced", "skip states by partial-order and symmetry reduction",
+                                        SearchEngine::Technique::Reduced, std::move(options));
+}
+
+std::unique_ptr<Engine> compositionalEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("compositional", "compose and minimize, two parts at a time",
+                                        SearchEngine::Technique::Compositional, std::move(options));
 }
 
 } // namespace tenon

@@ -1,0 +1,38 @@
+//===- tenon/Check/SearchEngines.h - The searches of a network, as engines ===//
+//
+// All three give the same verdicts, and runs of the network itself. Where a reduction would be unsound, that is its
+// obstacle; docs/liveness.md lists the cases. The reductions find one terminal set for each violated requirement.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_SEARCHENGINES_H
+#define TENON_CHECK_SEARCHENGINES_H
+
+#include "tenon/Check/Engine.h"
+#include "tenon/Search/Reduce.h"
+
+namespace tenon {
+
+struct SearchOptions {
+  Reductions reductions;
+  bool compress = true; ///< See SafetyOptions.
+  /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
+  std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
+};
+
+/// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
+std::unique_ptr<Engine> directEngine(SearchOptions options = {});
+/// Searches by searchReduced(), and by stubborn sets for liveness.
+std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
+/// Searches by searchCompositional(), and in projections for liveness.
+std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
+
+/// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
+/// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
+/// limit.
+Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                      llvm::function_ref<Finding(FormulaAim)> search);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_SEARCHENGINES_H

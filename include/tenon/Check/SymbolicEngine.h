@@ -1,0 +1,16 @@
+//===- tenon/Check/SymbolicEngine.h - The engines for data, as one row ----===//
+
+#ifndef TENON_CHECK_SYMBOLICENGINE_H
+#define TENON_CHECK_SYMBOLICENGINE_H
+
+#include "tenon/Check/Engine.h"
+
+namespace tenon {
+
+/// Decides deadlock and safety of programs by checkProgram(). Its engines are one row of the table, because they
+/// exchange facts. A limit on states leaves only single states, and one on sets only the searches.
+std::unique_ptr<Engine> symbolicEngine();
+
+} // namespace tenon
+
+#endif // TENON_CHECK_SYMBOLICENGINE_H

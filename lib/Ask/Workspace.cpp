@@ -1,0 +1,136 @@
+//===- Workspace.cpp - One way to ask -------------------------------------===//
+
+#include "tenon/Ask/Workspace.h"
+
+#include "tenon/AssumeGuarantee/DataRule.h"
+#include "tenon/Check/ControlCheck.h"
+#include "tenon/Check/Review.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *parsed)
+    : settings(std::move(options)), budget(budget), ownFront(parsed ? nullptr : std::make_unique<Frontend>()),
+      front(parsed ? *parsed : *ownFront) {}
+Workspace::~Workspace() = default;
+
+bool Workspace::analyze() {
+  if (!front.analyze(settings.sema))
+    return false;
+  lowered.emplace(model(), diagnostics(), budget, settings.sema.language);
+  lowered->setMaxStates(settings.maxStates);
+  lowered->setJobs(settings.check.jobs);
+  checker.emplace(*lowered, settings.check);
+  return true;
+}
+
+StringRef Workspace::text() const {
+  return front.sourceManager().getMemoryBuffer(front.files().back().bufferId)->getBuffer();
+}
+
+StringRef Workspace::path() const {
+  return front.sourceManager().getMemoryBuffer(front.sourceManager().getMainFileID())->getBufferIdentifier();
+}
+
+std::optional<CheckResult> Workspace::askAssuming(const Question &question,
+                                                  ArrayRef<const ComponentModel *> assumptions, VerifyOptions how) {
+  how.jobs = settings.check.jobs;
+  how.certify = settings.check.certify;
+  return verifyWithData(question, *lowered, how, assumptions);
+}
+
+std::optional<CheckResult> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how,
+                                                const Lts *given) {
+  Stopwatch watch;
+  how.reading = settings.check.meaning.reading;
+  how.certify = settings.check.certify;
+  std::optional<CheckResult> result =
+      given ? checkInterface(*lowered, question, *given, how) : findInterface(*lowered, question, how);
+  if (result)
+    result->seconds = watch.seconds();
+  return result;
+}
+
+std::optional<CheckResult> Workspace::synthesize(const CompositeModel &controller) {
+  return checkControl(controller, *lowered, settings.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
+}
+
+//===----------------------------------------------------------------------===//
+// Repairs
+//===----------------------------------------------------------------------===//
+
+RepairTask RepairTask::of(const Goal &goal) {
+  if (goal.kind != Goal::Kind::Repair)
+    return {{goal.subject.text.str(), "", goal.property.text.str(), goal.kind}};
+  return {{goal.system.text.str(), goal.subject.text.str(), goal.property.text.str()},
+          findRepairMethod(goal.method.text)};
+}
+
+RepairSettings Workspace::repairSettings(RepairSettings how) const {
+  how.sema = settings.sema;
+  how.check = settings.check;
+  return how;
+}
+
+Expected<CheckResult> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
+  Stopwatch watch;
+  RepairSettings all = repairSettings(how);
+  all.method = task.method.value_or(RepairMethod::Best);
+  bool isAsWritten = version.empty() || version == text();
+  Expected<CheckResult> result = repairSource(isAsWritten ? text() : version, path(), task.question, all, budget);
+  if (!result)
+    return result;
+  result->seconds = watch.seconds();
+  if (result->repair->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
+    result->reason = "nothing to repair after the other changes";
+  review(task.question.kind, *result, isAsWritten && result->repair->source.empty() && !task.isDefault);
+  return result;
+}
+
+Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairSettings &how,
+                                           const MutationSearchOptions &search) {
+  Expected<MutationReport> report = reportMutations(text(), path(), task.question, repairSettings(how), search, budget);
+  if (!report)
+    return report;
+  CheckResult asWritten;
+  asWritten.kind = CheckKind::Repair;
+  asWritten.system = task.question.system;
+  asWritten.property = task.question.property;
+  asWritten.verdict = Verdict::Holds;
+  review(task.question.kind, asWritten,
+         report->verdict == Verdict::Holds && report->repairs.empty() && !task.isDefault);
+  if (asWritten.asWanted())
+    return report;
+  report->isVacuous = asWritten.vacuous;
+  report->summary = asWritten.reason;
+  if (!asWritten.vacuous)
+    report->verdict = asWritten.verdict == Verdict::Unknown ? Verdict::Unknown : Verdict::Violated;
+  return report;
+}
+
+void Workspace::review(Goal::Kind aim, CheckResult &result, bool isAsWritten) {
+  StringRef property = result.property;
+  property.consume_front("refines "); // A repair names its aim.
+  bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
+  if (!isAsWritten || (aim != Goal::Kind::Satisfies && !wantsVacuous))
+    return checker->reviewer().warnAbout(result.system);
+  Question asked = question(result.system, aim, property);
+  if (!wantsVacuous) {
+    std::vector<CheckResult> results{result};
+    checker->reviewer().run(results, asked);
+    result = std::move(results.front());
+    return;
+  }
+  // Only the checker knows what a formula or a progress test watches.
+  result.expectation = Expectation::Vacuous;
+  result.vacuous = any_of(ask(asked), std::mem_fn(&CheckResult::vacuous));
+  if (Budget::Limit limit = budget.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
+    result.verdict = Verdict::Unknown;
+    result.reason = budget.describe(limit);
+  } else if (!result.vacuous && result.kind == CheckKind::Repair) {
+    result.reason = "no repair: it holds, but is expected to be vacuous";
+  }
+}
+
+} // namespace tenon

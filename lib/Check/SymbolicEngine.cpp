@@ -1,0 +1,114 @@
+//===- SymbolicEngine.cpp - The engines for data, as one row --------------===//
+
+#include "tenon/Check/SymbolicEngine.h"
+
+#include "tenon/Check/MonitorConstraints.h"
+#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether the system may be large, and none of its components has ERROR as a transition system: then there is nothing
+/// to search for. Small systems are left to the engines, which give an invariant.
+static bool isSafeByParts(const ProgramSystem &system, StringRef name, Lowering &lowering) {
+  constexpr uint64_t FewPlaces = 10'000;
+  uint64_t places = 1;
+  for (const Program &component : system.components)
+    places = SaturatingMultiply<uint64_t>(places, component.locations.size());
+  const Model &model = lowering.theModel();
+  std::optional<DefinitionRef> definition = model.findDefinition(name);
+  if (places <= FewPlaces || !definition || !whyNotExplicit(*model.findSystem(name)).empty())
+    return false;
+  std::optional<Network> network = lowering.network(*definition);
+  lowering.setLimit(Budget::Limit::None);
+  return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
+}
+
+static void certify(CheckResult &result, const ProgramSystem &system, ReachabilityGoal asked,
+                    const ProgramAnswer &answer, const Budget &budget) {
+  if (answer.run)
+    result.certified =
+        !answer.run->replay.problem && (asked == ReachabilityGoal::Deadlock || answer.run->replay.isViolation);
+  if (answer.verdict != Verdict::Holds)
+    return;
+  if (answer.invariant)
+    result.certified = certifyInvariant(system, asked, *answer.invariant, budget);
+  if (result.certified)
+    return;
+  result.verdict = Verdict::Unknown;
+  result.reason = "it holds, but was not certified: the queries about the invariant are too hard, or there is no time";
+}
+
+static ProgramAnswer search(const Task &task, ReachabilityGoal asked, const Budget &budget) {
+  const Question *question = task.question;
+  if (question && !question->aim && asked == ReachabilityGoal::Violation && !task.certify &&
+      isSafeByParts(*task.programs, question->system, *task.lowering)) {
+    ProgramAnswer answer;
+    answer.verdict = Verdict::Holds;
+    answer.engine = ProgramEngine::States;
+    return answer;
+  }
+  ProgramCheckOptions how{.goal = asked,
+                          .jobs = task.jobs,
+                          .maxSets = task.maxSets,
+                          .maxStates = task.maxStates,
+                          .wantInvariant = task.certify};
+  if (task.maxSets != 0)
+    how.engines = {/*States=*/true, /*Search=*/true};
+  return checkProgram(*task.programs, how, budget);
+}
+
+namespace {
+
+class SymbolicEngine : public Engine {
+public:
+  SymbolicEngine()
+      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs) {}
+
+  std::string obstacle(const Task &task) const override {
+    return task.programs ? "" : "it is for deadlock and safety of systems with data";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const ProgramSystem &system = *task.programs;
+    if (task.question && task.lowering->theModel().findObserver(task.question->property) &&
+        !checkMonitorConstraints(system, task.lowering->theDiagnostics(), budget))
+      return Finding();
+    bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+    ReachabilityGoal asked = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
+    ProgramAnswer answer = search(task, asked, budget);
+    CheckResult result;
+    result.verdict = answer.verdict;
+    result.reason = answer.reason;
+    result.statistics.states = answer.states;
+    if (task.method.engine == this)
+      result.method = name;
+    if (answer.verdict == Verdict::Unknown)
+      result.notes = answer.notes;
+    if (answer.states > budget.stateLimit())
+      result.notes.emplace_back("--max-states does not apply to the engines for data");
+    if (answer.verdict == Verdict::Holds && answer.reachesError)
+      result.reason = EndsInError;
+    if (isDeadlock && answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
+      result.reachesError = answer.reachesError;
+    if (answer.invariant)
+      result.invariant = describeInvariant(system, *answer.invariant);
+    if (answer.engine)
+      result.engine = programEngineName(*answer.engine);
+    if (answer.run)
+      result.counterexample = describeRun(system, *answer.run);
+    if (task.certify)
+      certify(result, system, asked, answer, budget);
+    return Finding{std::move(result), answer.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None};
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> symbolicEngine() {
+  return std::make_unique<SymbolicEngine>();
+}
+
+} // namespace tenon
