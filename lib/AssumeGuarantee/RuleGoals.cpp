@@ -137,9 +137,11 @@ public:
 
   std::string obstacle(const Task &task) const override {
     const Question *question = task.question;
-    if (question && takesData(task))
+    if (!question || (task.method.engine != this && !task.method.mayDivide))
+      return "nobody has asked to divide the system";
+    if (takesData(task))
       return "";
-    if (!question || (question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
+    if ((question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
         !task.lowering->theModel().findDefinition(question->property))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);

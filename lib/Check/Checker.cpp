@@ -398,7 +398,8 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
   unsigned errors = lowering.theDiagnostics().errorCount();
-  task.method.mayDivide = question.method.mayDivide && any_of(options.engines->schedule(), [&](const Turn &turn) {
+  task.method = question.method;
+  task.method.mayDivide = task.method.mayDivide && any_of(options.engines->schedule(), [&](const Turn &turn) {
                             return turn.engine->input == Engine::Input::Source && turn.engine->obstacle(task).empty();
                           });
   if (lowering.theDiagnostics().errorCount() != errors)

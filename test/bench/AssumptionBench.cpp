@@ -1,8 +1,9 @@
 //===- AssumptionBench.cpp - The rules on families of models ----===//
 
 #include "Bench.h"
+#include "Methods.h"
 
-#include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Check/Checker.h"
 #include "tenon/Sema/Frontend.h"
 
 #include "llvm/Support/FileSystem.h"
@@ -89,18 +90,10 @@ Measurement verifyModel(const std::string &path, const char *property, unsigned 
   options.assume = method.about;
   options.learning.refineAlphabet = method.refineAlphabet;
   options.encoding = method.encoding;
-  CheckOptions check;
-  check.runners = {ruleRunner(options)};
-  check.engine.method = SafetyMethod::Direct;
-  Goal goal;
-  goal.kind = Goal::Kind::Satisfies;
-  goal.subject.text = "SYS";
-  goal.property.text = property;
-  if (method.rule)
-    goal.method = ruleName(*method.rule).str();
-  check.goal = goal;
+  CheckOptions check = test::optionsFor(method.rule ? ruleName(*method.rule) : "direct", {.rules = options});
+  check.method.isBinding = true;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
-  std::vector<CheckResult> results = Checker(lowering, check).run();
+  std::vector<CheckResult> results = Checker(lowering, check).ask({check, "SYS", Goal::Kind::Satisfies, property});
   if (results.size() != 1 || results.front().verdict != Verdict::Holds)
     _Exit(1);
   const CheckResult &result = results.front();

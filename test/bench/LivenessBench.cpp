@@ -2,6 +2,7 @@
 
 #include "Bench.h"
 #include "Families.h"
+#include "Methods.h"
 
 #include "tenon/Check/Checker.h"
 #include "tenon/Sema/Frontend.h"
@@ -16,7 +17,7 @@ namespace tenon::bench {
 static constexpr unsigned DirectSeconds = 10;
 
 /// From the text to the verdict of its only goal. The figures are the verdict, and whether the method applied.
-static Measurement measureGoal(const std::string &text, SafetyMethod method) {
+static Measurement measureGoal(const std::string &text, StringRef method) {
   return measure(
       [&] {
         Frontend frontend;
@@ -25,19 +26,16 @@ static Measurement measureGoal(const std::string &text, SafetyMethod method) {
           std::abort();
         Budget budget;
         Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
-        CheckOptions options;
-        options.engine.method = method;
-        CheckResult result = Checker(lowering, options).run().at(0);
-        return Measurement{
-            .states = result.statistics.states,
-            .figures = {static_cast<uint64_t>(result.verdict), result.method == safetyMethodName(method)}};
+
+        CheckResult result = Checker(lowering, test::optionsFor(method)).run().at(0);
+        return Measurement{.states = result.statistics.states,
+                           .figures = {static_cast<uint64_t>(result.verdict), result.method == method}};
       },
       DirectSeconds);
 }
 
 static void printGoal(StringRef name, StringRef question, const std::string &text) {
-  Measurement direct = measureGoal(text, SafetyMethod::Direct),
-              composed = measureGoal(text, SafetyMethod::Compositional);
+  Measurement direct = measureGoal(text, "direct"), composed = measureGoal(text, "compositional");
   if (!composed.completed || (direct.completed && direct.figures[0] != composed.figures[0]))
     return fail(name.str() + ": the methods do not agree");
   StringRef over = direct.completed ? "" : "> ";

@@ -1,6 +1,7 @@
 //===- CertifyTest.cpp - The independent check of liveness verdicts -------===//
 
 #include "FormulaText.h"
+#include "Methods.h"
 
 #include "tenon/Certify/Certify.h"
 #include "tenon/Check/Checker.h"
@@ -115,13 +116,12 @@ TEST(Certify, AgreesWithTheCheckerOnRandomSystemsAndNotWithTheOppositeVerdict) {
     for (bool fair : {true, false}) {
       LoweredText text(source);
       ASSERT_TRUE(text.ok()) << text.diagnostics() << source;
-      CheckOptions options;
-      options.system = "S";
+      CheckOptions options = optionsFor();
       options.certify = true;
-      options.fair = fair;
+      options.meaning.fair = fair;
       std::optional<Network> network = text.network("S");
       ASSERT_TRUE(network) << source;
-      for (const CheckResult &result : Checker(*text.lowering, options).run()) {
+      for (const CheckResult &result : Checker(*text.lowering, options).run("S")) {
         if (result.verdict == Verdict::Unknown || result.kind == CheckKind::Deadlock ||
             result.kind == CheckKind::Safety || (result.kind == CheckKind::Progress && !fair))
           continue;

@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "Methods.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/FiniteProgram.h"
@@ -136,16 +137,15 @@ void compareRandomSystems(ConstraintReading reading, unsigned runs, uint64_t fir
 namespace {
 
 /// The verdicts of a text's goal and of the default checks of `System`, decided in one way.
-std::vector<Verdict> verdictsOf(StringRef source, SafetyMethod method, const std::string &context) {
+std::vector<Verdict> verdictsOf(StringRef source, StringRef method, const std::string &context) {
   std::vector<Verdict> verdicts;
   for (bool isTarget : {false, true}) {
     LoweredText text(source);
     EXPECT_TRUE(text.ok()) << context << text.diagnostics();
-    CheckOptions options;
-    options.engine.method = method;
+    CheckOptions options = optionsFor(method);
     options.certify = true;
-    options.system = isTarget ? "System" : "";
-    for (const CheckResult &result : Checker(*text.lowering, options).run()) {
+
+    for (const CheckResult &result : Checker(*text.lowering, options).run(isTarget ? "System" : "")) {
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified.value_or(true)) << context;
       verdicts.push_back(result.verdict);
     }
@@ -170,14 +170,14 @@ TEST(FiniteData, MethodsAgreeAboutSources) {
       continue;
     ++compared;
     std::string source = example.source(), context = "seed " + std::to_string(seed) + "\n" + source;
-    std::vector<Verdict> expected = verdictsOf(source, SafetyMethod::Auto, context);
+    std::vector<Verdict> expected = verdictsOf(source, "auto", context);
     ASSERT_EQ(expected.size(), 4U) << context;
     violated += expected[0] == Verdict::Violated;
     deadlocked += expected[1] == Verdict::Violated;
-    for (SafetyMethod method : {SafetyMethod::Direct, SafetyMethod::Compositional}) {
+    for (StringRef method : {"direct", "compositional"}) {
       std::vector<Verdict> verdicts = verdictsOf(source, method, context);
       ASSERT_EQ(ArrayRef(expected).take_front(3), ArrayRef(verdicts).take_front(3)) << context;
-      if (method == SafetyMethod::Direct) {
+      if (method == "direct") {
         ASSERT_EQ(expected, verdicts) << context;
       }
     }

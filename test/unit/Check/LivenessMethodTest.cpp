@@ -1,6 +1,7 @@
 //===- LivenessMethodTest.cpp - All methods against the direct search -----===//
 
-#include "tenon/Check/LivenessMethod.h"
+#include "Methods.h"
+#include "tenon/Check/SearchEngines.h"
 #include "tenon/Lower/SafetyMonitor.h"
 
 #include "RandomFormulas.h"
@@ -27,10 +28,16 @@ Network networkFor(RandomSystems &random) {
   return random.network(options);
 }
 
-SafetyEngine engineOf(SafetyMethod method) {
-  SafetyEngine engine;
-  engine.method = method;
-  return engine;
+Finding decideBy(llvm::StringRef method, const Network &network, decltype(Task::aim) aim, const Budget &budget) {
+  static const CheckOptions options = optionsFor();
+  return decide({.aim = std::move(aim), .network = &network, .method = *options.engines->findMethod(method)},
+                *options.engines, budget);
+}
+
+Finding decideBy(llvm::StringRef method, const Network &network, const FormulaQuestion &question,
+                 const Budget &budget) {
+  return decideFormula(network, question, budget,
+                       [&](FormulaAim aim) { return decideBy(method, network, std::move(aim), budget); });
 }
 
 TEST(LivenessMethods, AgreeOnProgress) {
@@ -46,14 +53,15 @@ TEST(LivenessMethods, AgreeOnProgress) {
         {false, {}, network.visibleAlphabet().labels(), true, random.chance(0.5)}};
     Budget budget;
     ProgressSearch direct = searchProgress(network, requirements, budget);
-    for (SafetyMethod method : {SafetyMethod::Compositional, SafetyMethod::Reduced}) {
-      auto answer = decideProgress(network, requirements, engineOf(method), budget);
-      ASSERT_EQ(answer.search.limit, Budget::Limit::None);
-      ASSERT_EQ(answer.search.reachesError, direct.reachesError);
-      for (size_t i = 0; i < requirements.size() && answer.method == method; ++i, ++applied) {
-        ASSERT_EQ(answer.search.violations[i].count != 0, direct.violations[i].count != 0);
-        for (uint32_t set : answer.search.violations[i].sets) {
-          ASSERT_EQ(certifyProgress(network, {requirements[i], {&answer.search.sets[set]}, {}}, budget), true);
+    for (llvm::StringRef method : {"compositional", "reduced"}) {
+      Finding answer = decideBy(method, network, ProgressAim(requirements), budget);
+      const auto &search = std::get<ProgressSearch>(answer.found);
+      ASSERT_EQ(search.limit, Budget::Limit::None);
+      ASSERT_EQ(search.reachesError, direct.reachesError);
+      for (size_t i = 0; i < requirements.size() && answer.engine && answer.engine->name == method; ++i, ++applied) {
+        ASSERT_EQ(search.violations[i].count != 0, direct.violations[i].count != 0);
+        for (uint32_t set : search.violations[i].sets) {
+          ASSERT_EQ(certifyProgress(network, {requirements[i], {&search.sets[set]}, {}}, budget), true);
           ++violated;
         }
       }
@@ -82,16 +90,17 @@ TEST(LivenessMethods, AgreeOnFormulas) {
             random.chance(0.5) ? TemporalFormula::Op::Always : TemporalFormula::Op::Eventually, {}, 0, formula, {}});
       FormulaQuestion question{model, *formula, round % 2 ? Choice::Fair : Choice::Arbitrary,
                                isSafety(model, *formula, &occurring)};
-      AcceptanceSearch direct = decideFormula(network, question, engineOf(SafetyMethod::Direct), budget).search;
-      for (SafetyMethod method : {SafetyMethod::Compositional, SafetyMethod::Reduced}) {
-        SCOPED_TRACE(safetyMethodName(method).str() + " " + std::to_string(round));
-        auto answer = decideFormula(network, question, engineOf(method), budget);
-        ASSERT_EQ(answer.search.limit, Budget::Limit::None);
-        ASSERT_EQ(answer.search.found.has_value(), direct.found.has_value());
-        ASSERT_TRUE(direct.found || answer.search.reachesError == direct.reachesError);
-        applied += answer.method == method;
-        if (answer.method == method && direct.found) {
-          ASSERT_EQ(certifyViolation(network, question, *answer.search.found, budget), true);
+      auto direct = std::get<AcceptanceSearch>(decideBy("direct", network, question, budget).found);
+      for (llvm::StringRef method : {"compositional", "reduced"}) {
+        SCOPED_TRACE(method.str() + " " + std::to_string(round));
+        Finding answer = decideBy(method, network, question, budget);
+        const auto &search = std::get<AcceptanceSearch>(answer.found);
+        ASSERT_EQ(search.limit, Budget::Limit::None);
+        ASSERT_EQ(search.found.has_value(), direct.found.has_value());
+        ASSERT_TRUE(direct.found || search.reachesError == direct.reachesError);
+        applied += answer.engine && answer.engine->name == method;
+        if (answer.engine && answer.engine->name == method && direct.found) {
+          ASSERT_EQ(certifyViolation(network, question, *search.found, budget), true);
           ++violated;
         }
       }

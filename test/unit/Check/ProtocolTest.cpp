@@ -1,6 +1,7 @@
 //===- ProtocolTest.cpp - Random systems with operations and buffers ------===//
 
 #include "Lower/LoweredText.h"
+#include "Methods.h"
 #include "RandomPrograms.h"
 #include "TextGrammar.h"
 
@@ -164,14 +165,13 @@ TEST(Protocols, AllEnginesAgree) {
     expected.push_back(verdictOfPrograms(*system, ReachabilityGoal::Violation));
 
     again.budget.onProgress = nullptr;
-    for (SafetyMethod method : {SafetyMethod::Direct, SafetyMethod::Reduced, SafetyMethod::Compositional}) {
-      CheckOptions options;
-      options.engine.method = method;
+    for (const char *method : {"direct", "reduced", "compositional"}) {
+      CheckOptions options = optionsFor(method);
       options.review = false;
       std::vector<Verdict> found;
       for (const CheckResult &result : Checker(*again.lowering, options).run())
         ++seen[found.emplace_back(result.verdict)];
-      EXPECT_EQ(found, expected) << safetyMethodName(method).str();
+      EXPECT_EQ(found, expected) << method;
     }
   }
   EXPECT_GT(seen[Verdict::Holds], seen[Verdict::Violated] / 4);

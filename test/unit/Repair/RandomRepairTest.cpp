@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "Methods.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/FiniteProgram.h"
@@ -68,6 +69,7 @@ RepairSettings settingsFor(uint64_t seed) {
   static constexpr RepairMethod Methods[] = {RepairMethod::Restriction, RepairMethod::Approximate,
                                              RepairMethod::Aggressive, RepairMethod::Restriction};
   RepairSettings settings;
+  settings.check = optionsFor();
   settings.method = Methods[seed % 4];
   settings.place = seed % 3 == 0 ? Placement::End : Placement::Early;
   settings.allowTrivial = seed % 5 == 0;
@@ -137,9 +139,8 @@ std::optional<ProgramSystem> systemOf(LoweredText &text) {
 
 /// Of the file's goal, by composing everything; nullopt if it cannot be asked.
 std::optional<Verdict> directVerdict(LoweredText &text) {
-  CheckOptions options;
-  options.engine.method = SafetyMethod::Direct;
-  std::vector<CheckResult> results = Checker(*text.lowering, options).run();
+
+  std::vector<CheckResult> results = Checker(*text.lowering, optionsFor("direct")).run();
   if (results.empty() || text.frontend.diagnosticEngine().hasErrors())
     return std::nullopt;
   return results.front().verdict;

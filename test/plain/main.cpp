@@ -1,0 +1,13 @@
+//===- main.cpp - Checks a model without a solver -------------------------===//
+
+#include "tenon/Ask/Workspace.h"
+
+int main(int argc, char **argv) {
+  tenon::Budget budget;
+  tenon::Workspace workspace({}, budget);
+  if (argc == 2 && workspace.load(argv[1]))
+    for (const tenon::CheckResult &result : workspace.check())
+      llvm::outs() << result.system << ' ' << result.word() << ' ' << result.reason << '\n';
+  workspace.diagnostics().print(llvm::errs());
+  return argc != 2 || workspace.diagnostics().hasErrors() ? 2 : 0;
+}
