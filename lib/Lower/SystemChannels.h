@@ -38,7 +38,7 @@ public:
   bool checkValues(const Program &program, bool isMonitor, llvm::SMRange where, DiagnosticEngine &diagnostics) const;
 
   /// Makes each label `ch.v` of a program an event `ch` that picks this value. Where it has `ch`, too, that stands for
-  /// the other values; otherwise these pass it by.
+  /// the other values; otherwise these pass it by. Its own reads and writes stay as they are.
   void followValues(Program &program, TermContext &terms) const;
 
   /// Spells the events that name values as the LTS of a component does, `c#1.3` for `c.3#1`, and adds them to `values`.
