@@ -62,8 +62,8 @@ public:
       os << "  " << leaf.name << " = " << (leaf.component ? leaf.component->name : leaf.definition) << " in "
          << leaf.operand;
       for (const LabelOperation &operation : llvm::make_pointee_range(leaf.operations)) {
-        static const char *const Names[] = {":", "::", "/", "\\", "@"};
-        os << ' ' << Names[int(operation.kind)] << labels(operation.labels);
+        static const char *const Names[] = {"of ", ":", "::", "/", "\\", "@"};
+        os << ' ' << Names[int(operation.kind)] << operation.instance << labels(operation.labels);
         for (const auto &[from, to] : operation.oldToNew)
           os << ' ' << model.labels->text(to) << '/' << model.labels->text(from);
       }

@@ -162,36 +162,39 @@ TEST(ComponentModel, IndicesAreExpanded) {
 )");
 }
 
+/// An argument stands for its parameter, unless the body changes it, as h does.
 TEST(ComponentModel, FunctionsAreInlined) {
   EXPECT_EQ(Analyzed("channel c : int;\n"
                      "component C {\n"
                      "  int x;\n"
                      "  int f(int a) { if (a > 10) return 100; int t = a + 1; t += x; return 2*t; }\n"
                      "  int g(int a) { c!a; if (a == 0) return 1; return a - 1; }\n"
+                     "  void h(int a) { x = 0; c!a; }\n"
                      "  x = f(x) + f(3);\n"
-                     "  x = g(f(x));\n"
+                     "  x = g(x + 1);\n"
                      "  g(1);\n"
+                     "  h(x);\n"
                      "}\n")
                 .component("C"),
             R"(component C
   int x
-  int g_a local
+  int h_a local
   alphabet reads writes c
   x := (+ (? (> x 10) 100 (* 2 (+ (+ x 1) x))) (* 2 (+ 4 x)))
-  g_a := (? (> x 10) 100 (* 2 (+ (+ x 1) x)))
   call g
-    c!g_a
-    if (== g_a 0)
+    c!(+ x 1)
+    if (== (+ x 1) 0)
       x := 1
       return
-    x := (- g_a 1)
+    x := (- (+ x 1) 1)
     return
-  g_a := 1
   call g
-    c!g_a
-    if (== g_a 0)
-      return
+    c!1
     return
+  h_a := x
+  call h
+    x := 0
+    c!h_a
 )");
 }
 
@@ -272,9 +275,9 @@ TEST(ComponentModel, SystemsAreFlattened) {
                     "||Inner = (P || {s, t}::Q || F) \\ {go}.\n"
                     "||Outer = (a:Inner || b[1..2]:P/{c/b[1].c} || P || P || Q(2)) @ {a}.\n");
   EXPECT_EQ(analyzed.system("Outer"), R"(system Outer
-  a.P = P in 0 \ go : a @ a
-  a.Q = Q in 0 :: s t \ go : a @ a
-  a.F = F in 0 \ go : a @ a
+  a.P = P in 0 \ go of Inner : a @ a
+  a.Q = Q in 0 :: s t \ go of Inner : a @ a
+  a.F = F in 0 \ go of Inner : a @ a
   b[1] = P in 1 : b.1 / c/b.1.c @ a
   b[2] = P in 2 : b.2 / c/b.1.c @ a
   P = P in 3 @ a
