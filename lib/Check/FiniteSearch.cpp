@@ -184,11 +184,11 @@ uint32_t FiniteSearch::leastInitialState(std::vector<DataValue> &values) {
 std::vector<DataValue> FiniteSearch::leastValuesAlong(ArrayRef<uint32_t> positions) {
   std::vector<DataValue> values;
   uint32_t state = leastInitialState(values);
-  for (auto [depth, position] : enumerate(positions)) {
+  for (size_t depth = 0; depth < positions.size(); ++depth) {
     std::vector<DataValue> least;
     uint32_t target = state;
     stepInto(state, onTheWay[depth + 1], [&](const FiniteStates::Successor &successor) {
-      if (successor.position != position ||
+      if (successor.position != positions[depth] ||
           (!least.empty() && !std::ranges::lexicographical_compare(successor.inputs, least, isLessValue)))
         return;
       target = successor.state;

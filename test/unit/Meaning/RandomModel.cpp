@@ -134,8 +134,8 @@ $o.
               random);
   auto copy = [&](const std::string &name) {
     std::string result = replaced(system, "||S =", "||" + name + " =");
-    for (const char *part : {"Plain", "Inner", "Outer"})
-      result = replaced(result, part, part + name);
+    for (llvm::StringRef part : {"Plain", "Inner", "Outer"})
+      result = replaced(result, part, (part + name).str());
     return result;
   };
   return text + system + "compose " + copy("Twin") + replaced(copy("Ending"), "Worker", "Mortal") +
