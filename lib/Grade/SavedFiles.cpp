@@ -96,6 +96,10 @@ static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std:
     if (!isWithin(solution, folder) &&
         (isWithin(target, folder) || isWithin(folder, target) || isWithin(solution, target)))
       return true;
+    // Any folder on the way to the link may be that of the class, as in `class/bob/src`.
+    for (StringRef above = sys::path::parent_path(link); !above.empty(); above = sys::path::parent_path(above))
+      if (std::string real = realPathOf(above); !isWithin(solution, real) && isWithin(target, real))
+        return true;
     if (any_of(named, [&](StringRef other) { return !isWithin(other, link) && isWithin(realPathOf(other), target); }))
       return true;
   }
