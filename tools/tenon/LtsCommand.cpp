@@ -47,6 +47,8 @@ static ExitCode runStatistics(Session &session, Frontend &frontend, const Model 
     if (options.arguments.size() == 1 || model.definitionName(definition) == options.arguments[1])
       rows.push_back(statisticsOf(lowering, definition, undecided));
   bool errors = session.printDiagnostics(frontend);
+  if (rows.empty())
+    errs() << "tenon: the model has no process\n";
   Error problem = session.outcome().write([&](raw_ostream &os) {
     if (options.json)
       writeStatisticsJson(options.arguments[0], rows, session.outcome().diagnostics(), os);
