@@ -11,23 +11,27 @@ namespace tenon::test {
 /// Short bodies over few actions make systems that often get far, and often end.
 static const TextGrammar Constructs = {
     // Components
-    {'n', {"x", "0", "1", "1-x", "x", "0", "1", "flip(x)", "x+1"}},
+    {'n', {"x", "0", "1", "1-x", "x", "0", "1", "flip(x)", "x+1", "Bias"}},
     {'q', {"x == 0", "x == 1", "x != $n", "k == red"}},
-    {'a', {"x = 1-x;", "x = $n;", "k = green;", "r = {x, k};", "x = r.id;", "m[x] = !m[0];"}},
+    {'a',
+     {"x = 1-x;", "x = $n;", "k = green;", "r = {x, k};", "x = r.id;", "m[x] = !m[0];", "x = int(bits[1](x) + 1);"}},
     {'S',
      {"$s;", "$s;", "$s;", "$s;", "$s; $s;", "$s; $S", "idle $s;", "select { $s; or $S }", "select { $s; or quit; }",
       "$R"}},
     {'R',
      {"$a $s;", "when ($q) $s;", "atomic { $s; $a }", "atomic { $s; assume($q); }", "if ($q) $s; else $s;",
       "$s; assert($q);", "assume($q); $s;", "for (0..2 i = 0; i < 2; i++) $s;", "do $s; while ($q);", "pass($n);",
-      "idle pass(x);", "select { pass(1); or $s; }"}},
-    {'t', {"$s", "$s", "$s -> $s", "when ($q) $s", "[$q] -> $s"}},
+      "idle pass(x);", "select { pass(1); or $s; }", "x = answer($n);", "while (true) { $s; if ($q) break; }",
+      "for (0..2 i = 0; i < 2; i++) { if ($q) continue; $s; }", "atomic { if ($q) $s; else $s; }"}},
+    {'t', {"$s", "$s", "$s", "$s -> $s", "when ($q) $s", "[$q] -> $s", "x := $n -> $s", "atomic { $s; $a }"}},
     {'V', {"0..1 x$0; Color k = red; Pair r = {0, red}; bool m[2] = false;"}},
     {'0', {" = 0", " = 0", " = 1", " = 1", ""}},
     {'C',
      {"{ $V $S }", "{ $V $S }", "{ $V $S $S }", "{ $V while (true) { $S } }", "{ $V while (true) { $S } }",
       "{ $V while (true) idle select { $s; or $S } }", "{ $V $S } or crash;",
-      "{ $V } = One, $i One = ($t -> Two), Two = ($t -> One | $t -> $E)."}},
+      "{ $V } = One, $i One = ($t -> Two), Two = ($t -> One | $t -> $E).",
+      "{ $V } = One, $i One = ($t -> Two), Two = ([$q] -> $E | [else] -> $s -> One)$O."}},
+    {'O', {"", "", " + {a}", " or crash"}},
     {'i', {"", "", "", "idle"}},
     {'E', {"One", "END"}},
     {'w', {"", "", "when ($q)"}},
@@ -35,12 +39,14 @@ static const TextGrammar Constructs = {
     {'B', {"1", "2", "2", "1 lossy", "1 duplicating", "2 reordering"}},
     // Processes
     {'P', {"($l -> $e)", "($l -> $e)", "($l -> $l -> $e)", "($l -> $l -> $e)", "($l -> $e | $l -> $l -> $e)"}},
-    {'e', {"Top", "Top", "Top", "Top", "Top", "END", "END", "END", "END", "STOP"}},
+    {'e', {"Top", "Top", "Top", "Top", "Top", "END", "END", "END", "END", "STOP", "Once;Top", "$f"}},
+    {'f', {"Top", "Top", "STOP", "ERROR"}},
     {'x', {"", "", "", "", "", "", "", "+{$l}", "\\{b}"}},
     // Compositions
     {'N',
      {"$L", "$L", "$L", "$L", "$L", "$L$r", "$L$r", "($L || $L)$r", "p:$L/{a/p.a, c/p.c}",
-      "{p, q}::$L/{$g/p.a, $g/q.a}", "forall [i:0..1] if i > 0 then $L else $L"}},
+      "{p, q}::$L/{$g/p.a, $g/q.a}", "forall [i:0..1] if i > 0 then $L else $L",
+      "{p, q}:$L/{a/{p, q}.a, b/p.b, c/{p, q}.c}"}},
     {'g', {"a", "b", "e"}},
     {'h', {"", "", "", "\\{$H}", "\\{$H, $H}", "@{$H, $H}"}},
     {'K', {"F", "F", "G", "G", "H$r"}},
@@ -49,7 +55,7 @@ static const TextGrammar Constructs = {
       "Plain$r || $N", "Plain$r || Inner$r", "Ranked$r || $N", "$N || $N || Watch", "(u[0..1]:Inner)/{a/u[0..1].a}"}},
     {'o',
      {"||Ranked = (F || H) >> {a}", "||Ranked = (F || H) << {b}", "minimal ||Ranked = (G || H)\\{b}",
-      "deterministic ||Ranked = (F || G)/{a/b}"}},
+      "deterministic ||Ranked = (F || G)/{a/b}", "property ||Ranked = (F || H)", "||Ranked = (F || Lazy)"}},
 };
 
 /// Each model uses only some kinds of steps, because parts that have nothing in common show little.
@@ -65,10 +71,12 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add('L', {"H"});
     return grammar;
   }
-  add('L', {"A", "A", "B", "B", "C"});
+  add('L', {"A", "A(1)", "B", "B", "C"});
   bool hasBuffer = random.chance(0.4), hasCalls = random.chance(0.25);
   if (random.chance(hasBuffer || hasCalls ? 0.3 : 0.85)) {
     add('s', {"c!$n", "c?x", "c!$n", "c?x", "d!$n", "d?x", random.chance(0.5) ? "v[x]!r" : "v[0]?r"});
+    if (random.chance(0.2))
+      add('s', {"c[1]", "d[x]"});
     add('l', {"c", "c", "c[0]", "c[0..1]", "d", "d[1]"});
     add('H', {"c", "c", "d"});
     add('r', {"/{c/d}", "/{c/d}", "/{d/c, c/d}", "/{c/e}"});
@@ -82,11 +90,17 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add('l', {"jobs", "jobs", "jobs.out[1]"});
     add('H', {"jobs"});
     add('L', {"Worker", "Worker"});
+    if (random.chance(0.3)) {
+      add('s', {"mail!$n", "mail?x"});
+      add('r', {"/{jobs/mail}", "/{mail/jobs}", "/{a/jobs.clear}"});
+    }
   }
   if (hasCalls) {
     add('s', {"put($n)", "x := get()", "take()"});
     add('l', {"put", "get[1]", "take"});
-    providers = " || Store";
+    add('R', {"if (get() == $n) $s;", "while (get() != x) $s;", "lock(); $s; unlock();"});
+    add('r', {"/{take/lock}"});
+    providers = random.chance(0.7) ? " || Store || Mutex" : " || Store || Mutex || {p, q}::Store";
   }
   return grammar;
 }
@@ -99,14 +113,17 @@ std::string randomModel(uint64_t seed) {
   RandomSystems random(seed);
   std::string providers;
   TextGrammar grammar = grammarOf(random, providers);
-  std::string text = derived(grammar, R"(set Color = {red, green}
+  std::string text = derived(grammar, R"(include <mutex>
+const Bias = 0
+set Color = {red, green}
 struct Pair { 0..1 id; Color k; }
 channel c, d : 0..1;
 channel v[0..1] : Pair;
-channel jobs : 0..1 buffer $B;
+channel jobs, mail : 0..1 buffer $B;
 int flip(int y) { return 1-y; }
 void pass(0..1 y) { $g; if (y == 1) b; }
-component A $C
+0..1 answer(0..1 y) { if (y == 0) return 1; a; return 0; }
+component A(Bias=0) $C
 component B $C
 component C $C
 component Store { $V
@@ -119,6 +136,8 @@ component Mortal { 0..1 x = 0; bool lives = true; while (lives) jobs?x; }
 F = Top, $i Top = $P$x.
 G = Top, Top = $P$x.
 H = Top, Top = $P$x.
+Once = (b -> END).
+constraint Lazy = [](a -> X !a)
 Banner = (hello -> END).
 property Watch = (a -> b -> Watch).
 property P = ($l -> $l -> P).
