@@ -42,7 +42,8 @@ foreach(area ${areas})
   file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${area}/*.test ${area}/*.fsp ${area}/*.lts ${area}/*.c)
   if(tests)
     file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/${area})
-    add_test(NAME lit.${area} COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} -sv --no-progress-bar --show-unsupported -j ${processors}
+    add_test(NAME lit.${area} COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} -sv --no-progress-bar -j ${processors}
+                                      --show-unsupported --xunit-xml-output ${CMAKE_CURRENT_BINARY_DIR}/${area}/results.xml
                                       ${CMAKE_CURRENT_BINARY_DIR}/${area})
     set_tests_properties(lit.${area} PROPERTIES ENVIRONMENT "${TENON_TEST_ENVIRONMENT}")
   endif()

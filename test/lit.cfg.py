@@ -32,10 +32,13 @@ config.substitutions += [
 for name, path in config.test_tools.items():
     config.substitutions.append((r"(?<![\w/.%-])" + name + r"(?![\w/.-])", path))
 
+# A test asks for a feature as a whole, with REQUIRES, so that skipped.py can name it. %if would skip a line silently.
 if os.path.isdir(config.tenon_corpus):
     config.available_features.add("corpus")
 if os.environ.get("TENON_RUNS"):
     config.available_features.add("long-run")
+if config.tenon_has_mpi:
+    config.available_features.add("mpi")
 if config.tenon_sanitize in ("ON", "1", "TRUE"):
     config.available_features.add("sanitizer")
 if shutil.which("spin") and shutil.which("cc"):

@@ -15,7 +15,6 @@ import subprocess
 import sys
 
 SECONDS = 20
-STATES = 20000  # Models with larger systems are for long runs (TENON_RUNS).
 VERDICTS = {"none": None, "deadlock": "deadlock", "violation": "safety"}
 
 
@@ -93,8 +92,6 @@ def main():
     seen = set()
     for name, definitions in sorted(facts.items()):
         if options.only and options.only not in name:
-            continue
-        if not os.environ.get("TENON_RUNS") and any(d.get("composed", {}).get("states", 0) > STATES for d in definitions):
             continue
         path = os.path.join(options.folder, name)
         # A composite without sizes in the facts was too large for that tool, and is not waited for here.

@@ -220,8 +220,6 @@ def compare_file(comparison, tenon, path, definitions, work, extra):
         if definition.get("safety", {}).get("verdict") == "timeout":
             continue  # The other tool has no answers to compare with.
         if definition.get("composed", {}).get("states", 0) > STATES:
-            if not os.environ.get("TENON_RUNS"):
-                continue  # Large systems are for long runs.
             runner.systems[name] = None
         fair = run(tenon, "check", path, "--system", name, *extra)
         unfair = run(tenon, "check", path, "--system", name, "--fair=off", *extra) if formulas else None

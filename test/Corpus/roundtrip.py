@@ -2,9 +2,9 @@
 """Checks that tenon's own outputs read back: for every model of the folders, `tenon fmt` twice is `tenon fmt`
 once, the formatted model denotes the same LTSs, and every LTS printed as FSP denotes itself again.
 
-usage: roundtrip.py TENON FOLDER...
+usage: roundtrip.py TENON FOLDER... [--every N]
 
-Unless TENON_RUNS asks for a long run, every seventh model is taken. Exits with 1 at a difference.
+With --every, only each Nth model is taken. Exits with 1 at a difference.
 """
 
 import argparse
@@ -82,12 +82,13 @@ def main():
     parser.add_argument("tenon")
     parser.add_argument("folders", nargs="+")
     parser.add_argument("--only", default="")
+    parser.add_argument("--every", type=int, default=1)
     parser.add_argument("--limit", type=int, default=LIMIT)
     options = parser.parse_args()
     problems, count, files = [], 0, 0
     with tempfile.TemporaryDirectory() as work:
         for folder in options.folders:
-            for name in sorted(os.listdir(folder))[::1 if options.only or os.environ.get("TENON_RUNS") else 7]:
+            for name in sorted(os.listdir(folder))[::options.every]:
                 if name.endswith((".lts", ".fsp")) and options.only in name:
                     files += 1
                     count += check_file(options, os.path.join(folder, name), work, problems)

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Measures the warnings about actions that lack their partner, on right models and on the same with one slip each.
 
-usage: slips.py TENON FOLDER... [--seed N] [--verbose]
+usage: slips.py TENON FOLDER... [--seed N] [--every N] [--verbose]
 
 A slip misspells a name, drops a prefix or shifts an index at one place. It counts if the model still compiles, and
 if the name stands in two definitions or in a composition: to rename an action
 that was private is no mistake. TENON_RUNS says how many slips of each kind are tried on a model;
-without it, every other model gets one of each.
+without it, one is. With --every, only each Nth model gets slips.
 """
 
 import argparse
@@ -62,6 +62,7 @@ def main():
     parser.add_argument("tenon")
     parser.add_argument("folders", nargs="+", type=pathlib.Path)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--every", type=int, default=1)
     parser.add_argument("--verbose", action="store_true")
     options = parser.parse_args()
     paths = sorted(path for folder in options.folders for path in folder.iterdir() if path.suffix in (".lts", ".fsp"))
@@ -72,7 +73,7 @@ def main():
             for line in (false := sorted(filter(OURS.search, before))):
                 print(f"{path.name}: {line}")
             disturbed += bool(false)
-            if number % 2 and not os.environ.get("TENON_RUNS"):
+            if number % options.every:
                 continue
             text = re.sub(r"/\*.*?\*/|//[^\n]*", "", path.read_text(encoding="latin-1"), flags=re.S) + "\n"
             dice = random.Random(f"{options.seed} {path.name}")

@@ -31,15 +31,15 @@ std::optional<ProgramSystem> load(const std::string &name) {
   if (!buffer)
     return std::nullopt;
   Frontend frontend;
-  if (!frontend.parseText((*buffer)->getBuffer(), name))
-    return std::nullopt;
-  const Model *model = frontend.analyze({});
+  const Model *model = frontend.parseText((*buffer)->getBuffer(), name) ? frontend.analyze({}) : nullptr;
+  EXPECT_TRUE(model) << name;
   if (!model)
     return std::nullopt;
   Budget budget;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, LanguageOptions());
   const SystemModel &composite = *model->findSystem("System");
   std::optional<ProgramSystem> system = lowerSystem(composite, lowering);
+  EXPECT_TRUE(system.has_value()) << name;
   if (system)
     system->monitor = lowerMonitor(*model->goals.front().observer, composite, *system);
   return system;
