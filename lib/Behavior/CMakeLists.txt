@@ -1,1 +1,1 @@
-tenon_add_library(Behavior OPTIMIZE 2 DEPENDS Support Sema Lts Program Lower)
+tenon_add_library(Behavior OPTIMIZE 2 DEPENDS Support Sema Lts Program Lower Explore)

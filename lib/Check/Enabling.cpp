@@ -1,6 +1,6 @@
 //===- Enabling.cpp - When a step is possible with some input -------------===//
 
-#include "Enabling.h"
+#include "tenon/Check/Enabling.h"
 
 #include "tenon/Logic/Elimination.h"
 #include "tenon/Program/FiniteValues.h"

@@ -4,7 +4,7 @@
 
 #include "tenon/Program/TraceFormula.h"
 
-#include "Enabling.h"
+#include "tenon/Check/Enabling.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

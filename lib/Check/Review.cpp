@@ -13,7 +13,7 @@
 #include "ShortNames.h"
 #include "UnaskedFaults.h"
 
-#include "tenon/Check/TraceValues.h"
+#include "tenon/Explore/TraceValues.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"

@@ -4,7 +4,7 @@
 #define TENON_LIB_CHECK_STEPGRAPH_H
 
 #include "CellView.h"
-#include "Enabling.h"
+#include "tenon/Check/Enabling.h"
 
 #include "tenon/Check/ProgramCertificate.h"
 #include "tenon/Support/Budget.h"

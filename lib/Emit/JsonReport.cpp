@@ -3,6 +3,7 @@
 #include "tenon/Emit/Report.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Explore/Stepping.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -11,11 +12,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-/// Labels may stem from a file in any encoding; JSON is UTF-8.
-static std::string utf8(StringRef text) {
-  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
-}
 
 static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Counterexample::Step> steps) {
   json.attributeArray(key, [&] {

@@ -2,7 +2,7 @@
 
 #include "tenon/Emit/Report.h"
 
-#include "tenon/Check/TraceValues.h"
+#include "tenon/Explore/TraceValues.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 

@@ -7,28 +7,10 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
-#include "llvm/Support/Base64.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-std::string utf8(StringRef text) {
-  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
-}
-
-std::string Automata::packed(ArrayRef<uint32_t> numbers) {
-  uint32_t largest = 0;
-  for (uint32_t number : numbers)
-    largest = std::max(largest, number);
-  unsigned width = largest < 1u << 8 ? 1 : largest < 1u << 16 ? 2 : 4;
-  std::string bytes;
-  bytes.reserve(numbers.size() * width);
-  for (uint32_t number : numbers)
-    for (unsigned i = 0; i < width; ++i)
-      bytes.push_back(static_cast<char>(number >> (8 * i) & 0xff));
-  return std::to_string(width) + ":" + encodeBase64(bytes);
-}
 
 std::optional<size_t> Automata::addText(std::string text, size_t transitions) {
   auto [known, isNew] = numbers.try_emplace(text, texts.size());
@@ -68,9 +50,9 @@ struct Rows {
   void write(json::OStream &json) const {
     json.attribute("states", static_cast<int64_t>(counts.size()));
     json.attribute("transitions", static_cast<int64_t>(actions.size()));
-    json.attribute("rows", Automata::packed(counts));
-    json.attribute("actions", Automata::packed(actions));
-    json.attribute("targets", Automata::packed(targets));
+    json.attribute("rows", packed(counts));
+    json.attribute("actions", packed(actions));
+    json.attribute("targets", packed(targets));
   }
 };
 

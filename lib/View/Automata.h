@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_VIEW_AUTOMATA_H
 #define TENON_LIB_VIEW_AUTOMATA_H
 
+#include "tenon/Explore/Stepping.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Search/ComposedStates.h"
@@ -11,9 +12,6 @@
 #include "llvm/Support/JSON.h"
 
 namespace tenon {
-
-/// Text that may stem from a file in any encoding, as JSON wants it.
-std::string utf8(llvm::StringRef text);
 
 /// The automata of a page, each once, by number. An automaton is an object:
 ///
@@ -41,9 +39,6 @@ public:
 
   void write(llvm::json::OStream &json) const;
   size_t size() const { return texts.size(); }
-
-  /// Numbers as `W:TEXT`: W bytes each (1, 2 or 4, little endian, as few as the largest needs), in base64.
-  static std::string packed(llvm::ArrayRef<uint32_t> numbers);
 
 private:
   std::optional<size_t> addText(std::string text, size_t transitions);

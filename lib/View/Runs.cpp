@@ -2,7 +2,7 @@
 
 #include "Runs.h"
 
-#include "Stepping.h"
+#include "tenon/Explore/Stepping.h"
 
 #include "tenon/Emit/Report.h"
 

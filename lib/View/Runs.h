@@ -5,7 +5,7 @@
 
 #include "Systems.h"
 
-#include "tenon/Check/Animation.h"
+#include "tenon/Explore/Animation.h"
 
 namespace tenon {
 

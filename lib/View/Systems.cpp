@@ -2,7 +2,7 @@
 
 #include "Systems.h"
 
-#include "Stepping.h"
+#include "tenon/Explore/Stepping.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"

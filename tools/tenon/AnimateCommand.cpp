@@ -2,8 +2,8 @@
 
 #include "Session.h"
 
-#include "tenon/Check/Animation.h"
 #include "tenon/Check/Checker.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"

@@ -3,7 +3,7 @@
 #ifndef TENON_BEHAVIOR_BEHAVIOR_H
 #define TENON_BEHAVIOR_BEHAVIOR_H
 
-#include "tenon/Behavior/StateSpace.h"
+#include "tenon/Explore/StateSpace.h"
 #include "tenon/Support/LabelSets.h"
 
 #include <map>

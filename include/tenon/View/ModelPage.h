@@ -27,8 +27,8 @@ struct ModelPageOptions {
 
 /// Answers the goals of a model (or the default checks), carries out its repair goals, and collects what a page shows:
 /// the answers as `tenon check --format=json` has them; each definition as an automaton; each composite with its
-/// components; each counterexample with the states of all components after each step, replayed with Check/Animation.h;
-/// assumptions and interfaces as automata; repairs with their diffs.
+/// components; each counterexample with the states of all components after each step, replayed with
+/// Explore/Animation.h; assumptions and interfaces as automata; repairs with their diffs.
 ///
 /// `file` is the model's name, `lowering` that of what `frontend` has read. Returns nullopt after errors, which are in
 /// the diagnostics. Anything that does not fit a limit is left out, and the page says why.

@@ -57,7 +57,7 @@ class NetworkMachine {
   }
 }
 
-/** Looks up the states of a system with data (View/Stepping.h). State -1 chooses initial values; null is not listed. */
+/** Looks up the states of a system with data (Explore/Stepping.h). State -1 chooses initial values; null is not listed. */
 class TableMachine {
   constructor(components, stepping, page) {
     this.stepping = stepping;

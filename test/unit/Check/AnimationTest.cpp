@@ -2,8 +2,8 @@
 
 #include "RandomSystems.h"
 
-#include "tenon/Check/Animation.h"
 #include "tenon/Check/Checker.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "Lower/LoweredText.h"

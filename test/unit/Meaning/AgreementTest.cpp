@@ -5,8 +5,8 @@
 #include "RandomSystems.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Check/Animation.h"
 #include "tenon/Check/ProgramChecker.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lts/Relations.h"
 

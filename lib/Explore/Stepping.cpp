@@ -1,20 +1,36 @@
 //===- Stepping.cpp - What a page needs to step by hand -------------------===//
 
-#include "Stepping.h"
-
-#include "Automata.h"
+#include "tenon/Explore/Stepping.h"
 
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Program/FiniteStates.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/UniqueVector.h"
+#include "llvm/Support/Base64.h"
 
 #include <set>
 
 using namespace llvm;
 
 namespace tenon {
+
+std::string utf8(StringRef text) {
+  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
+}
+
+std::string packed(ArrayRef<uint32_t> numbers) {
+  uint32_t largest = 0;
+  for (uint32_t number : numbers)
+    largest = std::max(largest, number);
+  unsigned width = largest < 1u << 8 ? 1 : largest < 1u << 16 ? 2 : 4;
+  std::string bytes;
+  bytes.reserve(numbers.size() * width);
+  for (uint32_t number : numbers)
+    for (unsigned i = 0; i < width; ++i)
+      bytes.push_back(static_cast<char>(number >> (8 * i) & 0xff));
+  return std::to_string(width) + ":" + encodeBase64(bytes);
+}
 
 /// The rule of rest, as conditions of which each lists components with the states that meet it.
 static json::Array restConditionsOf(const Network &network) {
@@ -25,7 +41,7 @@ static json::Array restConditionsOf(const Network &network) {
     for (StateId s = 0; s < lts.stateCount(); ++s)
       if (rule.standing(number, lts, s) & standings)
         states.push_back(s);
-    return json::Object{{"part", number}, {"states", Automata::packed(states)}};
+    return json::Object{{"part", number}, {"states", packed(states)}};
   };
   json::Array conditions;
   if (!rule.isPossible()) {
@@ -90,14 +106,14 @@ public:
                                                {"labels", std::move(labels)},
                                                {"ends", ends},
                                                {"rejecting", violations},
-                                               {"rows", Automata::packed(rows)},
-                                               {"actions", Automata::packed(actions)},
-                                               {"targets", Automata::packed(targets)}}},
+                                               {"rows", packed(rows)},
+                                               {"actions", packed(actions)},
+                                               {"targets", packed(targets)}}},
                         {"beginnings", beginnings},
-                        {"open", Automata::packed(open)},
+                        {"open", packed(open)},
                         {"variables", std::move(variables)},
                         {"texts", json::Array(texts)},
-                        {"columns", json::Array(map_range(columns, Automata::packed))}};
+                        {"columns", json::Array(map_range(columns, packed))}};
   }
 
 private:

@@ -1,7 +1,7 @@
-//===- Stepping.h - What a page needs to step by hand -----------*- C++ -*-===//
+//===- tenon/Explore/Stepping.h - What a page needs to step by hand -------===//
 
-#ifndef TENON_LIB_VIEW_STEPPING_H
-#define TENON_LIB_VIEW_STEPPING_H
+#ifndef TENON_EXPLORE_STEPPING_H
+#define TENON_EXPLORE_STEPPING_H
 
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Search/Compose.h"
@@ -9,6 +9,12 @@
 #include "llvm/Support/JSON.h"
 
 namespace tenon {
+
+/// Text that may stem from a file in any encoding, as JSON wants it.
+std::string utf8(llvm::StringRef text);
+
+/// Numbers as `W:TEXT`: W bytes each (1, 2 or 4, little endian, as few as the largest needs), in base64.
+std::string packed(llvm::ArrayRef<uint32_t> numbers);
 
 /// The page composes the automata of a network itself. Besides them it needs the labels that are `hidden`, those of
 /// `low` priority, and `ltsa_end`.
@@ -23,4 +29,4 @@ llvm::json::Value steppingOf(const ProgramSystem &system, const Budget &budget);
 
 } // namespace tenon
 
-#endif // TENON_LIB_VIEW_STEPPING_H
+#endif // TENON_EXPLORE_STEPPING_H

@@ -1,6 +1,6 @@
 //===- TraceValues.cpp - The data behind labels ---------------------------===//
 
-#include "tenon/Check/TraceValues.h"
+#include "tenon/Explore/TraceValues.h"
 
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"

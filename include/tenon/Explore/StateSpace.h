@@ -1,12 +1,12 @@
-//===- tenon/Behavior/StateSpace.h - The states of any system, on demand --===//
+//===- tenon/Explore/StateSpace.h - The states of any system, on demand ---===//
 //
 // Processes, components with finite data and components with unbounded data look alike here, so that versions of a
 // system are compared, and counterexamples replayed, by one piece of code. Nothing is proved on these spaces.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_BEHAVIOR_STATESPACE_H
-#define TENON_BEHAVIOR_STATESPACE_H
+#ifndef TENON_EXPLORE_STATESPACE_H
+#define TENON_EXPLORE_STATESPACE_H
 
 #include "tenon/Lower/Lower.h"
 
@@ -82,4 +82,4 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states);
 
 } // namespace tenon
 
-#endif // TENON_BEHAVIOR_STATESPACE_H
+#endif // TENON_EXPLORE_STATESPACE_H

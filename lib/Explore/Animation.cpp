@@ -1,6 +1,6 @@
 //===- Animation.cpp - Systems stepped through by hand --------------------===//
 
-#include "tenon/Check/Animation.h"
+#include "tenon/Explore/Animation.h"
 
 #include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/StateNames.h"
@@ -8,7 +8,7 @@
 #include "tenon/Search/ComposedStates.h"
 #include "tenon/Search/Interpreter.h"
 
-#include "Enabling.h"
+#include "tenon/Check/Enabling.h"
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"

@@ -1,7 +1,7 @@
-//===- tenon/Check/TraceValues.h - The data behind labels -------*- C++ -*-===//
+//===- tenon/Explore/TraceValues.h - The data behind labels ---------------===//
 
-#ifndef TENON_CHECK_TRACEVALUES_H
-#define TENON_CHECK_TRACEVALUES_H
+#ifndef TENON_EXPLORE_TRACEVALUES_H
+#define TENON_EXPLORE_TRACEVALUES_H
 
 #include "llvm/ADT/StringRef.h"
 
@@ -19,4 +19,4 @@ void addTraceValues(CheckResult &result, Lowering &lowering);
 
 } // namespace tenon
 
-#endif // TENON_CHECK_TRACEVALUES_H
+#endif // TENON_EXPLORE_TRACEVALUES_H

@@ -1,6 +1,6 @@
 //===- StateSpace.cpp - The states of any system, on demand ---------------===//
 
-#include "tenon/Behavior/StateSpace.h"
+#include "tenon/Explore/StateSpace.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/FiniteStates.h"

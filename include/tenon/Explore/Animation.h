@@ -1,12 +1,12 @@
-//===- tenon/Check/Animation.h - Systems stepped through by hand ----------===//
+//===- tenon/Explore/Animation.h - Systems stepped through by hand --------===//
 //
 // An animation steps through a system. It holds the current state, the possible moves and the steps taken so far. Moves
 // are those of the plain interpreters (Search/Interpreter.h, Program/Replay.h), which the searches are checked against.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_ANIMATION_H
-#define TENON_CHECK_ANIMATION_H
+#ifndef TENON_EXPLORE_ANIMATION_H
+#define TENON_EXPLORE_ANIMATION_H
 
 #include "tenon/Check/Verdict.h"
 #include "tenon/Program/ProgramSystem.h"
@@ -86,4 +86,4 @@ std::unique_ptr<Animation> animateWatched(ProgramSystem system);
 
 } // namespace tenon
 
-#endif // TENON_CHECK_ANIMATION_H
+#endif // TENON_EXPLORE_ANIMATION_H
