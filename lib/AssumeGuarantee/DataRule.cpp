@@ -238,7 +238,7 @@ private:
     ProgramAnswer answer = decide(parts);
     if (!answer.run)
       return;
-    result.counterexample = describeRun(whole, *answer.run);
+    result.counterexample = runOf(whole, *answer.run);
     if (result.counterexample->culprit != result.property)
       result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
     if (options.certify)

@@ -128,21 +128,6 @@ AssumptionReport describe(Lts assumption, std::string about) {
   return report;
 }
 
-Counterexample describe(const Network &network, const SafetySearch::Finding &finding) {
-  Counterexample counterexample;
-  for (const Step &step : finding.trace.steps) {
-    Counterexample::Step &described = counterexample.trace.emplace_back();
-    described.action = network.table->text(step.label).str();
-    described.hiddenAction = network.hiddenName(step.visibleLabel);
-    for (uint32_t mover : step.movers)
-      if (mover < network.components.size())
-        described.movers.push_back(network.components[mover].name);
-  }
-  if (finding.culprit && *finding.culprit < network.components.size())
-    counterexample.culprit = network.components[*finding.culprit].name;
-  return counterexample;
-}
-
 /// The whole along the word.
 static SafetySearch searchAlong(const Network &whole, const Alphabet &interface, ArrayRef<Action> word,
                                 SafetyOptions options, const Budget &budget) {
@@ -160,7 +145,7 @@ static SafetySearch searchAlong(const Network &whole, const Alphabet &interface,
 void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
                  CheckResult &result) {
   result.verdict = Verdict::Violated;
-  result.counterexample = describe(decomposition.whole, finding);
+  result.counterexample = runOf(decomposition.whole, finding.trace.steps);
   if (result.counterexample->culprit != decomposition.propertyName)
     result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
   if (options.certify)

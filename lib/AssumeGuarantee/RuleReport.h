@@ -48,9 +48,6 @@ void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::
 
 /// An assumption, with its source.
 AssumptionReport describe(Lts assumption, std::string about);
-/// A run into ERROR. Movers that the network does not have are left out.
-Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
-
 /// Reports a run of the system into ERROR.
 void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
                  CheckResult &result);

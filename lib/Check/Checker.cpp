@@ -43,6 +43,15 @@ void CheckResult::setVacuous(const std::string &why) {
     certified.reset();
 }
 
+void locate(CheckResult &result, Lowering &lowering) {
+  std::vector<Run *> runs;
+  if (result.counterexample)
+    runs.push_back(&*result.counterexample);
+  for (TerminalSetReport &set : result.terminalSets)
+    runs.push_back(&set.run);
+  locate(runs, lowering);
+}
+
 StringRef systemOf(const Goal &goal) {
   if (goal.kind == Goal::Kind::Interface || goal.kind == Goal::Kind::Simulates)
     return {};
@@ -185,26 +194,6 @@ CheckResult Checker::unknown(CheckKind kind, StringRef system, StringRef propert
   return result;
 }
 
-std::vector<Counterexample::Step> Checker::describe(const Network &network, ArrayRef<Step> steps) {
-  std::vector<Counterexample::Step> result;
-  for (const Step &step : steps) {
-    Counterexample::Step &described = result.emplace_back();
-    described.action = network.table->text(step.label).str();
-    described.hiddenAction = network.hiddenName(step.visibleLabel);
-    for (uint32_t mover : step.movers)
-      described.movers.push_back(network.components[mover].name);
-  }
-  return result;
-}
-
-Counterexample Checker::describe(const Network &network, const SafetySearch::Finding &finding) {
-  Counterexample counterexample;
-  counterexample.trace = describe(network, finding.trace.steps);
-  if (finding.culprit)
-    counterexample.culprit = network.components[*finding.culprit].name;
-  return counterexample;
-}
-
 std::string Checker::limitReason(const SafetyAnswer &answer) const {
   std::string reason = lowering.theBudget().describe(answer.search.limit);
   if (answer.search.limit == Budget::Limit::Cancelled)
@@ -242,7 +231,7 @@ CheckResult Checker::searchResult(CheckKind kind, const Network &network, const 
   result.searched = true;
   if (finding) {
     result.verdict = Verdict::Violated;
-    result.counterexample = describe(network, *finding);
+    result.counterexample = runOf(network, finding->trace.steps);
     result.property = lowering.unitOf(network, result.counterexample->culprit);
     if (options.certify)
       result.certified = canReplayTo(network, finding->trace,
@@ -262,6 +251,7 @@ CheckResult Checker::searchResult(CheckKind kind, const Network &network, const 
 
 void Checker::add(CheckResult result, double seconds, const Goal *goal) {
   result.seconds = seconds;
+  locate(result, lowering);
   if (goal)
     result.expectation = static_cast<Expectation>(goal->expectation);
   results.push_back(std::move(result));
@@ -602,7 +592,7 @@ void Checker::checkRefines(const Goal &goal) {
   }
   result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
   if (!comparison->equivalent) {
-    Counterexample counterexample;
+    Run counterexample;
     for (const std::string &action : comparison->trace)
       counterexample.trace.emplace_back().action = action;
     result.counterexample = std::move(counterexample);

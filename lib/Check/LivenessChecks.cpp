@@ -2,6 +2,7 @@
 
 #include "BoundedActions.h"
 #include "ProgramGoals.h"
+#include "Starvation.h"
 #include "Stopwatch.h"
 #include "SystemActions.h"
 
@@ -209,11 +210,11 @@ CheckResult Checker::progressResult(const Network &network, const ProgressRequir
   }
   result.verdict = Verdict::Violated;
   result.terminalSetCount = violations.count;
+  auto shared = std::make_shared<const Network>(network);
   for (uint32_t index : violations.sets) {
     const TerminalSet &set = search.sets[index];
     TerminalSetReport &report = result.terminalSets.emplace_back();
-    report.run.trace = describe(network, set.run.prefix.steps);
-    report.run.cycle = describe(network, set.run.cycle);
+    report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
     report.states = set.states;
     report.actions = texts(*network.table, set.actions);
     std::vector<LabelId> missing;
@@ -281,9 +282,8 @@ void Checker::explain(CheckResult &result, const Network &network, const Formula
                       const Lasso &run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
-  Counterexample &counterexample = result.counterexample.emplace();
-  counterexample.trace = describe(network, run.prefix.steps);
-  counterexample.cycle = describe(network, run.cycle);
+  Run &counterexample = result.counterexample.emplace(runOf(network, run.prefix.steps, run.cycle));
+  counterexample.starving = starvingIn(run, question.formula, model);
   // The second pass through the cycle: from then on, fluents repeat.
   std::vector<LabelId> labels;
   for (const Step &step : run.prefix.steps)
@@ -292,7 +292,7 @@ void Checker::explain(CheckResult &result, const Network &network, const Formula
     for (const Step &step : run.cycle)
       labels.push_back(step.label);
   std::vector<std::vector<uint32_t>> fluents = fluentsAt(model, fluentsOf(question.formula), labels);
-  auto describeFluents = [&](std::vector<Counterexample::Step> &steps, size_t first) {
+  auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
     for (auto [number, step] : enumerate(steps))
       for (uint32_t fluent : fluents[first + number])
         step.fluents.push_back(model.fluents[fluent].name);

@@ -92,16 +92,10 @@ static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &
 // Progress
 //===----------------------------------------------------------------------===//
 
-static Network startingAt(Network network, ArrayRef<StateId> states) {
-  for (auto [component, start] : zip(network.components, states)) {
-    const Lts &lts = *component.lts;
-    LtsBuilder builder(lts.alphabet());
-    builder.reserveStates(lts.stateCount());
-    for (StateId s = 0; s < lts.stateCount(); ++s)
-      for (const Transition &t : lts.successors(s))
-        builder.addAction(s, t.action, t.target);
-    component.lts = std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::Reachable, start));
-  }
+/// `numbers` gets what the states of each component were called before.
+static Network startingAt(Network network, ArrayRef<StateId> states, std::vector<std::vector<StateId>> &numbers) {
+  for (auto [component, start] : zip(network.components, states))
+    component.lts = std::make_shared<const Lts>(Lts(*component.lts).reachableFrom(start, numbers.emplace_back()));
   return network;
 }
 
@@ -110,10 +104,14 @@ static Network startingAt(Network network, ArrayRef<StateId> states) {
 static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
                           const ProgressRequirement &requirement, const Budget &budget) {
   static_assert(QuickStates > MaxCertifiedConfigurations, "certificates are about whole sets");
-  ProgressSearch rest = searchProgress(startingAt(network, set.run.entry), requirement, budget, {QuickStates});
+  std::vector<std::vector<StateId>> numbers;
+  ProgressSearch rest = searchProgress(startingAt(network, set.run.entry, numbers), requirement, budget, {QuickStates});
   if (rest.limit == Budget::Limit::None) {
     Trace prefix = std::move(set.run.prefix);
     set = std::move(rest.sets.front());
+    for (Step &step : concat<Step>(set.run.prefix.steps, set.run.cycle))
+      for (auto [mover, target] : zip(step.movers, step.targets))
+        target = numbers[mover][target];
     append_range(prefix.steps, set.run.prefix.steps);
     set.run = {std::move(prefix), std::move(set.run.cycle)};
   } else {

@@ -4,7 +4,6 @@
 
 #include "tenon/Check/MonitorConstraints.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include <set>
 
 using namespace llvm;
 
@@ -163,7 +162,7 @@ CheckResult ProgramGoals::decide(const ProgramSystem &system, ReachabilityGoal a
   if (answer.engine)
     result.engine = programEngineName(*answer.engine).str();
   if (answer.run)
-    result.counterexample = describeRun(system, *answer.run);
+    result.counterexample = runOf(system, *answer.run);
   if (result.counterexample && asked == ReachabilityGoal::Violation && !property.empty() &&
       result.counterexample->culprit != property && !result.counterexample->culprit.empty())
     result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
@@ -185,65 +184,6 @@ void ProgramGoals::certify(CheckResult &result, const ProgramSystem &system, Rea
     return;
   result.verdict = Verdict::Unknown;
   result.reason = "it holds, but was not certified: the queries about the invariant are too hard, or there is no time";
-}
-
-/// Which component, or the monitor, is to blame at the end of a run.
-static std::string culpritAt(const ProgramSystem &system, const Place &place) {
-  for (size_t i = 0; i < system.components.size(); ++i)
-    if (place[i] == ErrorLocation)
-      return system.components[i].name;
-  return system.monitor ? system.monitor->program.name : "";
-}
-
-std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from) {
-  std::vector<std::string> names;
-  for (auto mover : step.movers)
-    if (!transitionAt(system, mover).isBystander)
-      names.push_back(programAt(system, mover.first).name);
-  // A monitor that does not list what happens falls into ERROR without a transition.
-  if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
-      !is_contained(names, system.monitor->program.name))
-    names.push_back(system.monitor->program.name);
-  return names;
-}
-
-Counterexample::Step describeMove(const ProgramSystem &system, const SystemStep &step, ArrayRef<DataValue> inputs,
-                                  const ConcreteState &before, const ConcreteState &after) {
-  Counterexample::Step described;
-  described.action = describeStep(system, step);
-  described.movers = moversOf(system, step, before.place);
-  described.inputs = inputs.take_front(step.inputs.size());
-  std::vector<DataValue> message;
-  for (Term value : step.message)
-    message.push_back(
-        evaluate(value, [&](VariableId id) { return id < FirstInput ? before.values[id] : inputs[id - FirstInput]; }));
-  described.text = describeMessage(system, step, message);
-  std::set<VariableId> set;
-  for (auto mover : step.movers) {
-    const ProgramAction &action = transitionAt(system, mover).action;
-    for (const ProgramAction::Store &store : action.stores)
-      if (!step.updates.empty() &&
-          (!action.isCompound || before.values[store.variable] != after.values[store.variable] ||
-           !is_contained(variablesOf(store.value), store.variable)))
-        set.insert(store.variable);
-  }
-  for (VariableId id : set)
-    described.values.push_back({system.variables[id].name, after.values[id], system.variables[id].enumeration});
-  return described;
-}
-
-Counterexample describeRun(const ProgramSystem &system, const ProgramRun &run) {
-  Counterexample result;
-  for (auto [variable, value] : zip(system.variables, run.replay.initial.values))
-    result.initialValues.push_back({variable.name, value, variable.enumeration});
-  const ConcreteState *before = &run.replay.initial;
-  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))
-    result.trace.push_back(
-        describeMove(system, step, move.inputs, *std::exchange(before, &replayed.after), replayed.after));
-  if (run.replay.isViolation)
-    result.culprit =
-        culpritAt(system, run.replay.steps.empty() ? run.replay.initial.place : run.replay.steps.back().after.place);
-  return result;
 }
 
 } // namespace tenon

@@ -13,7 +13,6 @@
 #include "ShortNames.h"
 #include "UnaskedFaults.h"
 
-#include "tenon/Explore/TraceValues.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -261,7 +260,6 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
 void Review::annotate(CheckResult &result, Subject &subject) {
   if (!result.counterexample)
     return;
-  addTraceValues(result, lowering);
   // The engines for data call components as properties do, which is short already.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
       result.engine.empty())
@@ -271,11 +269,15 @@ void Review::annotate(CheckResult &result, Subject &subject) {
         names.emplace_back(component.name);
       subject.shortNames = shortNames(names);
     }
-  std::vector<Counterexample *> runs{&*result.counterexample};
+  std::vector<Run *> runs{&*result.counterexample};
   for (TerminalSetReport &set : result.terminalSets)
     runs.push_back(&set.run);
-  for (Counterexample *run : runs)
-    for (Counterexample::Step &step : concat<Counterexample::Step>(run->trace, run->cycle)) {
+  for (Run *run : runs)
+    for (const Run::Leaf &leaf : run->leaves)
+      if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
+        run->shortNames[leaf.name] = known->second;
+  for (Run *run : runs)
+    for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle)) {
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
       step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?(")));
       for (const std::string &mover : step.movers)

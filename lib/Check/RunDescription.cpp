@@ -98,7 +98,7 @@ public:
     return id;
   }
 
-  std::vector<Counterexample::Step> steps;
+  std::vector<Run::Step> steps;
 
   std::string functionName() const {
     for (FunctionId function : reverse(functions))
@@ -116,7 +116,7 @@ private:
       text = textOf(range);
     std::string action = StringRef(place).rsplit(':').first.str() + "  " + text;
     if (steps.empty() || steps.back().action != action || lastName == name || name.empty()) {
-      Counterexample::Step step;
+      Run::Step step;
       step.action = action;
       step.movers.push_back(functionName());
       steps.push_back(step);
@@ -135,18 +135,17 @@ private:
 
 } // namespace
 
-Counterexample describeRun(const Program &program, const SourceMgr &sources, const InputValues &inputs,
-                           const RunOptions &options, const Substitution &mutants, std::vector<Valuation> named,
-                           Outcome &outcome) {
+Run describeRun(const Program &program, const SourceMgr &sources, const InputValues &inputs, const RunOptions &options,
+                const Substitution &mutants, std::vector<Valuation> named, Outcome &outcome) {
   Interpreter interpreter(program);
   RunRecorder recorder(program, sources);
   outcome = interpreter.run(inputs, options, mutants, {}, &recorder);
-  Counterexample result;
+  Run result;
   result.initialValues = std::move(named);
   result.areInputs = true;
   result.trace = std::move(recorder.steps);
   if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
-    Counterexample::Step step;
+    Run::Step step;
     outcome.expr = recorder.visible(outcome.expr);
     SMRange range = program.exprs[outcome.expr].source.range;
     step.action = StringRef(placeOf(sources, range)).rsplit(':').first.str() + "  " + textOf(range);

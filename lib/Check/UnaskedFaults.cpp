@@ -28,14 +28,12 @@ static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, con
   return searchSafety(network, safety, budget);
 }
 
-static std::string traceNote(const Counterexample &run) {
+static std::string traceNote(const Run &run) {
   constexpr ptrdiff_t AtEachEnd = 25;
   std::vector<std::string> steps;
-  for (const Counterexample::Step &step : run.trace) {
+  for (const Run::Step &step : run.trace) {
     std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.shown() : step.hiddenAction;
-    std::vector<std::string> values;
-    for (const Valuation &value : step.values)
-      values.push_back(value.variable + " = " + value.text());
+    std::vector<std::string> values = describeValues(step.values, /*withInner=*/false);
     steps.push_back(values.empty() ? text : text + " (" + join(values, ", ") + ")");
   }
   if (ptrdiff_t more = std::ssize(steps) - 2 * AtEachEnd; more > 1)
@@ -94,7 +92,7 @@ static void warnIfMasked(const CompositeModel &whole, StringRef part, const Chec
   bool isUnsafe = without.error && !with.error;
   if (!isUnsafe && (!without.deadlock || with.deadlock))
     return;
-  Counterexample run = Checker::describe(unrestricted, isUnsafe ? *without.error : *without.deadlock);
+  Run run = runOf(unrestricted, (isUnsafe ? without.error : without.deadlock)->trace.steps);
   lowering.theDiagnostics()
       .warning(Warning::MaskedByPriority, whole.name.range,
                part + " is checked only under the priority of " + whole.name.text + "; without it, the system " +
@@ -126,8 +124,7 @@ void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &
 // Beside goals
 //===----------------------------------------------------------------------===//
 
-static std::optional<Counterexample> dataRunToError(const SystemModel &data, const CheckResult *checked,
-                                                    Lowering &lowering) {
+static std::optional<Run> dataRunToError(const SystemModel &data, const CheckResult *checked, Lowering &lowering) {
   constexpr size_t FewSets = 100;
   // If the check has gone through all states, it knows whether there is something to find.
   bool isKnown = checked && checked->kind == CheckKind::Deadlock && checked->verdict == Verdict::Holds &&
@@ -145,18 +142,18 @@ static std::optional<Counterexample> dataRunToError(const SystemModel &data, con
     quickly = {.engines = {/*States=*/false, /*Search=*/true}, .maxSets = FewSets};
     answer = checkProgram(*system, quickly, lowering.theBudget());
   }
-  return answer.run ? std::optional(describeRun(*system, *answer.run)) : std::nullopt;
+  return answer.run ? std::optional(runOf(*system, *answer.run)) : std::nullopt;
 }
 
-static std::optional<Counterexample> runToError(StringRef name, const CheckResult *checked, Lowering &lowering,
-                                                const CheckOptions &options) {
+static std::optional<Run> runToError(StringRef name, const CheckResult *checked, Lowering &lowering,
+                                     const CheckOptions &options) {
   if (ProgramGoals(lowering, options).isSystem(name))
     return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering);
   std::optional<Network> network = lowering.networkNamed(name);
   if (!network || none_of(network->components, [](const Component &c) { return c.lts->hasError(); }))
     return std::nullopt;
   SafetySearch search = searchUnasked(*network, /*wantDeadlock=*/false, checked, lowering.theBudget());
-  return search.error ? std::optional(Checker::describe(*network, *search.error)) : std::nullopt;
+  return search.error ? std::optional(runOf(*network, search.error->trace.steps)) : std::nullopt;
 }
 
 /// ERROR violates every safety property.
@@ -173,7 +170,7 @@ bool warnOfUncheckedError(StringRef system, const CheckResult *checked, Lowering
   auto goals = make_filter_range(model.goals, [&](const Goal &goal) { return systemOf(goal) == system; });
   if (goals.empty() || any_of(goals, [&](const Goal &goal) { return asksForSafety(goal, model); }))
     return false;
-  std::optional<Counterexample> run = runToError(system, checked, lowering, options);
+  std::optional<Run> run = runToError(system, checked, lowering, options);
   if (!run)
     return false;
   lowering.theDiagnostics()

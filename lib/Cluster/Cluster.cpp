@@ -387,8 +387,7 @@ std::optional<SafetySearch::Finding> RankSearch<Words>::trace(size_t lastLevel, 
 
   SafetySearch::Finding finding;
   auto addStep = [&](const Node &from, Action action, const uint64_t *to) {
-    finding.trace.steps.push_back(
-        {product.visible(action), product.alphabet().label(action), product.movers(from.vector.data(), action, to)});
+    finding.trace.steps.push_back(product.step(from.vector.data(), action, to));
   };
   auto lastAction = [&](const Node &last) {
     expand(last.vector.data());

@@ -13,9 +13,9 @@ using namespace llvm;
 
 namespace tenon {
 
-static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Counterexample::Step> steps) {
+static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
   json.attributeArray(key, [&] {
-    for (const Counterexample::Step &step : steps)
+    for (const Run::Step &step : steps)
       json.value(utf8(step.action));
   });
 }
@@ -25,11 +25,11 @@ static void writeNames(json::OStream &json, ArrayRef<std::string> names) {
     json.value(utf8(name));
 }
 
-using StepNames = std::vector<std::string> Counterexample::Step::*;
+using StepNames = std::vector<std::string> Run::Step::*;
 
-static void writeNames(json::OStream &json, StringRef key, ArrayRef<Counterexample::Step> steps, StepNames names) {
+static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
   json.attributeArray(key, [&] {
-    for (const Counterexample::Step &step : steps)
+    for (const Run::Step &step : steps)
       json.array([&] { writeNames(json, step.*names); });
   });
 }
@@ -61,45 +61,91 @@ static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
   });
 }
 
-static void writeCounterexample(json::OStream &json, const Counterexample &counterexample, bool withFluents) {
+static json::Value withPlace(json::Object object, const SourcePlace &place) {
+  if (place.line != 0) {
+    object["file"] = utf8(place.file);
+    object["line"] = place.line;
+  }
+  return json::Value(std::move(object));
+}
+
+static void writeEnding(json::OStream &json, const Run &run) {
+  static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
+  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle"};
+  static constexpr const char *Failures[] = {"assertion", "range", "undefined"};
+  if (run.ending != Run::Ending::Open)
+    json.attribute("ending", Endings[static_cast<size_t>(run.ending)]);
+  if (const std::optional<Run::Failure> &failure = run.failure)
+    json.attribute(
+        "failure",
+        withPlace(json::Object{{"kind", failure->kind ? Failures[static_cast<size_t>(*failure->kind)] : "error"},
+                               {"statement", utf8(failure->statement)},
+                               {"detail", failure->detail}},
+                  failure->source));
+  json::Array leaves;
+  for (const Run::Leaf &leaf : run.leaves) {
+    json::Object entry{{"component", utf8(leaf.name)},
+                       {"standing", Standings[static_cast<size_t>(leaf.standing)]},
+                       {"state", utf8(leaf.state)}};
+    if (!leaf.statement.empty()) {
+      entry["statement"] = utf8(leaf.statement);
+      entry["waits_for"] = utf8(leaf.obstacle);
+    }
+    if (!leaf.offers.empty())
+      entry["offers"] = json::Array(map_range(leaf.offers, utf8));
+    leaves.push_back(withPlace(std::move(entry), leaf.source));
+  }
+  if (!leaves.empty())
+    json.attribute("stuck", std::move(leaves));
+  if (!run.starving.empty())
+    json.attribute("starving", json::Array(map_range(run.starving, utf8)));
+}
+
+static void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
   bool hasCycle = !counterexample.cycle.empty();
   writeSteps(json, "trace", counterexample.trace);
   if (hasCycle)
     writeSteps(json, "cycle", counterexample.cycle);
-  writeNames(json, "movers", counterexample.trace, &Counterexample::Step::movers);
+  writeNames(json, "movers", counterexample.trace, &Run::Step::movers);
   if (hasCycle)
-    writeNames(json, "cycle_movers", counterexample.cycle, &Counterexample::Step::movers);
-  json::Array texts;
-  bool saysMore = false;
-  for (const Counterexample::Step &step :
-       concat<const Counterexample::Step>(counterexample.trace, counterexample.cycle)) {
+    writeNames(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
+  json::Array texts, sources;
+  bool saysMore = false, hasSources = false;
+  for (const Run::Step &step : concat<const Run::Step>(counterexample.trace, counterexample.cycle)) {
     texts.push_back(utf8(step.shown()));
     saysMore |= !step.text.empty();
+    hasSources |= !step.statements.empty();
+    sources.push_back(json::Array(map_range(step.statements, [](const Run::Statement &statement) {
+      return withPlace(json::Object{{"component", utf8(statement.component)}}, statement.source);
+    })));
   }
+  if (hasSources)
+    json.attribute("sources", std::move(sources));
+  writeEnding(json, counterexample);
   if (saysMore)
     json.attribute("shown", std::move(texts));
   json::Array alone;
-  for (auto [number, step] : enumerate(concat<const Counterexample::Step>(counterexample.trace, counterexample.cycle)))
+  for (auto [number, step] : enumerate(concat<const Run::Step>(counterexample.trace, counterexample.cycle)))
     if (step.isAlone)
       alone.push_back(static_cast<int64_t>(number));
   if (!alone.empty())
     json.attribute("alone", std::move(alone));
   if (withFluents)
-    writeNames(json, "fluents", counterexample.trace, &Counterexample::Step::fluents);
+    writeNames(json, "fluents", counterexample.trace, &Run::Step::fluents);
   if (withFluents && hasCycle)
-    writeNames(json, "cycle_fluents", counterexample.cycle, &Counterexample::Step::fluents);
+    writeNames(json, "cycle_fluents", counterexample.cycle, &Run::Step::fluents);
   if (counterexample.initialValues.empty())
     return;
   json.attributeBegin("initial_values");
   writeValues(json, counterexample.initialValues);
   json.attributeEnd();
   json.attributeArray("values", [&] {
-    for (const Counterexample::Step &step : counterexample.trace)
+    for (const Run::Step &step : counterexample.trace)
       writeValues(json, step.values);
   });
   if (hasCycle)
     json.attributeArray("cycle_values", [&] {
-      for (const Counterexample::Step &step : counterexample.cycle)
+      for (const Run::Step &step : counterexample.cycle)
         writeValues(json, step.values);
     });
 }

@@ -2,12 +2,12 @@
 
 #include "tenon/Emit/Report.h"
 
-#include "tenon/Explore/TraceValues.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Format.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -138,58 +138,40 @@ static constexpr size_t LongTrace = 200;
 /// So many terminal sets, too.
 static constexpr size_t ListedSets = 3;
 
-static std::string valuationText(ArrayRef<Valuation> values) {
-  std::vector<std::string> parts;
-  for (const Valuation &value : values)
-    parts.push_back(value.variable + " = " + value.text());
-  return join(parts, ", ");
+static std::string valuationText(ArrayRef<Valuation> values, bool withInner) {
+  return join(describeValues(values, withInner), ", ");
 }
 
-static void writeSteps(const Counterexample &run, ArrayRef<Counterexample::Step> steps, const ReportOptions &options,
-                       raw_ostream &os) {
-  size_t width = 0, moversWidth = 0;
-  auto text = [](const Counterexample::Step &step) {
-    return step.hiddenAction.empty() || !step.text.empty() ? step.shown()
-                                                           : step.action + " (" + step.hiddenAction + ")";
-  };
-  auto moversOf = [&](const Counterexample::Step &step) {
-    std::string names;
-    for (const std::string &mover : step.movers)
-      names += (names.empty() ? "" : ", ") + run.shown(mover);
-    return step.isAlone ? names + " (alone)" : names;
-  };
-  for (const Counterexample::Step &step : steps) {
-    width = std::max(width, text(step).size());
-    if (!step.fluents.empty() || !step.values.empty())
-      moversWidth = std::max(moversWidth, moversOf(step).size());
+static void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
+  // The columns are the action, the movers, fluents and values, and the lines. A longer cell pushes the rest aside.
+  constexpr std::array<size_t, 4> MaxWidths{60, 40, 32, 0};
+  std::vector<SmallVector<std::string, MaxWidths.size()>> rows;
+  std::array<size_t, MaxWidths.size()> widths{};
+  for (const Run::Step &step : steps) {
+    std::string movers = join(map_range(step.movers, [&](const std::string &name) { return run.shown(name); }), ", ");
+    std::string fluents = join(step.fluents, " && "), values = valuationText(step.values, options.verbose);
+    auto &row = rows.emplace_back();
+    row = {step.hiddenAction.empty() || !step.text.empty() ? step.shown()
+                                                           : step.action + " (" + step.hiddenAction + ")",
+           step.isAlone ? movers + " (alone)" : movers,
+           fluents + (fluents.empty() || values.empty() ? "" : "  ") + values, step.lines()};
+    while (row.size() > 1 && row.back().empty())
+      row.pop_back();
+    for (size_t i = 0; i < std::max<size_t>(row.size() - 1, 1); ++i)
+      widths[i] = std::max(widths[i], std::min(row[i].size(), MaxWidths[i]));
   }
-  width = std::min<size_t>(width, 60);
-  moversWidth = std::min<size_t>(moversWidth, 40);
-  for (auto [number, step] : enumerate(steps)) {
+  for (auto [number, row] : enumerate(rows)) {
     // Both ends of a very long trace say more than its middle; JSON has all of it.
     bool shortened = !options.verbose && steps.size() > LongTrace;
     if (shortened && number == LongTrace / 2)
       os << "     ...  " << plural(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
     if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
       continue;
-    std::string action = text(step), movers = moversOf(step), values = valuationText(step.values);
-    auto fill = [&](size_t column, size_t used) {
-      os.indent(static_cast<unsigned>(column > used ? column - used : 0) + 2);
-    };
-    os << formatv("    {0,4}  ", number + 1) << action;
-    if (!movers.empty() || !step.fluents.empty() || !values.empty()) {
-      fill(width, action.size());
-      os << movers;
-    }
-    if (!step.fluents.empty()) {
-      fill(moversWidth, movers.size());
-      os << join(step.fluents, " && ");
-    }
-    if (!values.empty()) {
-      fill(step.fluents.empty() ? moversWidth : 0, movers.size());
-      os << values;
-    }
-    os << '\n';
+    os << formatv("    {0,4}  ", number + 1);
+    for (size_t i = 0; i + 1 < row.size(); ++i)
+      if (widths[i] != 0)
+        os << left_justify(row[i], widths[i]) << "  ";
+    os << row.back() << '\n';
   }
 }
 
@@ -200,16 +182,16 @@ class PrintedRuns {
 public:
   /// The earlier result with this run, or null, after which the run counts as printed. Systems that are made of each
   /// other share their deadlocks; other runs are compared within one system.
-  const CheckResult *find(const Counterexample &run, const CheckResult &result) {
-    bool rests = run.cycle.size() == 1 && run.cycle.front().movers.empty();
+  const CheckResult *find(const Run &run, const CheckResult &result) {
+    bool rests = run.rests();
     bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets.empty() && run.cycle.empty());
     if (ends ? run.trace.empty() : result.terminalSets.empty())
       return nullptr;
     std::string key = ends && run.trace.size() > 1 ? "" : result.system;
-    for (ArrayRef<Counterexample::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
+    for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
       key += '\n';
-      for (const Counterexample::Step &step : steps)
-        key += step.shown() + " " + step.hiddenAction + " " + valuationText(step.values) + ";";
+      for (const Run::Step &step : steps)
+        key += step.shown() + " " + step.hiddenAction + " " + valuationText(step.values, /*withInner=*/true) + ";";
     }
     const CheckResult *owner = owners.try_emplace(key, &result).first->second;
     return owner == &result ? nullptr : owner;
@@ -221,29 +203,31 @@ private:
 
 } // namespace
 
-static void writeRun(const Counterexample &run, const Twine &title, const CheckResult *earlier,
+/// A run that breaks a formula may happen to be stuck as well. That is told only if the question `isAboutEnd`.
+static void writeRun(const Run &run, const Twine &title, const CheckResult *earlier, bool isAboutEnd,
                      const ReportOptions &options, raw_ostream &os) {
   if (earlier && !options.verbose) {
     os << "  " << title << ": see `" << earlier->system << ' ' << question(*earlier) << "` above\n";
-    return;
+  } else {
+    std::vector<Run::Step> trace = run.trace;
+    erase_if(trace, [](const Run::Step &step) { return step.text == InitialChoiceText; });
+    os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
+    if (std::string values = valuationText(run.initialValues, options.verbose); !values.empty())
+      os << (run.areInputs ? "    inputs     " : "    initially  ") << values << '\n';
+    writeSteps(run, trace, options, os);
+    if (run.rests()) {
+      os << "  then nothing happens for ever" << (run.cycle.front().fluents.empty() ? "" : ", with ")
+         << join(run.cycle.front().fluents, " && ") << '\n';
+    } else if (!run.cycle.empty()) {
+      os << "  then for ever:\n";
+      writeSteps(run, run.cycle, options, os);
+    }
+    if (isAboutEnd || run.failure)
+      for (const std::string &line : run.describeEnding(options.verbose))
+        os << "  " << line << '\n';
   }
-  std::vector<Counterexample::Step> trace = run.trace;
-  erase_if(trace, [](const Counterexample::Step &step) { return step.text == InitialChoiceText; });
-  os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
-  if (!run.initialValues.empty())
-    os << (run.areInputs ? "    inputs     " : "    initially  ") << valuationText(run.initialValues) << '\n';
-  writeSteps(run, trace, options, os);
-  if (run.cycle.empty())
-    return;
-  if (run.cycle.size() == 1 && run.cycle.front().movers.empty()) {
-    os << "  then nothing happens for ever";
-    if (!run.cycle.front().fluents.empty())
-      os << ", with " << join(run.cycle.front().fluents, " && ");
-    os << '\n';
-    return;
-  }
-  os << "  then for ever:\n";
-  writeSteps(run, run.cycle, options, os);
+  if (!run.starving.empty())
+    os << "  starving: " << compactSet(run.starving) << '\n';
 }
 
 static void writeTerminalSets(const CheckResult &result, PrintedRuns &printed, const ReportOptions &options,
@@ -260,7 +244,7 @@ static void writeTerminalSets(const CheckResult &result, PrintedRuns &printed, c
       title += ", " + plural(set.states, "state") + " with actions " + compactSet(set.actions);
     if (!set.missing.empty())
       title += ", without " + compactSet(set.missing);
-    writeRun(set.run, title, printed.find(set.run, result), options, os);
+    writeRun(set.run, title, printed.find(set.run, result), /*isAboutEnd=*/true, options, os);
     // The first is the easiest to read; the others are most often like it.
     if (!options.verbose && number + 1 == ListedSets && result.terminalSetCount > ListedSets) {
       os << "  " << plural(result.terminalSetCount - ListedSets, "more terminal set")
@@ -300,7 +284,7 @@ static void writeCounterexample(const CheckResult &result, PrintedRuns &printed,
                                 raw_ostream &os) {
   if (!result.terminalSets.empty())
     return writeTerminalSets(result, printed, options, os);
-  const Counterexample &counterexample = *result.counterexample;
+  const Run &counterexample = *result.counterexample;
   std::string title = result.kind == CheckKind::Deadlock ? "trace to deadlock"
                       : result.kind == CheckKind::Safety || result.kind == CheckKind::Repair ||
                               result.kind == CheckKind::Interface ||
@@ -309,7 +293,8 @@ static void writeCounterexample(const CheckResult &result, PrintedRuns &printed,
                           : "trace";
   if (!counterexample.culprit.empty())
     title += " in " + counterexample.shown(counterexample.culprit);
-  writeRun(counterexample, title, printed.find(counterexample, result), options, os);
+  writeRun(counterexample, title, printed.find(counterexample, result),
+           result.kind == CheckKind::Deadlock || counterexample.rests(), options, os);
 }
 
 /// A chain of actions on one line, what branches below it.

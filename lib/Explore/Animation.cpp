@@ -2,13 +2,12 @@
 
 #include "tenon/Explore/Animation.h"
 
-#include "tenon/Check/ProgramChecker.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Program/TraceFormula.h"
-#include "tenon/Search/ComposedStates.h"
-#include "tenon/Search/Interpreter.h"
+#include "Recorder.h"
 
-#include "tenon/Check/Enabling.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Program/FiniteValues.h"
+#include "tenon/Search/ComposedStates.h"
+
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -18,70 +17,66 @@ using namespace llvm;
 
 namespace tenon {
 
-//===----------------------------------------------------------------------===//
-// Runs
-//===----------------------------------------------------------------------===//
-
-/// The steps of the run that this system does itself, each with those who take part in it.
-static std::vector<Counterexample::Step> withoutWatchers(const Counterexample &run, ArrayRef<std::string> watchers) {
-  std::vector<Counterexample::Step> steps;
-  for (const std::vector<Counterexample::Step> *part : {&run.trace, &run.cycle})
-    for (const Counterexample::Step &step : *part) {
-      Counterexample::Step own = step;
-      erase_if(own.movers, [&](const std::string &mover) { return is_contained(watchers, mover); });
-      if (!own.movers.empty())
-        steps.push_back(std::move(own));
-    }
-  return steps;
-}
-
-Error Animation::follow(const Counterexample &run, ArrayRef<std::string> watchers, StringRef wanted) {
+Expected<std::vector<size_t>> Animation::follow(const Run &run) {
   goBack(0);
   if (Error problem = beginAs(run))
     return problem;
-  std::vector<Counterexample::Step> steps = withoutWatchers(run, watchers);
-  std::vector<size_t> nextMove{0}; // To be tried, after each number of steps.
-  size_t farthest = 0;
-  while (!nextMove.empty()) {
-    size_t done = nextMove.size() - 1;
-    if (done == steps.size() && (wanted.empty() || outcome() == wanted))
-      return Error::success();
-    if (done < steps.size() && takeLike(steps[done], nextMove.back())) {
-      farthest = std::max(farthest, done + 1);
-      nextMove.push_back(0);
-      continue;
-    }
-    nextMove.pop_back();
-    goBack(done == 0 ? 0 : done - 1);
+  std::vector<size_t> numbers;
+  size_t number = 0;
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    if (!takeAs(step))
+      return createStringError("step " + std::to_string(number + 1) + " of the run, '" + step.shown() +
+                               "', is not possible");
+    numbers.resize(trace().size(), number++);
   }
-  if (farthest == steps.size())
-    return createStringError("the run does not end with " + wanted.str() + " here");
-  return createStringError("step " + std::to_string(farthest + 1) + " of the run, '" + steps[farthest].action +
-                           "', is not possible");
+  return numbers;
 }
 
-/// Takes the first move from `next` on that looks like the step of a run.
-bool Animation::takeLike(const Counterexample::Step &step, size_t &next) {
-  std::vector<Move> possible = moves();
-  while (next < possible.size()) {
-    const Move &move = possible[next++];
-    bool hasName = move.action == step.action || (!move.hiddenAction.empty() && move.hiddenAction == step.action);
-    if (hasName && move.movers == step.movers && takeAs(next - 1, step))
-      return true;
+namespace {
+
+/// What both kinds of animation have: the steps so far.
+class RecordedAnimation : public Animation {
+public:
+  explicit RecordedAnimation(Recorder start) : recorder(std::move(start)) {}
+
+  void goBack(size_t count) override {
+    recorder.goBack(count);
+    taken.resize(count);
   }
-  return false;
-}
+  const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
+  const std::vector<Choice> &choices() const override { return taken; }
+  Run run() const override { return recorder.endedBy(ending()); }
+
+  std::string outcome() const override {
+    auto isAtEnd = [](const auto &component) { return component.second == "END"; };
+    switch (ending()) {
+    case Run::Ending::Error:
+      return "ERROR of " + run().culprit;
+    case Run::Ending::Ended:
+      return any_of(states(), isAtEnd) ? "END" : "idle";
+    case Run::Ending::Deadlock:
+      return "deadlock";
+    case Run::Ending::Open:
+      break;
+    }
+    return "";
+  }
+
+protected:
+  virtual Run::Ending ending() const = 0;
+
+  Recorder recorder;
+  std::vector<Choice> taken;
+};
 
 //===----------------------------------------------------------------------===//
 // Transition systems
 //===----------------------------------------------------------------------===//
 
-namespace {
-
-class NetworkAnimation final : public Animation {
+class NetworkAnimation final : public RecordedAnimation {
 public:
-  NetworkAnimation(Network source, Lowering *origin)
-      : network(std::move(source)), lowering(origin), interpreter(network), configurations{interpreter.initial()} {}
+  NetworkAnimation(const std::shared_ptr<const Network> &source, Lowering *origin)
+      : RecordedAnimation(Recorder(source)), network(*source), lowering(origin), interpreter(network) {}
 
   std::vector<Move> moves() const override {
     std::vector<Move> result;
@@ -99,32 +94,25 @@ public:
   Error take(size_t number, StringRef value) override {
     if (!value.empty())
       return createStringError("this action takes no value");
-    Move described = moves()[number];
-    steps.push_back({described.action, described.hiddenAction, described.movers, {}, {}});
-    taken.push_back({number, ""});
-    configurations.push_back(possibleMoves()[number].target);
+    taken.push_back({number, "", moves()[number]});
+    Interpreter::Move move = possibleMoves()[number];
+    Step step{move.label, move.visibleLabel, move.movers};
+    for (uint32_t mover : move.movers)
+      step.targets.push_back(move.target[mover]);
+    recorder.add(step);
     return Error::success();
   }
 
-  void goBack(size_t count) override {
-    configurations.resize(count + 1);
-    steps.resize(count);
-    taken.resize(count);
-  }
-
-  const std::vector<Counterexample::Step> &trace() const override { return steps; }
-  const std::vector<Choice> &choices() const override { return taken; }
-
   std::vector<std::pair<std::string, std::string>> states() const override {
     std::vector<std::pair<std::string, std::string>> result;
-    for (auto [component, state] : zip(network.components, configurations.back()))
+    for (auto [component, state] : zip(network.components, recorder.configuration()))
       result.emplace_back(component.name, describe(component, state));
     return result;
   }
 
   std::vector<std::pair<std::string, std::string>> statesWithParts() const override {
     std::vector<std::pair<std::string, std::string>> result;
-    for (auto [component, state] : zip(network.components, configurations.back()))
+    for (auto [component, state] : zip(network.components, recorder.configuration()))
       result.emplace_back(component.name, describeWithParts(component, state));
     return result;
   }
@@ -133,26 +121,9 @@ public:
   std::vector<Valuation> initialChoices() const override { return {}; }
   Error setInitial(StringRef, StringRef) override { return createStringError("the system has no variables"); }
 
-  std::string outcome() const override {
-    switch (interpreter.outcome(configurations.back())) {
-    case ReplayOutcome::Error:
-      for (auto [component, state] : zip(network.components, configurations.back()))
-        if (state == ErrorState)
-          return "ERROR of " + component.name;
-      llvm_unreachable("a component is in ERROR");
-    case ReplayOutcome::Terminated:
-      for (auto [component, state] : zip(network.components, configurations.back()))
-        if (component.lts->end() == state)
-          return "END";
-      return "idle";
-    case ReplayOutcome::Deadlock:
-      return "deadlock";
-    default:
-      return "";
-    }
-  }
-
 private:
+  Run::Ending ending() const override { return endingOf(interpreter.outcome(recorder.configuration())); }
+
   static std::string describe(const Component &component, StateId state) {
     return state == ErrorState ? "ERROR" : component.lts->end() == state ? "END" : std::to_string(state);
   }
@@ -178,7 +149,7 @@ private:
 
   /// In the order of their labels.
   std::vector<Interpreter::Move> possibleMoves() const {
-    std::vector<Interpreter::Move> result = interpreter.moves(configurations.back());
+    std::vector<Interpreter::Move> result = interpreter.moves(recorder.configuration());
     stable_sort(result, [&](const Interpreter::Move &a, const Interpreter::Move &b) {
       return compareLabels(network.table->text(network.labelOf(a.visibleLabel)),
                            network.table->text(network.labelOf(b.visibleLabel))) < 0;
@@ -186,18 +157,30 @@ private:
     return result;
   }
 
-  bool takeAs(size_t number, const Counterexample::Step &) override {
-    cantFail(take(number, ""));
-    return true;
+  Error beginAs(const Run &run) override {
+    ArrayRef<Component> own = run.network ? run.partOf(network) : std::nullopt;
+    if (!run.network || own.size() != network.components.size())
+      return createStringError("the run is not one of these transition systems");
+    offset = static_cast<uint32_t>(own.begin() - run.network->components.data());
+    return Error::success();
   }
-  Error beginAs(const Counterexample &) override { return Error::success(); }
 
-  Network network;
+  bool takeAs(const Run::Step &step) override {
+    Configuration target = recorder.configuration();
+    SmallVector<uint32_t, 2> movers;
+    for (auto [mover, state] : zip(step.inNetwork.movers, step.inNetwork.targets))
+      if (mover >= offset && mover - offset < target.size())
+        target[movers.emplace_back(mover - offset)] = state;
+    for (auto [number, move] : enumerate(possibleMoves()))
+      if (move.visibleLabel == step.inNetwork.visibleLabel && move.movers == movers && move.target == target)
+        return !errorToBool(take(number, ""));
+    return movers.empty();
+  }
+
+  const Network &network; ///< The recorder keeps it.
   Lowering *lowering;
   Interpreter interpreter;
-  std::vector<Configuration> configurations; ///< After each number of steps.
-  std::vector<Counterexample::Step> steps;
-  std::vector<Choice> taken;
+  uint32_t offset = 0; ///< Where the components begin in the run that is followed.
 };
 
 //===----------------------------------------------------------------------===//
@@ -273,27 +256,16 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType
   return value;
 }
 
-class ProgramAnimation final : public Animation {
+class ProgramAnimation final : public RecordedAnimation {
 public:
-  explicit ProgramAnimation(ProgramSystem source) : system(std::move(source)) {
-    ConcreteState &initial = reached.emplace_back();
-    initial.place = initialPlace(system);
-    for (const ProgramVariable &variable : system.variables)
-      initial.values.push_back(leastValue(variable));
-    initialize();
-  }
+  ProgramAnimation(const std::shared_ptr<const ProgramSystem> &source, EnablingCondition enabling)
+      : RecordedAnimation(Recorder(source, leastInitialState(*source).values)), system(*source),
+        enabling(std::move(enabling)) {}
 
   std::vector<Move> moves() const override {
     std::vector<Move> result;
-    for (const SystemStep &step : possibleSteps()) {
-      Move &move = result.emplace_back();
-      move.action = describeStep(system, step);
-      move.movers = moversOf(system, step, reached.back().place);
-      if (step.inputs.empty())
-        move.text = describeMove(system, step, {}, reached.back(), reached.back()).text;
-      move.takesValue = isInput(step);
-      move.leadsToError = is_contained(step.target, ErrorLocation);
-    }
+    for (const SystemStep &step : possibleSteps())
+      result.push_back(describe(step));
     return result;
   }
 
@@ -313,41 +285,22 @@ public:
     return takeWith(number, step, inputs);
   }
 
-  void goBack(size_t count) override {
-    reached.resize(count + 1);
-    steps.resize(count);
-    taken.resize(count);
-  }
-
-  const std::vector<Counterexample::Step> &trace() const override { return steps; }
-  const std::vector<Choice> &choices() const override { return taken; }
-
   std::vector<std::pair<std::string, std::string>> states() const override {
     std::vector<std::pair<std::string, std::string>> result;
-    for (auto [component, location] : zip(system.components, reached.back().place))
+    for (auto [component, location] : zip(system.components, recorder.state().place))
       result.emplace_back(component.name, location == ErrorLocation           ? "ERROR"
                                           : component.locations[location].end ? "END"
                                                                               : component.locations[location].name);
-    if (system.monitor) {
-      Location location = reached.back().place.back();
-      result.emplace_back(system.monitor->program.name,
-                          location == ErrorLocation ? "ERROR" : system.monitor->program.locations[location].name);
-    }
     return result;
   }
 
-  std::vector<Valuation> values() const override {
-    std::vector<Valuation> result;
-    for (auto [variable, value] : zip(system.variables, reached.back().values))
-      result.push_back({variable.name, value, variable.enumeration});
-    return result;
-  }
+  std::vector<Valuation> values() const override { return recorder.values(); }
 
   std::vector<Valuation> initialChoices() const override {
     std::vector<Valuation> result;
-    for (auto [variable, value] : zip(system.variables, reached.front().values))
+    for (auto [variable, value] : zip(system.variables, recorder.run().initialValues))
       if (!variable.initial)
-        result.push_back({variable.name, value, variable.enumeration});
+        result.push_back(value);
     return result;
   }
 
@@ -357,55 +310,61 @@ public:
       return createStringError("there is no variable '" + name.str() + "'");
     if (found->initial)
       return createStringError("'" + name.str() + "' has an initial value");
-    if (!steps.empty())
+    if (!taken.empty())
       return createStringError("variables are set before the first step; 'reset' goes there");
     Expected<DataValue> value = parseValue(found->sort, text, found->enumeration.get());
     if (!value)
       return value.takeError();
-    std::vector<DataValue> before = reached.front().values;
-    reached.front().values[static_cast<size_t>(found - system.variables.begin())] = std::move(*value);
-    initialize();
-    if (isInitialValuation(system, reached.front().values))
-      return Error::success();
-    reached.front().values = std::move(before);
-    return createStringError("'" + name.str() + "' cannot be " + text.str());
-  }
-
-  std::string outcome() const override {
-    const Place &place = reached.back().place;
-    for (auto [component, location] : zip(system.components, place))
-      if (location == ErrorLocation)
-        return "ERROR of " + component.name;
-    if (system.monitor && isViolation(system, place))
-      return "ERROR of " + system.monitor->program.name;
-    if (!possibleSteps().empty())
-      return "";
-    bool isAnyAtEnd = any_of(zip(system.components, place),
-                             [](const auto &at) { return std::get<0>(at).locations[std::get<1>(at)].end; });
-    return !rest.contains(place) ? "deadlock" : isAnyAtEnd ? "END" : "idle";
+    std::vector<DataValue> initial = recorder.state().values;
+    initial[static_cast<size_t>(found - system.variables.begin())] = std::move(*value);
+    return beginWith(std::move(initial)) ? Error::success()
+                                         : createStringError("'" + name.str() + "' cannot be " + text.str());
   }
 
 private:
-  DataValue valueOf(Term term) const {
-    return evaluate(term, [&](VariableId id) { return reached.back().values[id]; });
+  bool beginWith(std::vector<DataValue> initial) {
+    if (!isInitialValuation(system, initial))
+      return false;
+    recorder = Recorder(recorder.run().programs, std::move(initial));
+    return true;
   }
 
-  /// Variables with an initializer get its value.
-  void initialize() {
-    for (auto [id, variable] : enumerate(system.variables))
-      if (variable.initial)
-        reached.front().values[id] = valueOf(variable.initial);
+  Run::Ending ending() const override {
+    const Place &place = recorder.state().place;
+    return is_contained(place, ErrorLocation) ? Run::Ending::Error
+           : !possibleSteps().empty()         ? Run::Ending::Open
+           : rest.contains(place)             ? Run::Ending::Ended
+                                              : Run::Ending::Deadlock;
+  }
+
+  Move describe(const SystemStep &step) const {
+    const ConcreteState &now = recorder.state();
+    return {describeStep(system, step),
+            "",
+            moversOf(system, step, now.place),
+            isInput(step),
+            is_contained(step.target, ErrorLocation),
+            step.inputs.empty() ? describeMessage(system, step, messageOf(now, step, {})) : ""};
+  }
+
+  bool isPossible(const SystemStep &step) const {
+    constexpr uint64_t FewValues = 64;
+    auto holds = [&](Term condition, ArrayRef<DataValue> inputs) {
+      return !condition || valueIn(recorder.state(), inputs, condition).scalar() != Rational();
+    };
+    if (countValues(step.inputs) > FewValues)
+      return holds(!mentionsInputs(step.guard) ? step.guard : enabling ? enabling(step) : nullptr, {});
+    bool isFound = false;
+    forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) { isFound = isFound || holds(step.guard, inputs); });
+    return isFound;
   }
 
   std::vector<SystemStep> possibleSteps() const {
-    const Place &place = reached.back().place;
-    if (any_of(zip(system.components, place), [](const auto &at) { return std::get<1>(at) == ErrorLocation; }))
+    const Place &place = recorder.state().place;
+    if (is_contained(place, ErrorLocation))
       return {};
     std::vector<SystemStep> possible = stepsFrom(system, place);
-    erase_if(possible, [&](const SystemStep &step) {
-      Term enabled = enabling.of(step);
-      return enabled && valueOf(enabled).scalar() == Rational();
-    });
+    erase_if(possible, [&](const SystemStep &step) { return !isPossible(step); });
     return possible;
   }
 
@@ -441,7 +400,7 @@ private:
   }
 
   Error takeWith(size_t number, const SystemStep &step, ArrayRef<DataValue> inputs) {
-    Expected<ConcreteState> after = replayMove(system, reached.back(), moveOf(system, step, inputs));
+    Expected<ConcreteState> after = replayMove(system, recorder.state(), moveOf(system, step, inputs));
     if (!after)
       return after.takeError();
     if (after->place != step.target)
@@ -449,63 +408,44 @@ private:
     std::vector<std::string> texts;
     for (auto [i, value] : enumerate(inputs))
       texts.push_back(printValue(value, enumerationOf(step, i)));
-    taken.push_back({number, isInput(step) ? join(texts, ", ") : ""});
-    steps.push_back(describeMove(system, step, inputs, reached.back(), *after));
-    reached.push_back(std::move(*after));
+    taken.push_back({number, isInput(step) ? join(texts, ", ") : "", describe(step)});
+    recorder.add(step, inputs, std::move(*after));
     return Error::success();
   }
 
-  bool takeAs(size_t number, const Counterexample::Step &wanted) override {
-    SystemStep step = possibleSteps()[number];
-    if (step.inputs.size() != wanted.inputs.size())
-      return false;
-    if (Error problem = takeWith(number, step, wanted.inputs)) {
-      consumeError(std::move(problem));
-      return false;
-    }
-    auto isAsWanted = [&](const Valuation &v) {
-      return any_of(steps.back().values,
-                    [&](const Valuation &own) { return own.variable == v.variable && own.value == v.value; });
-    };
-    if (steps.back().values.size() == wanted.values.size() && all_of(wanted.values, isAsWanted))
-      return true;
-    goBack(steps.size() - 1);
-    return false;
-  }
-
-  Error beginAs(const Counterexample &run) override {
-    std::vector<DataValue> initial = reached.front().values;
+  Error beginAs(const Run &run) override {
+    std::vector<DataValue> initial;
     for (const Valuation &valuation : run.initialValues)
-      for (auto [id, variable] : enumerate(system.variables))
-        if (variable.name == valuation.variable)
-          initial[id] = valuation.value;
-    if (!isInitialValuation(system, initial))
-      return createStringError("the run begins with other values than this system");
-    reached.front().values = std::move(initial);
+      initial.push_back(valuation.value);
+    if (!run.programs || initial.size() != system.variables.size() || !beginWith(std::move(initial)))
+      return createStringError("the run is not one of these programs");
     return Error::success();
   }
 
-  ProgramSystem system;
+  bool takeAs(const Run::Step &wanted) override {
+    ConcreteMove move = wanted.inPrograms;
+    erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
+    for (auto [number, step] : enumerate(possibleSteps()))
+      if (step.movers == move.movers && !errorToBool(takeWith(number, step, move.inputs)))
+        return true;
+    return move.movers.empty();
+  }
+
+  const ProgramSystem &system; ///< The recorder keeps it.
   PlacesOfRest rest{system};
-  mutable Enabling enabling{*system.terms};
-  std::vector<ConcreteState> reached; ///< After each number of steps.
-  std::vector<Counterexample::Step> steps;
-  std::vector<Choice> taken;
+  EnablingCondition enabling;
 };
 
 } // namespace
 
 std::unique_ptr<Animation> animate(Network network, Lowering *lowering) {
-  return std::make_unique<NetworkAnimation>(std::move(network), lowering);
+  return std::make_unique<NetworkAnimation>(std::make_shared<const Network>(std::move(network)), lowering);
 }
 
-std::unique_ptr<Animation> animate(ProgramSystem system) {
+std::unique_ptr<Animation> animate(ProgramSystem system, EnablingCondition enabling) {
   system.monitor.reset();
-  return animateWatched(std::move(system));
-}
-
-std::unique_ptr<Animation> animateWatched(ProgramSystem system) {
-  return std::make_unique<ProgramAnimation>(std::move(system));
+  return std::make_unique<ProgramAnimation>(std::make_shared<const ProgramSystem>(std::move(system)),
+                                            std::move(enabling));
 }
 
 } // namespace tenon

@@ -2,10 +2,10 @@
 
 #include "tenon/Explore/StateSpace.h"
 
+#include "Recorder.h"
+
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/FiniteStates.h"
-#include "tenon/Program/Replay.h"
-#include "tenon/Search/Interpreter.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -39,7 +39,7 @@ public:
   NetworkSpace(Network source, LtsRef property, bool showsHidden)
       : network(std::move(source)), property(std::move(property)), showsHidden(showsHidden) {
     labels = network.table;
-    for (auto [number, component] : enumerate(network.components)) {
+    for (const Component &component : network.components) {
       const Alphabet &alphabet = component.lts->alphabet();
       std::vector<bool> isUsed(alphabet.size() + 1);
       for (StateId state = 0; state < component.lts->stateCount(); ++state)
@@ -48,7 +48,6 @@ public:
       for (Action action = 1; action <= alphabet.size(); ++action) {
         if (!isUsed[action] && network.labelOf(alphabet.label(action)) != LabelTable::Tau)
           blocked.insert(network.labelOf(alphabet.label(action)));
-        users[alphabet.label(action)].emplace_back(number, action);
         if (LabelId label = network.labelOf(alphabet.label(action)); label != LabelTable::Tau)
           ++partners[label];
       }
@@ -58,8 +57,6 @@ public:
   }
 
 private:
-  using User = std::pair<uint32_t, Action>;
-
   StateId numberOf(const Configuration &c) {
     if (isInError(c))
       return ErrorState;
@@ -76,56 +73,38 @@ private:
     return c;
   }
 
-  void join(Configuration &c, LabelId label, ArrayRef<User> rest, std::vector<Edge> &found) {
-    size_t who = rest.empty() ? c.size() - 1 : rest.front().first;
-    StateId own = c[who];
-    if (!rest.empty()) {
-      for (const Transition &transition : network.components[who].lts->successors(own, rest.front().second)) {
-        c[who] = transition.target;
-        join(c, label, rest.drop_front(), found);
-      }
-    } else {
-      LabelId seen = network.visible(label);
-      if (std::optional<Action> action =
-              property && seen != LabelTable::Tau ? property->alphabet().find(seen) : std::nullopt)
-        for (const Transition &transition : property->successors(own, *action))
-          c[who] = transition.target;
-      found.push_back({label, label, numberOf(c)});
-    }
-    c[who] = own;
-  }
-
   void expand(StateId state, std::vector<Edge> &found) override {
     Configuration c = configurationOf(state);
-    for (auto [number, component] : enumerate(network.components)) {
-      ArrayRef<Transition> row = component.lts->successors(c[number]);
-      work += row.size() / 8;
-      for (auto [i, transition] : enumerate(row)) {
-        LabelId label = component.lts->alphabet().label(transition.action);
-        User self(number, transition.action);
-        ArrayRef<User> all = label == LabelTable::Tau ? ArrayRef(self) : ArrayRef(users[label]);
-        if (all.front() == self && (i == 0 || row[i - 1].action != transition.action))
-          join(c, label, all, found);
-      }
+    StateId watcher = c.back();
+    c.pop_back();
+    for (auto [component, own] : zip(network.components, c))
+      work += component.lts->successors(own).size() / 8;
+    std::vector<Interpreter::Move> moves = interpreter.moves(c);
+    // The numbers of labels differ between versions of a model, so the edges go by components and their alphabets.
+    auto rank = [&](const Interpreter::Move &move) {
+      const Alphabet &alphabet = network.components[move.movers.front()].lts->alphabet();
+      return std::pair(move.movers.front(), alphabet.find(move.visibleLabel).value_or(TauAction));
+    };
+    stable_sort(moves, [&](const Interpreter::Move &a, const Interpreter::Move &b) { return rank(a) < rank(b); });
+    for (Interpreter::Move &move : moves) {
+      move.target.push_back(watcher);
+      if (std::optional<Action> action =
+              property && move.label != LabelTable::Tau ? property->alphabet().find(move.label) : std::nullopt)
+        for (const Transition &transition : property->successors(watcher, *action))
+          move.target.back() = transition.target;
+      LabelId label = showsHidden ? network.labelOf(move.visibleLabel) : move.label;
+      found.push_back({label, label, numberOf(move.target)});
     }
-    auto isLow = [&](const Edge &edge) { return network.isLow(edge.label); };
-    if (network.priority && !all_of(found, isLow))
-      erase_if(found, isLow);
-    for (Edge &edge : found)
-      edge.label = edge.action = showsHidden ? network.labelOf(edge.label) : network.visible(edge.label);
   }
 
   bool mayRest(StateId state) override {
-    if (!interpreter)
-      interpreter.emplace(network);
-    return interpreter->outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
+    return interpreter.outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
   }
 
   Network network;
-  std::optional<Interpreter> interpreter;
+  Interpreter interpreter{network};
   LtsRef property;
   bool showsHidden;
-  DenseMap<LabelId, SmallVector<User, 2>> users;
   StringMap<StateId, BumpPtrAllocator> numbers;
   std::vector<const char *> keys;
 };
@@ -262,14 +241,12 @@ private:
   }
 
   void addInitialStates(std::vector<Edge> &found) {
-    ConcreteState first{initialPlace(system), {}};
+    ConcreteState first = leastInitialState(system);
     std::vector<ProgramVariable> types;
     std::vector<VariableId> open;
-    for (auto [id, variable] : enumerate(system.variables)) {
-      first.values.push_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
+    for (auto [id, variable] : enumerate(system.variables))
       if (!variable.initial && matters(first.place, id))
         types.push_back(system.variables[open.emplace_back(id)]);
-    }
     for (const Values &row : samplesOf(types)) {
       for (auto [id, value] : zip(open, row))
         first.values[id] = value;
@@ -291,19 +268,10 @@ private:
     for (const SystemStep &step : steps.empty() ? stepsFrom(system, now.place) : std::vector<SystemStep>())
       steps.emplace_back(step, samplesOf(to_vector<1>(map_range(step.inputs, std::mem_fn(&StepInput::type)))));
     for (const auto &[step, rows] : steps)
-      for (const Values &inputs : rows) {
-        auto valueOf = [&](Term term) {
-          return evaluate(term,
-                          [&](VariableId id) { return id < FirstInput ? now.values[id] : inputs[id - FirstInput]; });
-        };
-        if (valueOf(step.guard).scalar() == Rational())
-          continue;
-        ConcreteState next{step.target, now.values};
-        for (const SystemStep::Update &update : step.updates)
-          next.values[update.variable] = valueOf(update.value);
-        found.push_back(edgeOf(transitionAt(system, step.movers.front()).action,
-                               to_vector<2>(map_range(step.message, valueOf)), numberOf(std::move(next))));
-      }
+      for (const Values &inputs : rows)
+        if (std::optional<ConcreteState> next = successorOf(now, step, inputs))
+          found.push_back(edgeOf(transitionAt(system, step.movers.front()).action, messageOf(now, step, inputs),
+                                 numberOf(std::move(*next))));
   }
 
   /// A state may only seem stuck, because no sample gets through a guard.

@@ -2,7 +2,8 @@
 
 #include "tenon/Explore/Stepping.h"
 
-#include "tenon/Check/ProgramChecker.h"
+#include "Recorder.h"
+
 #include "tenon/Program/FiniteStates.h"
 
 #include "llvm/ADT/StringExtras.h"

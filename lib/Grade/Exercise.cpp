@@ -372,9 +372,9 @@ Mark Exercise::compareAll(ArrayRef<LtsRef> wholes) const {
   return {"holds"};
 }
 
-static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> steps) {
+static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
   std::vector<std::string> actions;
-  for (const Counterexample::Step &step : steps)
+  for (const Run::Step &step : steps)
     if (step.action != "tau")
       actions.push_back(step.action);
   return actions;
@@ -415,7 +415,7 @@ Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lo
     return {"unknown"};
   if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
     return {.verdict = "violated", .reason = "what this goal is about should never happen"};
-  const std::optional<Counterexample> &run = result->counterexample;
+  const std::optional<Run> &run = result->counterexample;
   if (!run || !users.contains(goal.subject.text))
     return {"violated"};
   Mark mark{"violated", visibleActions(run->trace), visibleActions(run->cycle)};

@@ -427,7 +427,7 @@ void DataInterfaceTask::showFailure() {
   alone.addOutsider(std::move(silence));
   ProgramAnswer answer = checkProgram(alone, {}, budget);
   if (answer.run)
-    result.counterexample = describeRun(alone, *answer.run);
+    result.counterexample = runOf(alone, *answer.run);
   if (options.certify)
     result.certified = answer.run && !answer.run->replay.problem && answer.run->replay.isViolation;
 }

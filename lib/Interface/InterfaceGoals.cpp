@@ -184,7 +184,7 @@ std::vector<std::string> InterfaceTask::texts(ArrayRef<Action> word) const {
 }
 
 void InterfaceTask::setRun(ArrayRef<Action> run) {
-  Counterexample counterexample;
+  Run counterexample;
   for (Action action : run)
     counterexample.trace.emplace_back().action = system->alphabet().text(action).str();
   result.counterexample = std::move(counterexample);

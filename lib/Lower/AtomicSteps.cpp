@@ -4,6 +4,8 @@
 
 #include "tenon/Program/Clean.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 #include <map>
 
 using namespace llvm;
@@ -34,6 +36,7 @@ public:
 
 private:
   using Kind = Statement::Kind;
+  using Cause = FailureCauses::Cause;
 
   /// The conditions on one side of the communication.
   struct Phase {
@@ -124,9 +127,21 @@ private:
   }
 
   /// The way goes to ERROR unless the condition holds.
-  void check(Way &way, Term condition) {
-    if (Term broken = terms.notOf(simplified(condition)); broken != never)
-      way.now.failure = terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), broken})});
+  void check(Way &way, Term condition, Cause cause = {}) {
+    Term broken = terms.notOf(simplified(condition));
+    if (broken == never)
+      return;
+    cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
+    cause.range = running;
+    way.now.failure = terms.orOf({way.now.failure, cause.condition});
+    addCauses(way, cause);
+  }
+
+  /// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
+  static void addCauses(Way &way, ArrayRef<Cause> more) {
+    constexpr size_t MaxCauses = 200;
+    std::vector<Cause> &causes = way.step.action.causes.all;
+    append_range(causes, more.take_front(MaxCauses - causes.size()));
   }
 
   void checkRange(Way &way, const ProgramVariable &type, Term scalar) {
@@ -138,7 +153,8 @@ private:
       if (const StepInput &input = action.inputs[scalar->variable() - FirstInput];
           input.low && !(*input.low < *type.low) && !(*type.high < *input.high))
         return;
-    check(way, withinRange(terms, type, scalar, /*element=*/true));
+    check(way, withinRange(terms, type, scalar, /*element=*/true),
+          {FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high});
   }
 
   void assume(Way &way, Term condition) {
@@ -218,6 +234,7 @@ private:
   }
 
   Ways run(const DataAction &action, Way way) {
+    SaveAndRestore within(running, action.range.isValid() ? action.range : running);
     switch (action.kind) {
     case DataAction::Kind::Atomic:
       return run(*action.body, std::move(way));
@@ -267,6 +284,9 @@ private:
     if (own != terms.notOf(theirs))
       guard.push_back(terms.orOf({theirs, own}));
     way.now.failure = terms.orOf({other.now.failure, way.now.failure});
+    ArrayRef<Cause> causes = other.step.action.causes.all;
+    auto firstNew = std::ranges::mismatch(way.step.action.causes.all, causes, {}, &Cause::condition, &Cause::condition);
+    addCauses(way, {firstNew.in2, causes.end()});
   }
 
   /// Those that leave by `arrived` go on from here.
@@ -347,6 +367,7 @@ private:
              "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
     if (problem)
       return {};
+    SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
     switch (statement.kind) {
     case Kind::Action:
       return run(statement.action, std::move(way));
@@ -367,7 +388,7 @@ private:
     case Kind::Select:
       return runSelect(statement, std::move(way));
     case Kind::Assert:
-      check(way, valueOf(*statement.condition, way));
+      check(way, valueOf(*statement.condition, way), causeOf(statement));
       break;
     case Kind::Break:
     case Kind::Continue:
@@ -413,10 +434,17 @@ private:
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   DenseMap<std::pair<Term, Term>, Term> elements;
+  SMRange running; ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
 };
 
 } // namespace
+
+FailureCauses::Cause causeOf(const Statement &assertion) {
+  // Sema makes an assertion of an index that picks no action. Nobody has written that one.
+  bool isWritten = assertion.condition->range.Start != assertion.range.Start;
+  return {isWritten ? FailureCauses::Kind::Assertion : FailureCauses::Kind::Undefined, nullptr, assertion.range};
+}
 
 std::vector<AtomicStep> atomicSteps(const DataAction &action, const DataExpr *test, bool outcome, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,

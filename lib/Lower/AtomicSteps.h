@@ -21,6 +21,9 @@ struct AtomicStep {
   const DataAction *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
 };
 
+/// How an `assert` fails, without the condition.
+FailureCauses::Cause causeOf(const Statement &assertion);
+
 /// The steps of an action, after which `test` has to have the value `outcome` unless it is null. `variables` are those
 /// of the component, followed by its temporaries. There are no steps if `problem` is set: a way has two communications,
 /// or a loop has no bound.

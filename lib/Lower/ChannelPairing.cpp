@@ -22,6 +22,7 @@ namespace {
 /// The LTS of a program. Copies of a component share one, and have other rules for its labels.
 struct LocalStates {
   LtsRef lts;
+  std::shared_ptr<const StateMeanings> meanings;
   llvm::DenseMap<LabelId, LabelId> rules{};
 
   LabelId ruleOf(LabelId label) const { return rules.empty() ? label : rules.lookup(label); }
@@ -48,7 +49,8 @@ public:
       : system(system), table(*system.labels), machines(std::move(machines)), images(system.components.size()),
         blocked(system.components.size()) {}
 
-  Network run(ChannelValues &values, const llvm::DenseSet<LabelId> &namedValues) {
+  Network run(ChannelValues &values, const llvm::DenseSet<LabelId> &namedValues,
+              const std::shared_ptr<const ProgramSystem> &joined) {
     for (uint32_t m = 0; m < machines.size(); ++m)
       collect(m);
     llvm::DenseSet<LabelId> known, taken = namedValues;
@@ -67,9 +69,19 @@ public:
       if (!channels.contains(event) && !taken.contains(event))
         addRule(event, system.visible(event), offers);
     network.table = system.labels;
-    for (uint32_t m = 0; m < machines.size(); ++m)
-      network.components.push_back(
-          {system.components[m].name, mapped(m), std::make_shared<const RestProfile>(restProfileOf(system, m))});
+    VariableId firstVariable = 0;
+    for (uint32_t m = 0; m < machines.size(); ++m) {
+      std::vector<StateId> order;
+      Component &component = network.components.emplace_back(Component{
+          system.components[m].name, mapped(m, order), std::make_shared<const RestProfile>(restProfileOf(system, m))});
+      auto meaningOf = [own = machines[m].meanings, order = std::move(order)](StateId state) {
+        return (*own)(order.empty() ? state : order[state]);
+      };
+      if (joined)
+        component.origin =
+            std::make_shared<const ComponentOrigin>(ComponentOrigin{joined, m, firstVariable, std::move(meaningOf)});
+      firstVariable += static_cast<VariableId>(system.components[m].variables.size());
+    }
     return std::move(network);
   }
 
@@ -151,12 +163,15 @@ private:
         images[m][label].push_back(rule);
   }
 
-  LtsRef mapped(uint32_t m) {
+  /// If the states get other numbers, `order` gets the old ones.
+  LtsRef mapped(uint32_t m, std::vector<StateId> &order) {
     const Program &program = system.components[m];
     Lts lts = mapLabels(
         *machines[m].lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &rules) { rules = images[m][label]; },
         blocked[m]);
-    return std::make_shared<const Lts>((program.channels.empty() ? lts : reachable(lts)).renamed(program.name));
+    if (!program.channels.empty())
+      lts = std::move(lts).reachableFrom(Lts::initial(), order);
+    return std::make_shared<const Lts>(lts.renamed(program.name));
   }
 
   const ProgramSystem &system;
@@ -221,23 +236,26 @@ static std::optional<Lts> asProcess(const Program &program, const std::shared_pt
 }
 
 llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, ChannelValues &values, const Budget &budget,
-                                              uint64_t maxStates, const llvm::DenseSet<LabelId> &namedValues) {
+                                              uint64_t maxStates, const llvm::DenseSet<LabelId> &namedValues,
+                                              const std::shared_ptr<const ProgramSystem> &joined) {
   std::vector<LocalStates> machines;
   llvm::DenseMap<size_t, size_t> lastOfSize;
   for (const Program &program : system.components) {
     size_t &last = lastOfSize.try_emplace(program.transitions.size(), machines.size()).first->second;
     if (auto rules = last < machines.size() ? renamingBetween(system.components[last], program) : std::nullopt) {
-      machines.push_back({machines[last].lts, std::move(*rules)});
+      machines.push_back({machines[last].lts, machines[last].meanings, std::move(*rules)});
       continue;
     }
     std::optional<Lts> lts = asProcess(program, system.labels);
+    StateMeanings meanings = [](StateId state) { return StateMeaning{{state}}; };
     if (!lts)
-      if (llvm::Error error = lowerToLts(program, system.labels, budget, maxStates).moveInto(lts))
+      if (llvm::Error error = lowerToLts(program, system.labels, budget, maxStates, &meanings).moveInto(lts))
         return error;
     last = machines.size();
-    machines.push_back({std::make_shared<const Lts>(std::move(*lts))});
+    machines.push_back(
+        {std::make_shared<const Lts>(std::move(*lts)), std::make_shared<const StateMeanings>(std::move(meanings))});
   }
-  return ChannelPairing(system, std::move(machines)).run(values, namedValues);
+  return ChannelPairing(system, std::move(machines)).run(values, namedValues, joined);
 }
 
 std::vector<LabelId> tenon::overValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values,

@@ -2,6 +2,8 @@
 
 #include "ComponentBuilder.h"
 
+#include "tenon/Lower/StateNames.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
@@ -11,6 +13,8 @@ using namespace tenon;
 static Program declare(const ComponentModel &component, const Model &model, TermContext &terms) {
   Program program;
   program.name = component.name;
+  program.isBuffer = component.isBuffer;
+  program.isLibrary = !component.isBuffer && model.library.contains(component.declaredName);
   for (const VariableModel &declared : component.variables) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
@@ -127,7 +131,12 @@ void ComponentBuilder::addWrite(Point from, const DataAction &source, Point to) 
   const ChannelModel &channel = model.channels[source.channel];
   DefinedTerm value = expressions.lower(*source.value);
   ProgramAction action = ProgramAction::write(channel.label, value.value);
-  setDefined(action, {value.defined, withinRange(terms, variableOf({}, channel.type), value.value)});
+  ProgramVariable type = variableOf({}, channel.type);
+  Term fits = withinRange(terms, type, value.value);
+  setDefined(action, {value.defined, fits});
+  if (type.low)
+    action.causes.all.push_back({FailureCauses::Kind::OutOfRange, terms.andOf({value.defined, terms.notOf(fits)}),
+                                 source.range, value.value, *type.low, *type.high});
   add(from, action, to, source.range, sourceText(source.value->range));
 }
 
@@ -158,14 +167,10 @@ std::vector<AtomicStep> ComponentBuilder::stepsOf(const DataAction &action, cons
 
 ProgramTransition ComponentBuilder::transitionOf(Point from, const AtomicStep &step, const DataAction &source,
                                                  Point to) const {
-  constexpr size_t MaxText = 60;
   if (const DataAction *own = step.communication)
     return {from,       step.action, to, source.range, sourceText(own->value ? own->value->range : own->target.range),
             own->remark};
-  std::string text = llvm::StringRef(sourceText(source.range)).rtrim(';').str();
-  if (size_t cut = text.rfind(' ', MaxText); text.size() > MaxText && cut != std::string::npos)
-    text = text.substr(0, cut) + (text.back() == '}' ? " ... }" : " ...");
-  return {from, step.action, to, source.range, text};
+  return {from, step.action, to, source.range, quoteOf(source.range)};
 }
 
 Point ComponentBuilder::Exits::targetOf(Statement::Kind exit, Point next) const {
@@ -232,6 +237,12 @@ static std::string negatedText(const DataExpr &condition) {
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 
+/// The negated test of an `assert` is the step by which it fails.
+static void noteAssertion(ProgramAction &action, const Statement *test, bool negated, TermContext &terms) {
+  if (test && negated && test->kind == Statement::Kind::Assert)
+    action.causes.all.emplace_back(causeOf(*test)).condition = action.defined ? action.defined : terms.boolean(true);
+}
+
 void ComponentBuilder::addTest(Point from, const Statement &statement, bool negated, Point to) {
   points[leaderOf(from)].steps.push_back({&statement.action, to, {}, &statement, negated});
   const DataExpr &condition = *statement.condition;
@@ -244,6 +255,7 @@ void ComponentBuilder::addTest(Point from, const Statement &statement, bool nega
   DefinedTerm lowered = expressions.lower(condition);
   ProgramAction action = ProgramAction::constraint(negated ? terms.notOf(lowered.value) : lowered.value);
   setDefined(action, lowered.defined);
+  noteAssertion(action, &statement, negated, terms);
   add(from, action, to, statement.range, negated ? negatedText(condition) : sourceText(condition.range));
 }
 
@@ -281,6 +293,7 @@ void ComponentBuilder::addAfterArguments(Point from, std::vector<StatementRef> p
   DataAction whole = asOneStep(std::move(passed), onlyTests ? source.test->range : source.action->range);
   for (const AtomicStep &step : stepsOf(whole, condition, !source.negated)) {
     transitions.push_back(transitionOf(from, step, whole, source.exits.targetOf(step.exit, source.to)));
+    noteAssertion(transitions.back().action, source.test, source.negated, terms);
     if (onlyTests)
       transitions.back().text = "[" + (source.negated ? negatedText(*condition) : sourceText(condition->range)) + "]";
   }

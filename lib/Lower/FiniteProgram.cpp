@@ -45,7 +45,7 @@ public:
       builder.addLabel(event);
   }
 
-  llvm::Expected<Lts> run() {
+  llvm::Expected<Lts> run(StateMeanings *meanings) {
     for (const ProgramTransition &transition : program.transitions)
       if (const ProgramAction &action = transition.action;
           countValues(action.inputs) > maxStates &&
@@ -70,10 +70,41 @@ public:
       return tooLarge("has more than " + std::to_string(maxStates) + " states as a transition system" + largestData());
     if (limit != Budget::Limit::None)
       return llvm::createStringError("states of '" + program.name + "': " + budget.describe(limit));
-    return builder.build(program.name, LtsBuilder::Keep::Reachable, start);
+    std::vector<StateId> order;
+    Lts lts = builder.build(program.name, LtsBuilder::Keep::All).reachableFrom(start, order);
+    if (meanings)
+      *meanings = meaningsOf(order);
+    return lts;
   }
 
 private:
+  StateMeanings meaningsOf(llvm::ArrayRef<StateId> order) const {
+    // Only the first state can be one that is no location.
+    size_t extra = numberOf.empty() ? 1 : numberOf.front();
+    auto kept = std::make_shared<std::pair<std::vector<Location>, std::vector<uint16_t>>>();
+    std::vector<int64_t> lows;
+    for (VariableId id = 0; id < domains.size(); ++id)
+      lows.resize(lows.size() + layout.size(id), domains[id].low);
+    for (StateId old : order.drop_front(extra)) {
+      kept->first.push_back(states[old - extra].location);
+      for (auto [number, low] : llvm::zip(states[old - extra].row, lows))
+        kept->second.push_back(static_cast<uint16_t>(number - low));
+    }
+    return [kept, lows, extra, rows = layout, matters = live](StateId state) -> StateMeaning {
+      if (state < extra)
+        return {{}, {}, /*isChoosing=*/true};
+      StateMeaning meaning{{kept->first[state - extra]}};
+      std::vector<int64_t> row = lows;
+      for (size_t i = 0; i < row.size(); ++i)
+        row[i] += kept->second[(state - extra) * row.size() + i];
+      const llvm::BitVector &isLive = matters[meaning.locations.front()];
+      meaning.values.resize(isLive.size());
+      for (VariableId id : isLive.set_bits())
+        meaning.values[id] = rows.valueOf(id, row);
+      return meaning;
+    };
+  }
+
   //===--------------------------------------------------------------------===//
   // Limits
   //===--------------------------------------------------------------------===//
@@ -329,7 +360,7 @@ private:
 } // namespace
 
 llvm::Expected<Lts> tenon::lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
-                                      const Budget &budget, uint64_t maxStates) {
+                                      const Budget &budget, uint64_t maxStates, StateMeanings *meanings) {
   assert(!findInfiniteVariable(program.variables));
-  return Enumeration(program, labels, budget, maxStates).run();
+  return Enumeration(program, labels, budget, maxStates).run(meanings);
 }

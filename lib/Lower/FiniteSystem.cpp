@@ -15,7 +15,8 @@ namespace {
 class SystemEnumeration {
 public:
   SystemEnumeration(const ProgramSystem &source, const Budget &runBudget, ChannelValues *values)
-      : values(values), system(source), budget(runBudget), states(source), builder(source.labels) {
+      : values(values), system(source), budget(runBudget), kept(std::make_shared<FiniteStates>(source)),
+        builder(source.labels) {
     for (const Program &component : system.components)
       for (LabelId event : component.events)
         if (!llvm::is_contained(system.hidden, event) && llvm::none_of(system.components, [&](const Program &other) {
@@ -24,7 +25,7 @@ public:
           builder.addLabel(system.visible(event));
   }
 
-  llvm::Expected<Lts> run() {
+  llvm::Expected<Lts> run(StateMeanings *meanings) {
     StateId start = addInitialStates();
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
       if (!isViolation(system, states.place(static_cast<uint32_t>(next))))
@@ -34,10 +35,35 @@ public:
     }
     if (limit != Budget::Limit::None)
       return llvm::createStringError("states of the system: " + budget.describe(limit));
-    return builder.build("system", LtsBuilder::Keep::Reachable, start);
+    std::vector<StateId> order;
+    Lts lts = builder.build("system", LtsBuilder::Keep::All).reachableFrom(start, order);
+    if (meanings)
+      *meanings = meaningsOf(order, lts.end());
+    return lts;
   }
 
 private:
+  StateMeanings meaningsOf(std::vector<StateId> order, std::optional<StateId> end) const {
+    constexpr uint32_t None = ~uint32_t(0);
+    std::vector<uint32_t> stateAt(points.size() + 1, None);
+    for (uint32_t state = 0; state < points.size(); ++state)
+      if (points[state])
+        stateAt[*points[state]] = state;
+    for (StateId &point : order)
+      point = stateAt[point];
+    return [all = kept, order = std::move(order), end, layout = RowLayout(system.variables),
+            count = system.variables.size()](StateId state) -> StateMeaning {
+      if (state == end || order[state] == None)
+        return {{}, {}, /*isChoosing=*/state != end};
+      StateMeaning meaning{all->place(order[state]), std::vector<std::optional<DataValue>>(count)};
+      std::vector<int64_t> row = all->row(order[state]);
+      for (VariableId id = 0; id < count; ++id)
+        if (all->isLive(meaning.locations, id))
+          meaning.values[id] = layout.valueOf(id, row);
+      return meaning;
+    };
+  }
+
   void checkBudget() {
     limit = budget.exceeded();
     budget.progress({states.size(), edgeCount, 0});
@@ -124,7 +150,8 @@ private:
   const ProgramSystem &system;
   PlacesOfRest rest{system};
   const Budget &budget;
-  FiniteStates states;
+  std::shared_ptr<FiniteStates> kept;
+  FiniteStates &states = *kept;
   LtsBuilder builder;
   std::vector<std::optional<StateId>> points; ///< By number of the state.
   std::optional<StateId> endState;
@@ -134,7 +161,8 @@ private:
 
 } // namespace
 
-llvm::Expected<Lts> tenon::lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values) {
+llvm::Expected<Lts> tenon::lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values,
+                                      StateMeanings *meanings) {
   assert(!findInfiniteVariable(system.variables));
-  return SystemEnumeration(system, budget, values).run();
+  return SystemEnumeration(system, budget, values).run(meanings);
 }

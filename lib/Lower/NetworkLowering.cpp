@@ -207,10 +207,14 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
           return parts;
         setLimit(Budget::Limit::None);
       } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
-        std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*whole, limits, &channelValues));
+        auto origin = std::make_shared<ComponentOrigin>();
+        origin->system = std::make_shared<const ProgramSystem>(std::move(*whole));
+        std::optional<Lts> lts =
+            expectedToStdOptional(lowerToLts(*origin->system, limits, &channelValues, &origin->meaningOf));
         if (!lts)
           continue;
         Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(system.name)));
+        only.components.front().origin = origin;
         return dataCache[system.name] = {only, {{system.name, only.components}}};
       }
     }
@@ -227,9 +231,10 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
-  ProgramSystem following = *programs;
-  for (Program &program : following.components)
+  auto following = std::make_shared<ProgramSystem>(*programs);
+  for (Program &program : following->components)
     channels.followValues(program, *programs->terms);
+  gatherVariables(*following);
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
     channels.spellValues(program, values);
@@ -237,7 +242,7 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
     program.name =
         leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
   }
-  Expected<Network> network = lowerToNetwork(*programs, channelValues, limits, maxStates, values);
+  Expected<Network> network = lowerToNetwork(*programs, channelValues, limits, maxStates, values, following);
   if (!network) {
     outOfBudget(network.takeError());
     return std::nullopt;
@@ -245,7 +250,7 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
   network->name = system.name;
   for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
     component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
-    component.rest = std::make_shared<const RestProfile>(restProfileOf(following, number));
+    component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
   return dataCache[system.name] = {*network, operandsOf(system, *network)};
 }

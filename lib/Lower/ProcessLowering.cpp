@@ -213,6 +213,8 @@ bool ProcessLowering::emitBlock(const Block &block) {
   StateId state = block.base;
   return evaluator.forEachIndex(block.local->indices, env, [&](ArrayRef<Value>) {
     StateId current = state++;
+    if (keepsPlaces)
+      firstWithin.push_back(states);
     if (block.local->idle)
       idleStates.push_back(current);
     const BodyModel *body = block.local->body;
@@ -259,6 +261,8 @@ bool ProcessLowering::emitPending() {
 
 bool ProcessLowering::emitAlternative(StateId from, const AlternativeModel &alternative, size_t position,
                                       Environment &env) {
+  if (keepsPlaces)
+    firstAction.try_emplace(from, alternative.actions[position]->range);
   bool last = position + 1 == alternative.actions.size();
   return evaluator.expand(*alternative.actions[position], env, [&](LabelId label) {
     std::optional<StateId> to;

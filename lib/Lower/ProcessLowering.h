@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_LOWER_PROCESSLOWERING_H
 #define TENON_LIB_LOWER_PROCESSLOWERING_H
 
-#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/DenseMap.h"
 
@@ -19,7 +19,7 @@ public:
   ProcessLowering(Lowering &lowering, const ProcessModel &process, llvm::ArrayRef<Value> arguments, std::string name);
   LtsRef run();
   /// Instead of run(): the names of its states (StateNames.h).
-  std::vector<std::string> writtenNames();
+  std::vector<WrittenState> written();
 
 private:
   /// The states of one local definition.
@@ -99,6 +99,9 @@ private:
   std::vector<Edge> edges;
   std::vector<LabelId> extraLabels;
   std::vector<Pending> pending;
+  bool keepsPlaces = false;
+  std::vector<StateId> firstWithin; ///< If places are kept: for each explicit state, the first that was made for it.
+  llvm::DenseMap<StateId, llvm::SMRange> firstAction; ///< Likewise, for each state with transitions.
 
   const BodyModel *undefinedReference = nullptr; ///< The first reference to a state that does not exist.
   std::string undefinedExample;

@@ -59,6 +59,7 @@ std::optional<Program> Lowering::program(const ComponentModel &component, TermCo
 Program tenon::programOf(const Lts &lts, const std::string &name) {
   Program program;
   program.name = name;
+  program.process = lts.name();
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     ProgramLocation location;
     location.name = "Q" + std::to_string(s);
@@ -134,20 +135,26 @@ std::optional<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemP
   std::optional<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
   if (!result)
     return std::nullopt;
-  for (auto [number, leaf, program] : llvm::enumerate(system.leaves, result->components)) {
+  for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
     if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
       return std::nullopt;
     channels.followValues(program, *result->terms);
-    if (auto offset = static_cast<VariableId>(result->variables.size()); offset != 0 && leaf.component)
+  }
+  gatherVariables(*result);
+  return result;
+}
+
+void tenon::gatherVariables(ProgramSystem &system) {
+  for (auto [number, program] : llvm::enumerate(system.components)) {
+    if (auto offset = static_cast<VariableId>(system.variables.size()); offset != 0 && !program.variables.empty())
       for (ProgramTransition &transition : program.transitions)
-        transition.action.renumber(*result->terms, [&](VariableId id) { return id + offset; });
+        transition.action.renumber(*system.terms, [&](VariableId id) { return id + offset; });
     for (ProgramVariable &variable : std::exchange(program.variables, {})) {
-      variable.name = leaf.name + "." + variable.name;
+      variable.name = program.name + "." + variable.name;
       variable.component = static_cast<uint32_t>(number);
-      result->variables.push_back(std::move(variable));
+      system.variables.push_back(std::move(variable));
     }
   }
-  return result;
 }
 
 bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property) {

@@ -2,21 +2,22 @@
 
 #include "tenon/Lower/StateNames.h"
 
+#include "DataTerms.h"
 #include "ProcessLowering.h"
 
-#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/SmallString.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-std::vector<std::string> ProcessLowering::writtenNames() {
+std::vector<WrittenState> ProcessLowering::written() {
+  keepsPlaces = true;
   if (!expand() || resolved(0) == ErrorState)
     return {};
-  std::vector<std::string> written(states);
-  written[stopState] = "STOP";
-  written[endState] = "END";
+  std::vector<std::string> names(states), locals;
+  names[stopState] = "STOP";
+  names[endState] = "END";
   for (const Block &block : blocks) {
     Environment env = parameters;
     StateId next = block.base;
@@ -27,10 +28,11 @@ std::vector<std::string> ProcessLowering::writtenNames() {
         appendValue(value, labels, text);
         text += ']';
       }
+      locals.emplace_back(text.str());
       // After `P = P[0]` the state is called by the definition that has its transitions.
       StateId own = next++, state = resolved(own);
-      if (state == own || (state != ErrorState && written[state].empty()))
-        written[state] = text.str();
+      if (state == own || (state != ErrorState && names[state].empty()))
+        names[state] = text.str();
       return true;
     });
   }
@@ -38,23 +40,44 @@ std::vector<std::string> ProcessLowering::writtenNames() {
   builder.reserveStates(states);
   for (const Edge &edge : edges)
     builder.add(edge.from, edge.label, resolved(edge.to));
-  Lts all = builder.build(name, LtsBuilder::Keep::All);
-  SetVector<StateId> order; // This is the order of Keep::Reachable.
-  order.insert(resolved(0));
-  std::vector<std::string> names;
-  for (size_t i = 0; i < order.size(); ++i) {
-    names.push_back(written[order[i]].empty() ? std::to_string(i) : written[order[i]]);
-    for (const Transition &t : all.successors(order[i]))
-      if (t.target != ErrorState)
-        order.insert(t.target);
+  std::vector<StateId> order;
+  builder.build(name, LtsBuilder::Keep::All).reachableFrom(resolved(0), order);
+  std::vector<WrittenState> result;
+  for (StateId state : order) {
+    WrittenState &own = result.emplace_back(WrittenState{names[state], names[state], firstAction.lookup(state)});
+    if (own.name.empty())
+      own.name = std::to_string(result.size() - 1);
+    if (state == stopState || state == endState)
+      continue;
+    auto around = state < explicitStates
+                      ? state
+                      : static_cast<StateId>(upper_bound(firstWithin, state) - firstWithin.begin() - 1);
+    own.local = locals[around];
+    if (!own.range.isValid())
+      own.range = blockOf(around).local->name.range;
   }
-  return names;
+  return result;
+}
+
+std::string quoteOf(SMRange range) {
+  constexpr size_t MaxText = 60;
+  std::string text = StringRef(sourceText(range)).rtrim(';').str();
+  if (size_t cut = text.rfind(' ', MaxText); text.size() > MaxText && cut != std::string::npos)
+    text = text.substr(0, cut) + (text.back() == '}' ? " ... }" : " ...");
+  return text;
 }
 
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
+  std::vector<std::string> names;
+  for (WrittenState &state : writtenStates(lts.name(), lts.stateCount(), lowering))
+    names.push_back(std::move(state.name));
+  return names;
+}
+
+std::vector<WrittenState> writtenStates(StringRef instance, size_t count, Lowering &lowering) {
   const Model &model = lowering.theModel();
   // Operations on labels keep the name of the instance and the numbers of its states.
-  auto [name, rest] = StringRef(lts.name()).split('(');
+  auto [name, rest] = instance.split('(');
   const ProcessModel *process = model.findProcess(name);
   if (!process || process->modifiers.minimal || process->modifiers.deterministic)
     return {};
@@ -66,9 +89,9 @@ std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   if (!arguments.empty() && arguments.size() != process->parameters.size())
     return {};
   LtsRef original = lowering.process(*process, arguments);
-  if (!original || original->stateCount() != lts.stateCount())
+  if (!original || original->stateCount() != count)
     return {};
-  return ProcessLowering(lowering, *process, arguments, lts.name()).writtenNames();
+  return ProcessLowering(lowering, *process, arguments, instance.str()).written();
 }
 
 std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t number, const SystemModel &model,
@@ -85,7 +108,11 @@ std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t nu
 }
 
 bool isDeclaredProperty(const Lts &lts, const Model &model) {
-  StringRef name = StringRef(lts.name()).split('(').first;
+  return isDeclaredProperty(lts.name(), model);
+}
+
+bool isDeclaredProperty(StringRef instance, const Model &model) {
+  StringRef name = instance.split('(').first;
   const ProcessModel *process = model.findProcess(name);
   const CompositeModel *composite = model.findComposite(name);
   return process ? process->modifiers.property : composite && composite->modifiers.property;

@@ -259,6 +259,9 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
     *term = withInputs(terms, *term, own);
   for (ProgramAction::Store &store : action.stores)
     store.value = withInputs(terms, store.value, own);
+  for (FailureCauses::Cause &cause : action.causes.all)
+    for (Term *term : {&cause.condition, &cause.value})
+      *term = *term ? withInputs(terms, *term, own) : nullptr;
   action.inputs = messageOf(channel, terms);
   for (StepInput &input : action.inputs)
     if (Sort sort = input.name->sort();

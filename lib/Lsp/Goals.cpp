@@ -97,7 +97,7 @@ static json::Object resultJson(const Snapshot &snapshot, const CheckResult &resu
                      {"text", jsonText(text)}};
   if (result.counterexample) {
     json::Array trace;
-    for (const Counterexample::Step &step : result.counterexample->trace)
+    for (const Run::Step &step : result.counterexample->trace)
       trace.push_back(jsonText(step.shown()));
     entry["trace"] = std::move(trace);
   }

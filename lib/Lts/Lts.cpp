@@ -95,7 +95,7 @@ void Lts::normalizeRows() {
 }
 
 /// Keeps what `start` reaches, numbered breadth first in the order of the rows.
-void Lts::renumberFrom(StateId start) {
+std::vector<StateId> Lts::renumberFrom(StateId start) {
   std::vector<StateId> order{start};
   std::vector<StateId> numberOf(stateCount(), ErrorState);
   numberOf[start] = 0;
@@ -132,6 +132,7 @@ void Lts::renumberFrom(StateId start) {
       newIdle[numberOf[s]] = isIdle(s);
     idle = std::move(newIdle);
   }
+  return order;
 }
 
 void LtsBuilder::setIdle(StateId s) {

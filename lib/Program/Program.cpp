@@ -145,13 +145,19 @@ std::vector<VariableId> ProgramAction::variablesRead() const {
 }
 
 void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
-  forEachTerm(*this, [&](Term &term) {
+  auto rename = [&](Term &term) {
     llvm::SmallDenseMap<VariableId, Term, 8> renamed;
     for (Term variable : variableTermsOf(term))
       if (variable->variable() < FirstInput)
         renamed[variable->variable()] = context.variable(newId(variable->variable()), variable->sort());
     term = context.substitute(term, [&](VariableId id) { return renamed.lookup(id); });
-  });
+  };
+  forEachTerm(*this, rename);
+  for (FailureCauses::Cause &cause : causes.all) {
+    rename(cause.condition);
+    if (cause.value)
+      rename(cause.value);
+  }
   for (Store &store : stores)
     store.variable = newId(store.variable);
 }

@@ -92,15 +92,15 @@ private:
   static std::string partOfRun(const CheckResult &violation, StringRef definition) {
     if (!violation.counterexample)
       return "";
-    std::vector<Counterexample::Step> steps = violation.counterexample->trace;
+    std::vector<Run::Step> steps = violation.counterexample->trace;
     append_range(steps, violation.counterexample->cycle);
     std::string copy;
-    for (const Counterexample::Step &step : steps)
+    for (const Run::Step &step : steps)
       for (const std::string &mover : step.movers)
         if (definitionName(mover) == definition)
           copy = mover;
     std::vector<std::string> own;
-    for (const Counterexample::Step &step : steps)
+    for (const Run::Step &step : steps)
       if (copy.empty() || is_contained(step.movers, copy))
         own.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
     return join(own, ", ");

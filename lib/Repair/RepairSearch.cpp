@@ -107,8 +107,8 @@ static void addForbidden(const TemporalFormula &formula, bool isPositive, const 
 
 /// The last two steps of a component between which another one has changed what the first of them had looked at. The
 /// second one changes something, or fails.
-static std::optional<std::string> describeRace(ArrayRef<Counterexample::Step> trace) {
-  auto changes = [](const Counterexample::Step &step, StringRef shared) {
+static std::optional<std::string> describeRace(ArrayRef<Run::Step> trace) {
+  auto changes = [](const Run::Step &step, StringRef shared) {
     return any_of(step.values, [&](const Valuation &value) { return isLabelPrefix(shared, value.variable); });
   };
   for (size_t second = trace.size(); second-- > 0;)
@@ -120,7 +120,7 @@ static std::optional<std::string> describeRace(ArrayRef<Counterexample::Step> tr
       StringRef shared = trace[first].movers[1];
       if (changes(trace[first], shared))
         break;
-      for (const Counterexample::Step &other : trace.slice(first, second - first))
+      for (const Run::Step &other : trace.slice(first, second - first))
         if (changes(other, shared) && other.movers.front() != who)
           return ("between `" + trace[first].shown() + "` and `" + trace[second].shown() + "` of " + who + ", " +
                   other.movers.front() + " comes with `" + other.shown() + "`")
@@ -317,12 +317,13 @@ private:
     if (!answer.counterexample || !isTraceAim(aim.question))
       return;
     BadRun &run = aim.known.emplace_back(BadRun{aim.question.kind == Goal::Kind::DeadlockFree, {}});
-    for (const Counterexample::Step &step : answer.counterexample->trace) {
+    for (const Run::Step &step : answer.counterexample->trace) {
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
       if (LabelId label = 0; settings.sema.labels->lookup(action.take_front(action.find_first_of("!?(")), label) &&
                              label != LabelTable::Tau)
         run.steps.push_back(label);
-      for (const DataValue &value : step.inputs)
+      // Transition systems have tried all values already.
+      for (const DataValue &value : answer.counterexample->network ? std::nullopt : ArrayRef(step.inPrograms.inputs))
         if (baselines.empty() && numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
           numbers.push_back(value.scalar());
     }
@@ -353,7 +354,7 @@ private:
   }
 
   void explain() {
-    const std::optional<Counterexample> &run = result.asWritten.counterexample;
+    const std::optional<Run> &run = result.asWritten.counterexample;
     if (!aims.front().known.empty())
       result.why.push_back(question.system +
                            (question.kind == Goal::Kind::DeadlockFree ? " deadlocks"

@@ -53,8 +53,7 @@ public:
   uint64_t transitions() const { return transitionCount; }
   StateId observerState(StateId s) const { return product.observerState(table.vector(s)); }
   Step step(StateId from, Action action, StateId to) const {
-    return {product.visible(action), product.alphabet().label(action),
-            product.movers(table.vector(from), action, table.vector(to))};
+    return product.step(table.vector(from), action, table.vector(to));
   }
   std::vector<StateId> componentStates(StateId s) const {
     std::vector<StateId> result(product.network().components.size());

@@ -32,12 +32,10 @@ struct RunGoal {
   StateId state = 0;
 };
 
-/// A step of the network; for tau of one component.
+/// A step of some components.
 struct Event {
   Action action;
-  uint32_t component;
-  bool toError;
-  std::optional<uint32_t> culprit;
+  llvm::SmallVector<std::pair<uint32_t, StateId>, 2> targets; ///< The components that move, and where to.
 };
 
 /// A step of a group's two parts, or of a component.
@@ -218,10 +216,8 @@ RunGoal RunFinder::goalOfPart(const Group &part, const Run &run, const RunGoal &
 
 std::vector<Event> RunFinder::eventsOf(uint32_t component, const Run &run) const {
   std::vector<Event> events;
-  for (const Move &move : run.moves) {
-    bool toError = move.toError();
-    events.push_back({move.action, component, toError, toError ? std::optional(component) : std::nullopt});
-  }
+  for (const Move &move : run.moves)
+    events.push_back({move.action, {{component, move.toLeft}}});
   return events;
 }
 
@@ -239,16 +235,11 @@ std::vector<Event> RunFinder::interleaved(const Run &run, const std::vector<Even
   for (const Move &move : run.moves) {
     if (move.action == TauAction || move.action == common.divergenceMark())
       continue;
-    std::optional<Event> first, second;
+    Event event{move.action, {}};
     if (move.left)
-      first = advance(left, nextLeft, move.action);
+      llvm::append_range(event.targets, advance(left, nextLeft, move.action).targets);
     if (move.right)
-      second = advance(right, nextRight, move.action);
-    Event event = first ? *first : *second;
-    if (first && second && second->toError) {
-      event.culprit = first->toError ? std::min(*first->culprit, *second->culprit) : *second->culprit;
-      event.toError = true;
-    }
+      llvm::append_range(event.targets, advance(right, nextRight, move.action).targets);
     events.push_back(event);
   }
   events.insert(events.end(), left.begin() + nextLeft, left.end());
@@ -259,20 +250,20 @@ std::vector<Event> RunFinder::interleaved(const Run &run, const std::vector<Even
 SafetySearch::Finding findingOf(const CommonAlphabet &common, const std::vector<Event> &events) {
   SafetySearch::Finding finding;
   const Network &network = common.network();
-  for (const Event &event : events) {
-    Step step;
-    if (event.action == TauAction) {
-      step.movers.push_back(event.component);
-    } else {
+  for (Event event : events) {
+    Step &step = finding.trace.steps.emplace_back();
+    if (event.action != TauAction)
       step.visibleLabel = common.label(event.action);
-      step.label = network.visible(step.visibleLabel);
-      llvm::append_range(step.movers, common.componentsWith(event.action));
+    step.label = network.visible(step.visibleLabel);
+    llvm::sort(event.targets);
+    for (auto [component, target] : event.targets) {
+      step.movers.push_back(component);
+      step.targets.push_back(target);
+      if (target == ErrorState && !finding.culprit)
+        finding.culprit = component;
     }
-    finding.trace.steps.push_back(std::move(step));
-    if (event.toError) {
-      finding.culprit = event.culprit;
+    if (finding.culprit)
       break;
-    }
   }
   return finding;
 }

@@ -62,14 +62,6 @@ std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
   return result;
 }
 
-std::vector<uint32_t> CommonAlphabet::componentsWith(Action action) const {
-  std::vector<uint32_t> result;
-  for (auto [c, component] : llvm::enumerate(net.components))
-    if (component.lts->alphabet().contains(label(action)))
-      result.push_back(static_cast<uint32_t>(c));
-  return result;
-}
-
 llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actionCount) {
   llvm::BitVector inLeft(actionCount), shared(actionCount);
   for (Action a : left.labels)

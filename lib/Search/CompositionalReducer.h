@@ -68,7 +68,6 @@ public:
   Lts component(uint32_t index) const;
   /// Its labels and, if it counts, the end mark.
   std::vector<Action> labelsOf(uint32_t index) const;
-  std::vector<uint32_t> componentsWith(Action action) const;
 
 private:
   bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }

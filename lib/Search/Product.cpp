@@ -270,6 +270,20 @@ llvm::SmallVector<uint32_t, 2> Product::movers(const uint64_t *from, Action acti
   return result;
 }
 
+Step Product::step(const uint64_t *from, Action action, const uint64_t *to) const {
+  Step result{visible(action), actions.label(action), movers(from, action, to)};
+  std::optional<uint32_t> failing = to ? std::nullopt : culprit(from, action);
+  for (uint32_t c : result.movers) {
+    // A step to ERROR has no target state, so the others take their first transition.
+    const Lts &lts = *net.components[c].lts;
+    Action local = action == TauAction ? TauAction : *lts.alphabet().find(result.visibleLabel);
+    result.targets.push_back(to             ? componentState(to, c)
+                             : c == failing ? ErrorState
+                                            : lts.successors(componentState(from, c), local).front().target);
+  }
+  return result;
+}
+
 std::optional<uint32_t> Product::culprit(const uint64_t *from, Action action) const {
   for (auto [c, component] : llvm::enumerate(net.components)) {
     Action local = TauAction;

@@ -104,13 +104,15 @@ public:
   /// The label of an action after hiding.
   LabelId visible(Action action) const { return net.visible(actions.label(action)); }
 
-  /// The components that move when `action` leads from one state to another (`to` null: to ERROR).
-  llvm::SmallVector<uint32_t, 2> movers(const uint64_t *from, Action action, const uint64_t *to) const;
+  /// The step of a trace in which `action` leads from one state to another (`to` null: to ERROR).
+  Step step(const uint64_t *from, Action action, const uint64_t *to) const;
   /// The first component that can move to ERROR by `action`, or else the observer.
   std::optional<uint32_t> culprit(const uint64_t *from, Action action) const;
 
 private:
   template <unsigned Words> friend class Expander;
+
+  llvm::SmallVector<uint32_t, 2> movers(const uint64_t *from, Action action, const uint64_t *to) const;
 
   /// Where a component's state lies in the vector.
   struct Field {

@@ -33,9 +33,6 @@ private:
     return options.stopAtFirst || ((error || !canError) && (deadlock || !options.wantDeadlock));
   }
   SafetySearch::Finding findingAt(StateId goal, bool isError);
-  Step makeStep(const uint64_t *from, Action action, const uint64_t *to) const {
-    return {product.visible(action), product.alphabet().label(action), product.movers(from, action, to)};
-  }
 
   const Product &product;
   const SafetyOptions &options;
@@ -134,14 +131,14 @@ template <unsigned Words> SafetySearch::Finding ReducedExplorer<Words>::findingA
     });
     if (i == buffer.size())
       return finding;
-    finding.trace.steps.push_back(makeStep(current.data(), buffer.action(i), next.data()));
+    finding.trace.steps.push_back(product.step(current.data(), buffer.action(i), next.data()));
     current = next;
   }
   if (isError) {
     size_t i = findSuccessor(current.data(), [&](size_t k) { return buffer.isError(k); });
     if (i == buffer.size())
       return finding;
-    finding.trace.steps.push_back(makeStep(current.data(), buffer.action(i), nullptr));
+    finding.trace.steps.push_back(product.step(current.data(), buffer.action(i), nullptr));
     finding.culprit = product.culprit(current.data(), buffer.action(i));
   }
   return finding;

@@ -233,8 +233,7 @@ SafetySearch::Finding TraceFinder<Levels, Words>::findingAt(size_t node, std::op
   SafetySearch::Finding finding;
   const uint64_t *from = reader.load(nodes[node].key);
   auto addStep = [&](Action action, const uint64_t *to) {
-    finding.trace.steps.push_back(
-        {product.visible(action), product.alphabet().label(action), product.movers(from, action, to)});
+    finding.trace.steps.push_back(product.step(from, action, to));
   };
   if (toError) {
     addStep(*toError, nullptr);

@@ -263,7 +263,7 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
   return sorted;
 }
 
-static PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
+PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
   static constexpr const char *Severities[] = {"error", "warning", "note"};
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
   result.name = diagnostic.name;

@@ -3,11 +3,13 @@
 #include "Session.h"
 
 #include "tenon/Check/Checker.h"
+#include "tenon/Check/Enabling.h"
 #include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Input.h"
+#include "tenon/Support/LabelSets.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -34,8 +36,8 @@ template <typename Event> std::string describe(const Event &event) {
 }
 
 /// What tells a move from others, in a file of steps.
-template <typename Event> std::string describeWithMovers(const Event &event) {
-  return describe(event) + " by " + llvm::join(event.movers, ", ");
+static std::string describeWithMovers(const Animation::Move &move) {
+  return describe(move) + " by " + llvm::join(move.movers, ", ");
 }
 
 /// Reads commands line by line, and answers.
@@ -63,6 +65,7 @@ private:
   llvm::Error runUnlisted(llvm::StringRef count);
   llvm::Error runRandomly(llvm::StringRef arguments);
   llvm::Error chooseMenu(llvm::StringRef name);
+  llvm::Error follow(const Run &run);
   llvm::Error loadViolation(llvm::StringRef number);
   llvm::Error save(llvm::StringRef file);
   llvm::Error load(llvm::StringRef file);
@@ -87,9 +90,10 @@ private:
   const Menu *menu = nullptr;
   bool isLoading = false;
   std::vector<std::string> plan; ///< Commands of the run that was loaded, one a step.
-  /// Of a run that violates something: what takes part in its steps and only watches, and what is to be said at its
-  /// end.
-  std::vector<std::vector<std::string>> watching;
+  /// Of a run that violates something: the property that watches, in which steps it takes part, and what is to be said
+  /// at the end.
+  std::string watcher;
+  std::vector<bool> isWatched;
   std::string violated, howViolated;
   bool isOver = false, isUnsaved = false;
 };
@@ -170,28 +174,34 @@ void Console::showMoves() {
   size_t done = animation->trace().size();
   if (!violated.empty() && done >= plan.size() && isOnPlan(plan.size()))
     os << "  " << violated << (done == plan.size() ? " is violated: " + howViolated : " is violated already") << '\n';
-  if (std::string outcome = animation->outcome(); !outcome.empty())
+  if (std::string outcome = animation->outcome(); !outcome.empty()) {
     os << "  " << outcome << '\n';
-  else if (offered(moves).empty())
+    Run run = animation->run();
+    locate(&run, lowering);
+    // The outcome has said as much as the heading of a deadlock, or as the sentence about a run that has ended.
+    std::vector<std::string> lines = run.describeEnding(session.options().verbose);
+    for (const std::string &line : drop_begin(lines, run.failure || lines.empty() ? 0 : 1))
+      os << "  " << line << '\n';
+  } else if (offered(moves).empty())
     os << "  nothing of the menu '" << menu->name << "' is possible; 'run' does other actions\n";
 }
 
 void Console::showStep(size_t number) {
-  const Counterexample::Step &step = animation->trace()[number];
-  std::vector<std::string> movers = step.movers;
-  if (number < watching.size() && !watching[number].empty() && isOnPlan(number + 1))
-    append_range(movers, watching[number]);
-  os << number + 1 << ": " << describe(step) << "  " << join(movers, ", ");
-  for (const Valuation &value : step.values)
-    os << (&value == &step.values.front() ? "  " : ", ") << value.variable << " = " << value.text();
+  Run::Step step = animation->trace()[number];
+  locate(step, lowering);
+  if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
+    step.movers.push_back(watcher);
+  os << number + 1 << ": " << describe(step) << "  " << join(step.movers, ", ");
+  for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
+    os << (part.empty() ? "" : "  ") << part;
   os << '\n';
 }
 
 void Console::showState() {
   for (const auto &[component, state] : animation->statesWithParts())
     os << "  " << component << ": " << state << '\n';
-  for (const Valuation &value : animation->values())
-    os << "  " << value.variable << " = " << value.text() << '\n';
+  for (const std::string &value : describeValues(animation->values(), /*withInner=*/true))
+    os << "  " << value << '\n';
 }
 
 void Console::showTrace() {
@@ -486,6 +496,11 @@ static std::string chosenSystem(const Options &options, const Model &model) {
   return last.empty() ? "DEFAULT" : last;
 }
 
+static std::unique_ptr<Animation> animateWithSolver(ProgramSystem system) {
+  auto enabling = std::make_shared<Enabling>(*system.terms);
+  return animate(std::move(system), [enabling](const SystemStep &step) { return enabling->of(step); });
+}
+
 static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name, bool wantsData = false) {
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(name); data && (wantsData || !prefersLabels(*data, lowering))) {
@@ -495,7 +510,7 @@ static std::unique_ptr<Animation> animationOf(Lowering &lowering, StringRef name
     for (auto [number, program] : enumerate(system->components))
       for (auto [location, local] : zip(program.locations, namesOfLocations(*system, number, *data, lowering)))
         location.name = local;
-    return animate(std::move(*system));
+    return animateWithSolver(std::move(*system));
   }
   std::optional<Network> network = lowering.networkNamed(name);
   return network ? animate(std::move(*network), &lowering) : nullptr;
@@ -548,6 +563,36 @@ static std::vector<CheckResult> violationsOf(Lowering &lowering, StringRef syste
   return {};
 }
 
+/// Takes the steps of a run, and makes them the plan.
+Error Console::follow(const Run &run) {
+  if (!run.network && !run.programs)
+    return problem("the violation is a word of labels, and no run of the components");
+  std::optional<Network> network = run.network ? lowering.networkNamed(system) : std::nullopt;
+  ArrayRef<Component> own = network ? run.partOf(*network) : std::nullopt;
+  std::unique_ptr<Animation> fitting;
+  if (run.programs)
+    fitting = animationOf(lowering, system, /*wantsData=*/!run.network);
+  else if (network) // A property that sees what the system hides has watched the composed system.
+    fitting =
+        animate(own.size() == 1 && own.front().name == system ? networkOfOne(own.front().lts) : *network, &lowering);
+  if (!fitting)
+    return problem("the system has no transition system");
+  animation = std::move(fitting);
+  forgetPlan();
+  if (network && own.begin() != run.network->components.data())
+    watcher = run.network->components.front().name;
+  else if (run.programs && run.programs->monitor)
+    watcher = run.programs->monitor->program.name;
+  Expected<std::vector<size_t>> taken = animation->follow(run);
+  if (!taken)
+    return taken.takeError();
+  for (size_t number : *taken) {
+    isWatched.push_back(number < run.trace.size() && is_contained(run.trace[number].movers, watcher));
+    plan.push_back(commandOf(plan.size()));
+  }
+  return Error::success();
+}
+
 Error Console::loadViolation(StringRef text) {
   Expected<size_t> number = parseCount(text, 1);
   if (!number)
@@ -565,45 +610,16 @@ Error Console::loadViolation(StringRef text) {
   const CheckResult &result = results[*number - 1];
   os << checkKindName(result.kind) << (result.property.empty() ? "" : " " + result.property) << ", "
      << static_cast<uint64_t>(*number) << " of " << static_cast<uint64_t>(results.size()) << '\n';
-  const Counterexample &run = result.counterexample ? *result.counterexample : result.terminalSets.front().run;
-  const SystemModel *data = lowering.theModel().findSystem(system);
-  std::unique_ptr<Animation> fitting;
-  if (!data || !result.engine.empty()) {
-    fitting = animationOf(lowering, system, /*wantsData=*/true);
-  } else if (std::optional<Network> network = lowering.networkNamed(system)) {
-    if (!prefersLabels(*data, lowering))
-      os << "  found on transition systems, which are animated from now on\n";
-    fitting = animate(std::move(*network), &lowering);
-  }
-  if (!fitting)
-    return problem("the system has no transition system");
-  animation = std::move(fitting);
-  std::vector<std::string> own, watchers;
-  for (const auto &[component, state] : animation->states())
-    own.push_back(component);
-  for (const Counterexample::Step &step : run.trace)
-    for (const std::string &mover : step.movers)
-      if (!is_contained(own, mover))
-        watchers.push_back(mover);
-  std::string wanted = result.kind == CheckKind::Deadlock                            ? "deadlock"
-                       : is_contained(own, result.counterexample ? run.culprit : "") ? "ERROR of " + run.culprit
-                                                                                     : "";
-  forgetPlan();
-  if (Error error = animation->follow(run, watchers, wanted))
+  const Run &run = result.counterexample ? *result.counterexample : result.terminalSets.front().run;
+  if (Error error = follow(run))
     return error;
-  for (size_t i = 0; i < animation->trace().size(); ++i)
-    plan.push_back(commandOf(i));
-  for (const Counterexample::Step &step : run.trace) {
-    std::vector<std::string> who;
-    copy_if(step.movers, std::back_inserter(who),
-            [&](const std::string &mover) { return is_contained(watchers, mover); });
-    if (who.size() < step.movers.size()) // The others are left out.
-      watching.push_back(std::move(who));
-  }
-  if (result.kind == CheckKind::Ltl && run.cycle.empty()) {
+  if (result.kind == CheckKind::Ltl && (run.cycle.empty() || !run.starving.empty())) {
     violated = result.property;
-    howViolated = "however the run goes on";
-  } else if (is_contained(watchers, run.culprit)) {
+    howViolated = run.cycle.empty() ? "however the run goes on" : compactSet(run.starving) + " starves";
+  } else if (!result.terminalSets.empty() && !result.terminalSets.front().missing.empty() && !run.cycle.empty()) {
+    violated = result.property.empty() ? "progress" : result.property;
+    howViolated = compactSet(result.terminalSets.front().missing) + " starves";
+  } else if (!watcher.empty() && watcher == run.culprit) {
     violated = run.culprit;
     howViolated = "it is in ERROR";
   }
@@ -621,7 +637,8 @@ bool Console::isOnPlan(size_t steps) const {
 
 void Console::forgetPlan() {
   plan.clear();
-  watching.clear();
+  watcher.clear();
+  isWatched.clear();
   violated.clear();
 }
 
@@ -629,7 +646,7 @@ void Console::forgetPlan() {
 std::string Console::commandOf(size_t step) const {
   const Animation::Choice &choice = animation->choices()[step];
   return std::to_string(choice.move + 1) + (choice.value.empty() ? "" : " ") + choice.value + " is " +
-         describeWithMovers(animation->trace()[step]);
+         describeWithMovers(choice.offered);
 }
 
 /// Runs that the first two releases saved have a nested composition of processes as one component. If the steps so far
@@ -645,7 +662,7 @@ bool Console::composeAsSaved(size_t number, StringRef wanted) {
     auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
     std::optional<SystemModel> leaves = flatten(composite, {}, model, composedFirst->theEvaluator(), {isPlain});
     if (std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt)
-      other = animate(std::move(*programs));
+      other = animateWithSolver(std::move(*programs));
   }
   auto offers = [&](size_t move, StringRef text) {
     std::vector<Animation::Move> moves = other->moves();
@@ -654,9 +671,9 @@ bool Console::composeAsSaved(size_t number, StringRef wanted) {
   bool fits = other != nullptr;
   for (const Valuation &value : animation->initialChoices())
     fits = fits && !errorToBool(other->setInitial(value.variable, value.text()));
-  for (auto [step, choice] : zip(animation->trace(), animation->choices()))
-    fits =
-        fits && offers(choice.move, describeWithMovers(step)) && !errorToBool(other->take(choice.move, choice.value));
+  for (const Animation::Choice &choice : animation->choices())
+    fits = fits && offers(choice.move, describeWithMovers(choice.offered)) &&
+           !errorToBool(other->take(choice.move, choice.value));
   if (!fits || !offers(number - 1, wanted))
     return false;
   animation = std::move(other);

@@ -136,7 +136,7 @@ static CheckResult describe(const ComparisonResult &comparison, Equivalence rela
     return result;
   }
   result.reason = "only " + holder + " has this trace" + (comparison.endsInError ? " to ERROR" : "");
-  Counterexample counterexample;
+  Run counterexample;
   for (const std::string &action : comparison.trace)
     counterexample.trace.emplace_back().action = action;
   result.counterexample = std::move(counterexample);

@@ -37,9 +37,9 @@ CheckResult checkBounded(const seq::Program &program, const llvm::SourceMgr &sou
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
 /// their values.
-Counterexample describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
-                           const seq::RunOptions &options, const seq::Substitution &mutants,
-                           std::vector<Valuation> named, seq::Outcome &outcome);
+Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
+                const seq::RunOptions &options, const seq::Substitution &mutants, std::vector<Valuation> named,
+                seq::Outcome &outcome);
 
 /// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);

@@ -57,8 +57,6 @@ public:
   std::vector<CheckResult> run();
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
-  /// Names the actions and components in what a search has found.
-  static Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
@@ -93,7 +91,6 @@ private:
   /// Makes an Unknown result, for use when a budget has ended or an earlier result leaves the question open.
   CheckResult unknown(CheckKind kind, llvm::StringRef system, llvm::StringRef property, std::string reason) const;
   std::string limitReason() const;
-  static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
   SafetyAnswer decide(const Network &network, const SafetyOptions &safety) const {
     return decideSafety(network, safety, options.engine, lowering.theBudget());
   }

@@ -67,17 +67,6 @@ ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOption
 std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, ReachabilityGoal goal,
                                        llvm::ArrayRef<uint32_t> positions, const Budget &budget);
 
-/// The run as people read it: who moves, what the source says, which values change.
-Counterexample describeRun(const ProgramSystem &system, const ProgramRun &run);
-
-/// Describes one step of a run. Its values are those of the variables that it assigns or reads into; of an `atomic`
-/// block, only those that change or that it assigns on every path.
-Counterexample::Step describeMove(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> inputs,
-                                  const ConcreteState &before, const ConcreteState &after);
-
-/// The names of those who take part in a step from this place.
-std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
-
 } // namespace tenon
 
 #endif // TENON_CHECK_PROGRAMCHECKER_H

@@ -7,10 +7,8 @@
 #ifndef TENON_CHECK_VERDICT_H
 #define TENON_CHECK_VERDICT_H
 
-#include "tenon/Program/Program.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Explore/Run.h"
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -37,45 +35,9 @@ enum class CheckKind {
 /// What a goal in the model expects; without an expectation a goal should hold.
 enum class Expectation { None, Holds, Violated, Vacuous };
 
-/// A variable of a system with data, and its value.
-struct Valuation {
-  std::string variable; ///< `Client.pw`
-  DataValue value;
-  std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
-
-  std::string text() const { return printValue(value, enumeration.get()); }
-};
-
-/// Evidence against a property.
-struct Counterexample {
-  struct Step {
-    std::string action;               ///< `tau` if hidden.
-    std::string hiddenAction;         ///< What a `tau` was before the system hid it; else empty.
-    std::vector<std::string> movers;  ///< The components that took part; none where the system rests for ever.
-    std::vector<std::string> fluents; ///< Temporal formulas: those of its fluents that are true after the step.
-    std::vector<Valuation> values;    ///< Systems with data: the variables that the step sets.
-    bool isAlone = false;             ///< A warning says that this action lacks its partner.
-    std::string text = {}; ///< What people are shown for `action`, where that says more: `swap(0, 3) = true`.
-    std::vector<DataValue> inputs = {}; ///< Systems with data: what the environment sends.
-
-    const std::string &shown() const { return text.empty() ? action : text; }
-  };
-  std::vector<Step> trace;
-  std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
-  bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
-  std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
-  std::string culprit;                  ///< Safety: the first component in ERROR.
-  std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
-
-  const std::string &shown(const std::string &name) const {
-    auto found = shortNames.find(name);
-    return found == shortNames.end() ? name : found->second;
-  }
-};
-
 /// A terminal set of states that lacks the actions that a progress test requires.
 struct TerminalSetReport {
-  Counterexample run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
+  Run run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
   std::vector<std::string> actions; ///< All actions that occur in the set, in label order.
   std::vector<std::string> missing; ///< One of these actions should occur; for the default test, all should.
   uint64_t states = 0;
@@ -184,7 +146,7 @@ struct CheckResult {
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
-  std::optional<Counterexample> counterexample;
+  std::optional<Run> counterexample;
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   std::vector<TerminalSetReport> terminalSets; ///< Progress: shortest trace first; the first is the counterexample.
   uint64_t terminalSetCount = 0;               ///< How many there are, also those that are not listed.
@@ -216,6 +178,9 @@ struct CheckResult {
            verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
   }
 };
+
+/// Gives the runs of a result their places in the source, as locate() in Explore/Run.h does.
+void locate(CheckResult &result, Lowering &lowering);
 
 llvm::StringRef verdictName(Verdict verdict);
 llvm::StringRef checkKindName(CheckKind kind);

@@ -8,17 +8,9 @@
 #ifndef TENON_EXPLORE_ANIMATION_H
 #define TENON_EXPLORE_ANIMATION_H
 
-#include "tenon/Check/Verdict.h"
-#include "tenon/Program/ProgramSystem.h"
-
-#include "llvm/ADT/STLFunctionalExtras.h"
-#include "llvm/Support/Error.h"
-
-#include <memory>
+#include "tenon/Explore/Run.h"
 
 namespace tenon {
-
-class Lowering;
 
 class Animation {
 public:
@@ -28,7 +20,7 @@ public:
     std::vector<std::string> movers; ///< The components that take part.
     bool takesValue = false;         ///< A value from the environment is needed.
     bool leadsToError = false;       ///< The move leads to ERROR whatever the value is.
-    std::string text;                ///< As Counterexample::Step::text.
+    std::string text;                ///< As Run::Step::text.
   };
 
   virtual ~Animation() = default;
@@ -42,11 +34,12 @@ public:
   virtual void goBack(size_t steps) = 0;
 
   /// The steps done, with the variables that each has set.
-  virtual const std::vector<Counterexample::Step> &trace() const = 0;
-  /// What each of these steps was: the number of the move, and the value that was read from outside, if any.
+  virtual const std::vector<Run::Step> &trace() const = 0;
+  /// What each of these steps was: the number of the move, the value that was read from outside, if any, and the move.
   struct Choice {
     size_t move;
     std::string value;
+    Move offered;
   };
   virtual const std::vector<Choice> &choices() const = 0;
   /// Each component with the state that it is in now.
@@ -63,26 +56,29 @@ public:
   /// Returns `ERROR` of a component, `END` or `deadlock`, or an empty string if the system can go on.
   virtual std::string outcome() const = 0;
 
-  /// Replays a run of this system from the beginning, leaving out the steps of `watchers`. If several moves match a
-  /// step, it takes one from which the rest of the run can follow and end with the outcome() `wanted`, unless that is
-  /// empty. If there is none, it fails and leaves the animation at the beginning.
-  llvm::Error follow(const Counterexample &run, llvm::ArrayRef<std::string> watchers, llvm::StringRef wanted = "");
+  /// The steps done as a run, which tells why it goes no further if it does not.
+  virtual Run run() const = 0;
 
-protected:
-  /// Takes the move as `step` did, and returns whether the result matches that step.
-  virtual bool takeAs(size_t move, const Counterexample::Step &step) = 0;
-  virtual llvm::Error beginAs(const Counterexample &run) = 0;
+  /// Takes the very transitions of a run of this system from the beginning, without the steps that only watchers do.
+  /// The animation of a network needs Run::network, and that of programs needs Run::programs. Returns which steps of
+  /// the run it has taken, counting on through the cycle. It fails at the first step that is not possible.
+  llvm::Expected<std::vector<size_t>> follow(const Run &run);
 
 private:
-  bool takeLike(const Counterexample::Step &step, size_t &next);
+  virtual llvm::Error beginAs(const Run &run) = 0;
+  /// Takes the step unless it is the watchers' alone, and says whether that was possible.
+  virtual bool takeAs(const Run::Step &step) = 0;
 };
 
 /// The network needs no monitor. It is copied. With the lowering that made it, statesWithParts() knows names and parts.
 std::unique_ptr<Animation> animate(Network network, Lowering *lowering = nullptr);
-/// Variables without an initializer begin with the value nearest to zero. A monitor is left out.
-std::unique_ptr<Animation> animate(ProgramSystem system);
-/// Works like animate(), but includes the monitor as the last component.
-std::unique_ptr<Animation> animateWatched(ProgramSystem system);
+
+/// Gives the condition on the variables under which some input makes a step possible, or null if it finds none.
+using EnablingCondition = std::function<Term(const SystemStep &)>;
+
+/// Variables without an initializer begin with the value nearest to zero. A monitor is left out. A step whose guard is
+/// about an input with many values is offered unless `enabling` rules it out, for which a solver is needed.
+std::unique_ptr<Animation> animate(ProgramSystem system, EnablingCondition enabling = {});
 
 } // namespace tenon
 

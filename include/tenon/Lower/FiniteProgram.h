@@ -27,6 +27,22 @@ constexpr uint64_t DefaultMaxStates = 1'000'000;
 /// ranges and bits with more than 2^16 values.
 const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> variables);
 
+/// What a state of a transition system stands for in the programs that it was made of.
+struct StateMeaning {
+  Place locations; ///< It is empty for the END of a whole system. Any `end` of a program stands for all of them.
+  std::vector<std::optional<DataValue>> values = {}; ///< A variable whose value does not matter here has none.
+  bool isChoosing = false;                           ///< The state only chooses the initial values.
+};
+using StateMeanings = std::function<StateMeaning(StateId)>;
+
+/// Ties a component of a network to the programs that it was made of, which are one leaf or all of them.
+struct ComponentOrigin {
+  std::shared_ptr<const ProgramSystem> system;
+  std::optional<uint32_t> leaf; ///< There is none if the component is the whole system.
+  VariableId firstVariable = 0;
+  StateMeanings meaningOf;
+};
+
 /// Builds the LTS of a program over its own variables, which are finite. Communications have open labels. ERROR is
 /// reached as in ProgramSystem: when a value leaves its range or is undefined. Writing an undefined value has the label
 /// `ch.undefined`. A variable that is not read before it is written next does not distinguish states; where the program
@@ -34,9 +50,9 @@ const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> vari
 ///
 /// Time and space are O(reachable states × transitions × values of a read). It fails with the budget's message if the
 /// budget ends. It fails with the code value_too_large, and names the data responsible, if there are more than
-/// `maxStates` states or values of one communication.
+/// `maxStates` states or values of one communication. `meanings` keeps two bytes for each number of each state.
 llvm::Expected<Lts> lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels, const Budget &budget,
-                               uint64_t maxStates = DefaultMaxStates);
+                               uint64_t maxStates = DefaultMaxStates, StateMeanings *meanings = nullptr);
 
 /// The values of a channel in a network, by the channel's name: labels `ch.v`.
 using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
@@ -44,17 +60,20 @@ using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
 /// Builds one LTS for a whole system of finite data, including its monitor with constraints and `reject`. Steps that
 /// complete a violation lead to ERROR. Labels are `ch.v`, and hidden steps are silent. Traces are as long as in the
 /// system, plus one silent step if there are several initial valuations that matter. `values` receives the channel
-/// values that occur.
-llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr);
+/// values that occur. `meanings` refers to the system.
+llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr,
+                               StateMeanings *meanings = nullptr);
 
 /// Builds a network with a component for each program, which still has its own variables. The monitor is left out. The
 /// rule of a channel becomes a rule for each value and each pair of a writer and a reader. An event with the name of a
 /// channel joins all of these; one of `namedValues`, `ch.v`, joins those of its value and never happens alone.
 ///
 /// `values` gets the values of the visible channels. It fails as lowerToLts() does, and is linear in its result.
+/// Given the same programs with their variables `joined`, it gives each component its origin.
 llvm::Expected<Network> lowerToNetwork(const ProgramSystem &system, ChannelValues &values, const Budget &budget,
                                        uint64_t maxStates = DefaultMaxStates,
-                                       const llvm::DenseSet<LabelId> &namedValues = {});
+                                       const llvm::DenseSet<LabelId> &namedValues = {},
+                                       const std::shared_ptr<const ProgramSystem> &joined = {});
 
 /// A set of labels in which the name of a channel is replaced by those of its values that are among `occurring`; other
 /// labels stay, and so does a name without such values.

@@ -14,6 +14,20 @@
 
 namespace tenon {
 
+/// Where a state of a process is written.
+struct WrittenState {
+  std::string name;    ///< As namesOfStates() has it.
+  std::string local;   ///< The local process that the state is, or lies within.
+  llvm::SMRange range; ///< The first action that it offers, or else its local process.
+};
+
+/// Describes the states of the instance of a process whose LTS has this name and so many states. The result is empty
+/// where namesOfStates() is.
+std::vector<WrittenState> writtenStates(llvm::StringRef instance, size_t count, Lowering &lowering);
+
+/// The statement at a place of the source, on one line. The middle of a long one is left out.
+std::string quoteOf(llvm::SMRange range);
+
 /// Names the states of a process that `lowering` has made, even if it was relabelled. A state's name is its local
 /// process (`INSIDE[2]`), STOP, END, or its number if it lies within a sequence of actions. The result is empty for an
 /// LTS that was composed, minimized or imported.
@@ -26,6 +40,7 @@ std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t nu
 
 /// Whether the LTS is an instance of a definition with the word `property`.
 bool isDeclaredProperty(const Lts &lts, const Model &model);
+bool isDeclaredProperty(llvm::StringRef instance, const Model &model);
 
 } // namespace tenon
 

@@ -22,6 +22,9 @@ std::optional<SystemParts> lowerParts(const SystemModel &system, Lowering &lower
 std::optional<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                        const ProgramOptions &options = {});
 
+/// Makes the variables of the programs those of the system, with qualified names. This ends joinParts().
+void gatherVariables(ProgramSystem &system);
+
 /// Whether a user means this leaf by the name: its own, that of its definition, or that of a composite around it.
 bool isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model);
 

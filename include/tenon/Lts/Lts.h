@@ -74,12 +74,18 @@ public:
   /// Returns a copy in which exactly the flagged states are idle. States beyond the flags are not idle.
   Lts withIdle(std::vector<bool> flags) const & { return Lts(*this).withIdle(std::move(flags)); }
   Lts withIdle(std::vector<bool> flags) &&;
+  /// Returns the part that `start` reaches, numbered breadth first. `order` gets the old number of each state.
+  Lts reachableFrom(StateId start, std::vector<StateId> &order) && {
+    order = renumberFrom(start);
+    normalizeIdle();
+    return std::move(*this);
+  }
 
 private:
   friend class LtsBuilder;
   void normalizeRows();
   void normalizeIdle();
-  void renumberFrom(StateId start);
+  std::vector<StateId> renumberFrom(StateId start);
 
   std::string ltsName;
   Alphabet ltsAlphabet;

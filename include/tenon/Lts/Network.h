@@ -14,10 +14,14 @@
 
 namespace tenon {
 
+struct ComponentOrigin;
+
 struct Component {
   std::string name; ///< As LTSA names machines: `x:S.P(2)`.
   LtsRef lts;
   std::shared_ptr<const RestProfile> rest = {}; ///< It is null if the LTS tells all that the rule of rest needs.
+  /// In a system with data, this says what the states stand for (Lower/FiniteProgram.h).
+  std::shared_ptr<const ComponentOrigin> origin = {};
 };
 
 /// An automaton that watches a network and takes part in every step, silent ones too; it is not a component. Action 0

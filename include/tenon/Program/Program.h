@@ -59,6 +59,22 @@ struct StepInput {
   friend bool operator==(const StepInput &, const StepInput &) = default;
 };
 
+/// The ways in which a step can go to ERROR, in the order in which it meets them. They only explain a run, so two
+/// actions that differ in nothing else are equal.
+struct FailureCauses {
+  enum class Kind : uint8_t { Assertion, OutOfRange, Undefined };
+  struct Cause {
+    Kind kind = Kind::Undefined;
+    Term condition = nullptr; ///< The step fails in this way where it holds, unless an earlier cause applies.
+    llvm::SMRange range;
+    Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
+    Rational low = {}, high = {};
+  };
+  std::vector<Cause> all;
+
+  friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
+};
+
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
 /// values are substituted into the later parts of the step, so every term is over the variables before the step, and
 /// from the communication on also over the inputs. A condition that is null holds.
@@ -87,6 +103,7 @@ struct ProgramAction {
   bool takesUndefined = true; ///< Event: it also goes with a message that cannot be computed.
   bool isChoosy = false;      ///< Read: a value beyond the bounds of the inputs has to wait, and does not fail.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
+  FailureCauses causes = {};
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -144,6 +161,9 @@ struct Program {
   Location initial = 0;          ///< May be ErrorLocation.
   std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
   std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
+  bool isLibrary = false;        ///< It is a component of the built-in library.
+  bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
+  std::string process = {};      ///< If it was made of an LTS, this is the name of that.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;

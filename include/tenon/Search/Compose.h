@@ -25,9 +25,10 @@ struct SearchStatistics {
 
 /// One step of a trace.
 struct Step {
-  LabelId label = LabelTable::Tau;        ///< After hiding: tau if hidden.
-  LabelId visibleLabel = LabelTable::Tau; ///< The rule, as the components call it.
-  llvm::SmallVector<uint32_t, 2> movers;  ///< Components that took part, by index.
+  LabelId label = LabelTable::Tau;            ///< After hiding: tau if hidden.
+  LabelId visibleLabel = LabelTable::Tau;     ///< The rule, as the components call it.
+  llvm::SmallVector<uint32_t, 2> movers;      ///< Components that took part, by index.
+  llvm::SmallVector<StateId, 2> targets = {}; ///< Mover i goes to state i of these, which may be ErrorState.
 };
 
 /// A finite run from the initial state.

@@ -26,6 +26,8 @@ struct PlacedDiagnostic {
   bool operator==(const PlacedDiagnostic &) const = default;
 };
 
+PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic);
+
 /// All diagnostics, in the order in which they are printed.
 std::vector<PlacedDiagnostic> placed(const DiagnosticEngine &diagnostics);
 

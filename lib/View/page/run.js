@@ -83,6 +83,8 @@ class RunView {
     });
     const outcome = this.outcome();
     if (outcome) this.list.append(make("li", { class: "outcome" }, outcome));
+    const details = [...(run.ending || []), ...(run.starving ? [`starving: ${run.starving.join(", ")}`] : [])];
+    if (details.length) this.list.append(make("li", { class: "what" }, details.map((line) => make("span", { class: "who" }, line))));
     return make("div", { class: "steps-area" }, this.list);
   }
 
@@ -104,12 +106,13 @@ class RunView {
   }
 
   stepContent(step, i) {
-    const changes = Object.entries(step.values || {}).map(([name, value]) => `${name} = ${shorten(printValue(value), 40)}`);
+    const changes = step.changes ?? Object.entries(step.values || {}).map(([name, value]) => `${name} = ${shorten(printValue(value), 40)}`).join(", ");
     return [make("span", { class: "number" }, `${i + 1}`),
       make("span", { class: "what" }, make("code", {}, shorten(this.textOf(step), 80)), step.hidden ? make("span", { class: "quiet" }, ` (${step.hidden})`) : null,
         make("span", { class: "who" }, (step.movers || []).map((name) => shorten(this.run.short_names?.[name] ?? name, 30)).join(", ") || (this.page.isProgram ? "" : "nobody moves"),
           step.alone ? make("span", { class: "unwanted" }, " (alone)") : null),
-        changes.length ? make("span", { class: "changes" }, changes.join(", ")) : null,
+        changes ? make("span", { class: "changes" }, shorten(changes, 200)) : null,
+        step.lines ? make("span", { class: "quiet" }, step.lines) : null,
         step.fluents && step.fluents.length ? make("span", { class: "who" }, `true: ${step.fluents.join(", ")}`) : null)];
   }
 
@@ -153,12 +156,18 @@ class RunView {
 
   valueRows(isWanted, prefix = "") {
     const set = this.at ? this.run.steps[this.at - 1].values || {} : {}, before = this.values[Math.max(0, this.at - 1)];
-    const markOf = (name, text) => !(name in set) ? null : printValue(before.get(name)) === text ? " set, as before" : " changed";
+    const markOf = (name, text) => !(name in set) ? null : printValue(this.inUse(name, before.get(name), before)) === text ? " set, as before" : " changed";
     return [...this.values[this.at]].filter(([name]) => isWanted(name)).map(([name, value]) => {
-      const text = printValue(value), mark = markOf(name, text);
+      const text = printValue(this.inUse(name, value)), mark = markOf(name, text);
       return make("tr", { class: mark ? "changed" : null }, make("th", { scope: "row" }, name.slice(prefix.length)),
         make("td", {}, make("code", { title: text }, shorten(text, 80)), mark ? make("span", { class: "mark" }, mark) : null));
     });
+  }
+
+  /** A buffer shows only the messages that it holds. */
+  inUse(name, value, values = this.values[this.at]) {
+    const length = this.run.buffers?.[name];
+    return length && Array.isArray(value) ? value.slice(0, values.get(length.name) * length.width) : value;
   }
 
   stateOf(i, position = this.at) {

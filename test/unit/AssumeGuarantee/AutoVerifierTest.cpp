@@ -31,7 +31,7 @@ std::optional<CheckResult> answered(const RuleSystem &system, const VerifyOption
 
 std::vector<std::string> actions(const CheckResult &result) {
   std::vector<std::string> names;
-  for (const Counterexample::Step &step : result.counterexample->trace)
+  for (const Run::Step &step : result.counterexample->trace)
     names.push_back(step.action + " " + llvm::join(step.movers, " "));
   return names;
 }

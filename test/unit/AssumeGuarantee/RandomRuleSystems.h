@@ -159,7 +159,7 @@ inline std::optional<size_t> directLength(const RuleSystem &system) {
 }
 
 /// Whether the names of a counterexample are a run of the components into ERROR.
-inline bool isRunToError(const RuleSystem &system, const Counterexample &counterexample) {
+inline bool isRunToError(const RuleSystem &system, const Run &counterexample) {
   LabelTable &table = *system.network.table;
   LtsBuilder guide(system.network.table);
   for (const Component &component : system.network.components)
@@ -167,7 +167,7 @@ inline bool isRunToError(const RuleSystem &system, const Counterexample &counter
       guide.addLabel(label);
   StateId state = guide.addState();
   size_t silent = 0;
-  for (const Counterexample::Step &step : counterexample.trace) {
+  for (const Run::Step &step : counterexample.trace) {
     const std::string &name = step.hiddenAction.empty() ? step.action : step.hiddenAction;
     if (name == "tau") {
       ++silent;

@@ -42,9 +42,10 @@ void followAll(StringRef source, SafetyMethod method, Tally &tally, const std::s
     std::string wanted = result.kind == CheckKind::Deadlock ? "deadlock"
                          : result.kind == CheckKind::Safety ? "ERROR of " + result.counterexample->culprit
                                                             : "";
-    if (Error problem = animation->follow(*result.counterexample, {}, wanted))
+    if (Error problem = animation->follow(*result.counterexample).takeError())
       FAIL() << context << toString(std::move(problem));
     std::string outcome = animation->outcome();
+    ASSERT_TRUE(wanted.empty() || outcome == wanted) << context << outcome;
     std::vector<Animation::Choice> choices = animation->choices();
     animation->goBack(0);
     for (const Animation::Choice &choice : choices) {

@@ -99,18 +99,32 @@ private:
     }
   }
 
+  /// A run has the very transitions, both of the network and of the programs, so it is repeated without any search.
   void replay(const CheckResult &result) {
-    // Where the system hides an action of the property, the run is one of the composed system.
-    auto isOfWhole = [](const Counterexample::Step &step) { return llvm::is_contained(step.movers, "S"); };
     if (!result.counterexample)
       return;
-    const Counterexample &run = *result.counterexample;
-    std::unique_ptr<Animation> animation =
-        !result.engine.empty()
-            ? animate(*programs)
-            : animate(llvm::any_of(run.trace, isOfWhole) ? networkOfOne(text.lts("S", true)) : *network);
-    std::string ending = result.kind == CheckKind::Deadlock ? "deadlock" : "";
-    EXPECT_EQ(llvm::toString(animation->follow(run, {"P"}, ending)), "");
+    const Run &run = *result.counterexample;
+    EXPECT_EQ(run.programs != nullptr, programs.has_value());
+    EXPECT_TRUE(result.kind != CheckKind::Deadlock || run.ending == Run::Ending::Deadlock);
+    EXPECT_TRUE(result.kind != CheckKind::Safety || run.ending == Run::Ending::Error);
+    if (run.programs)
+      replay(run, *animate(*programs));
+    if (!run.network)
+      return;
+    // Where the system hides an action of the property, the run is one of the composed system.
+    llvm::ArrayRef<Component> own = run.partOf(*network);
+    replay(run, *animate(own.front().name == "S" ? networkOfOne(own.front().lts) : *network));
+  }
+
+  static void replay(const Run &run, Animation &animation) {
+    llvm::Expected<std::vector<size_t>> taken = animation.follow(run);
+    ASSERT_EQ(llvm::toString(taken.takeError()), "");
+    EXPECT_TRUE(run.ending != Run::Ending::Deadlock || animation.outcome() == "deadlock");
+    if (run.cycle.empty() || run.rests() || run.programs)
+      return;
+    auto end = animation.states();
+    animation.goBack(llvm::count_if(*taken, [&](size_t step) { return step < run.trace.size(); }));
+    EXPECT_EQ(animation.states(), end) << "the cycle is closed";
   }
 
   /// What a user reaches by hand, the search has found, too.

@@ -1,0 +1,152 @@
+//===- Endings.cpp - Why a run goes no further ----------------------------===//
+
+#include "Recorder.h"
+
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using Standing = Run::Leaf::Standing;
+
+static bool holdsIn(const ConcreteState &state, Term condition, ArrayRef<DataValue> inputs = {}) {
+  return !condition || valueIn(state, inputs, condition).scalar() != Rational();
+}
+
+static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
+  llvm::sort(offers, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
+  offers.erase(llvm::unique(offers), offers.end());
+  Standing standing = isEnd            ? Standing::Ended
+                      : isIdle         ? Standing::Idle
+                      : offers.empty() ? Standing::Stopped
+                                       : Standing::Waits;
+  return {.name = std::move(name), .standing = standing, .offers = std::move(offers)};
+}
+
+std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states) {
+  std::vector<Run::Leaf> leaves;
+  for (auto [component, state] : zip(network.components, states)) {
+    const Lts &lts = *component.lts;
+    std::vector<std::string> offers;
+    for (const Transition &transition : lts.successors(state))
+      offers.push_back(nameOfRule(lts.alphabet().text(transition.action)));
+    Run::Leaf &leaf = leaves.emplace_back(processLeaf(component.name, lts.end() == state, lts.isIdle(state), offers));
+    leaf.process = lts.name();
+    leaf.stateCount = lts.stateCount();
+    leaf.number = state;
+  }
+  return leaves;
+}
+
+/// What keeps a transition of a program from happening.
+static std::string obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
+                              const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
+    return "its condition";
+  std::vector<std::string> late, ready;
+  for (uint32_t i = 0; i < system.components.size(); ++i) {
+    const Program &other = system.components[i];
+    bool follows = binary_search(other.events, action.label);
+    auto fits = [&](const ProgramTransition &t) {
+      return t.action.label == action.label && (follows || t.action.kind != action.kind);
+    };
+    if (i == own || (!follows && (!binary_search(other.channels, action.label) || none_of(other.transitions, fits))))
+      continue;
+    bool isReady = any_of(other.from(state.place[i]),
+                          [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
+    if (other.isBuffer && action.communicates() && !isReady)
+      return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
+                                              : "a message in " + other.name + ", which is empty";
+    (isReady ? ready : late).push_back(nameOf(i));
+  }
+  // Where all are ready, one of them refuses the values.
+  return !late.empty() ? join(late, ", ") : !ready.empty() ? join(ready, ", ") : "a partner, but it has none";
+}
+
+std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
+                                function_ref<std::string(uint32_t)> nameOf) {
+  std::vector<Run::Leaf> leaves;
+  for (uint32_t i = 0; i < system.components.size(); ++i) {
+    const Program &program = system.components[i];
+    const ProgramLocation &location = program.locations[state.place[i]];
+    ArrayRef<ProgramTransition> transitions = program.from(state.place[i]);
+    Run::Leaf leaf = processLeaf(nameOf(i), location.end, location.idle, {});
+    if (!program.process.empty()) {
+      std::vector<std::string> offers;
+      for (const ProgramTransition &t : transitions)
+        if (!t.isBystander)
+          offers.push_back(t.text.empty() ? nameOfRule(system.labels->text(t.action.label)) : t.text);
+      leaf = processLeaf(nameOf(i), location.end, location.idle, offers);
+      leaf.process = program.process;
+      leaf.stateCount = program.locations.size();
+      leaf.number = state.place[i];
+      leaves.push_back(std::move(leaf));
+      continue;
+    }
+    leaf.state = location.name;
+    size_t before = leaves.size();
+    for (const ProgramTransition &t : leaf.standing == Standing::Stopped ? transitions : std::nullopt) {
+      // An operation is only offered, and a step that can only fail passes the arguments of a function.
+      if ((t.action.kind == ActionKind::Read && t.action.isOperation()) ||
+          (t.action.defined && t.action.guard == system.terms->boolean(false)))
+        continue;
+      auto same = find_if(drop_begin(leaves, before),
+                          [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
+      bool isNew = same == leaves.end();
+      // Of the ways through one statement, the one whose condition holds tells most.
+      if (!isNew && !holdsIn(state, t.action.guard))
+        continue;
+      Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
+      wait.standing = Standing::Waits;
+      wait.statement = quoteOf(t.range);
+      wait.obstacle = obstacleTo(t.action, i, system, state, nameOf);
+      wait.source.range = t.range;
+    }
+    bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary);
+    if (leaves.size() == before && !onlyServes)
+      leaves.push_back(std::move(leaf));
+  }
+  return leaves;
+}
+
+/// The element of a value that does not lie between the bounds, in words.
+static std::string describeExcess(const DataValue &value, const Rational &low, const Rational &high) {
+  Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
+  auto print = [&](const Rational &number) { return printValue({sort, {number}}); };
+  for (const Rational &number : value.elements)
+    if (number < low || high < number)
+      return print(number) + " is not in " + print(low) + ".." + print(high);
+  return {};
+}
+
+Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
+                       ArrayRef<DataValue> received) {
+  using Kind = FailureCauses::Kind;
+  const ProgramAction &action = transition.action;
+  auto at = [&](std::optional<Kind> kind, SMRange range, std::string detail = {}) {
+    range = range.isValid() ? range : transition.range;
+    if (kind == Kind::Undefined)
+      detail = "a divisor is 0, or an index is out of bounds";
+    return Run::Failure{kind, quoteOf(range), std::move(detail), {range}};
+  };
+  // A step that fails before its communication has received nothing.
+  auto isKnown = [&](Term term) { return received.size() >= action.inputs.size() || !mentionsInputs(term); };
+  for (const FailureCauses::Cause &cause : action.causes.all)
+    if (isKnown(cause.condition) && holdsIn(state, cause.condition, received))
+      return at(cause.kind, cause.range,
+                cause.value ? describeExcess(valueIn(state, received, cause.value), cause.low, cause.high) : "");
+  if (!holdsIn(state, action.defined))
+    return at(action.isCompound ? std::nullopt : std::optional(Kind::Undefined), {});
+  for (const ProgramAction::Store &store : action.stores)
+    if (const ProgramVariable &variable = system.variables[store.variable]; variable.low && isKnown(store.value))
+      if (std::string excess = describeExcess(valueIn(state, received, store.value), *variable.low, *variable.high);
+          !excess.empty())
+        return at(Kind::OutOfRange, {}, excess);
+  return at(std::nullopt, {});
+}
+
+} // namespace tenon
