@@ -144,7 +144,7 @@ static std::string valuationText(ArrayRef<Valuation> values, bool withInner) {
 
 static void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
   // The columns are the action, the movers, fluents and values, and the lines. A longer cell pushes the rest aside.
-  constexpr std::array<size_t, 4> MaxWidths{60, 40, 32, 0};
+  constexpr std::array<size_t, 4> MaxWidths{60, 40, 40, 0};
   std::vector<SmallVector<std::string, MaxWidths.size()>> rows;
   std::array<size_t, MaxWidths.size()> widths{};
   for (const Run::Step &step : steps) {
