@@ -4,7 +4,10 @@
 
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/Check/ControlCheck.h"
+#include "tenon/Check/Enabling.h"
 #include "tenon/Check/Review.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
 
 using namespace llvm;
 
@@ -54,6 +57,27 @@ std::optional<CheckResult> Workspace::interface(const InterfaceQuestion &questio
 
 std::optional<CheckResult> Workspace::synthesize(const CompositeModel &controller) {
   return checkControl(controller, *lowered, settings.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
+}
+
+std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) {
+  const SystemModel *data = model().findSystem(system);
+  if (data &&
+      (run ? run->programs && (!run->network || !prefersLabels(*data, *lowered)) : !prefersLabels(*data, *lowered))) {
+    std::optional<ProgramSystem> programs = lowerSystem(*data, *lowered);
+    if (!programs)
+      return nullptr;
+    for (auto [number, program] : enumerate(programs->components))
+      for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
+        location.name = local;
+    auto enabling = std::make_shared<Enabling>(*programs->terms);
+    return tenon::animate(std::move(*programs), [enabling](const SystemStep &step) { return enabling->of(step); });
+  }
+  std::optional<Network> network = lowered->networkNamed(system);
+  // Under priority, a property has watched the composed system.
+  if (ArrayRef<Component> own = run && network ? run->partOf(*network) : std::nullopt;
+      own.size() == 1 && own.front().name == system)
+    network = networkOfOne(own.front().lts);
+  return network ? tenon::animate(std::move(*network), &*lowered) : nullptr;
 }
 
 //===----------------------------------------------------------------------===//

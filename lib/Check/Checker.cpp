@@ -145,26 +145,6 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
 // Results
 //===----------------------------------------------------------------------===//
 
-std::vector<Counterexample::Step> Checker::describe(const Network &network, ArrayRef<Step> steps) {
-  std::vector<Counterexample::Step> result;
-  for (const Step &step : steps) {
-    Counterexample::Step &described = result.emplace_back();
-    described.action = network.table->text(step.label).str();
-    described.hiddenAction = network.hiddenName(step.visibleLabel);
-    for (uint32_t mover : step.movers)
-      described.movers.push_back(network.components[mover].name);
-  }
-  return result;
-}
-
-Counterexample Checker::describe(const Network &network, const SafetySearch::Finding &finding) {
-  Counterexample counterexample;
-  counterexample.trace = describe(network, finding.trace.steps);
-  if (finding.culprit)
-    counterexample.culprit = network.components[*finding.culprit].name;
-  return counterexample;
-}
-
 std::string Checker::limitReason(const Task &task, const Finding &finding) const {
   std::string reason = lowering.theBudget().describe(finding.limit), hint;
   const EngineTable &table = *options.engines;
@@ -201,7 +181,7 @@ CheckResult Checker::safetyResult(const Task &task, const Finding &finding, bool
     result.searched = !task.method.mayDivide || search->statistics.states != 0;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
-      result.counterexample = describe(network, *found);
+      result.counterexample = runOf(network, found->trace.steps);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
     } else if (search->limit != Budget::Limit::None) {
@@ -238,6 +218,7 @@ void Checker::add(const Question &question, CheckResult result) {
     result.kind = CheckKind::Repair;
   result.expectation = question.expectation;
   result.seconds = std::exchange(watch, {}).seconds();
+  locate(result, lowering);
   results.push_back(std::move(result));
 }
 
@@ -460,7 +441,7 @@ void Checker::checkRefines(const Question &question) {
   result.kind = CheckKind::Refinement;
   result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
   if (!comparison->equivalent) {
-    Counterexample counterexample;
+    Run counterexample;
     for (const std::string &action : comparison->trace)
       counterexample.trace.emplace_back().action = action;
     result.counterexample = std::move(counterexample);

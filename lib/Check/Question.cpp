@@ -31,6 +31,15 @@ bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
   });
 }
 
+void locate(CheckResult &result, Lowering &lowering) {
+  std::vector<Run *> runs;
+  if (result.counterexample)
+    runs.push_back(&*result.counterexample);
+  for (TerminalSetReport &set : result.terminalSets)
+    runs.push_back(&set.run);
+  locate(runs, lowering);
+}
+
 StringRef verdictName(Verdict verdict) {
   switch (verdict) {
   case Verdict::Holds:

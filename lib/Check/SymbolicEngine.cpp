@@ -98,7 +98,7 @@ public:
     if (answer.engine)
       result.engine = programEngineName(*answer.engine);
     if (answer.run)
-      result.counterexample = describeRun(system, *answer.run);
+      result.counterexample = runOf(system, *answer.run);
     if (task.certify)
       certify(result, system, asked, answer, budget);
     return Finding{std::move(result), answer.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None};

@@ -16,6 +16,7 @@
 #include "tenon/Ask/Engines.h"
 #include "tenon/Check/Checker.h"
 #include "tenon/Emit/MutationReport.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Sema/Frontend.h"
 
 namespace tenon {
@@ -73,6 +74,10 @@ public:
   std::optional<CheckResult> interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given);
   /// Builds a controller of any size, or shows that there is none. Returns nullopt after an error.
   std::optional<CheckResult> synthesize(const CompositeModel &controller);
+
+  /// Begins to step through a system. With `run`, which is one of that system, the animation can follow() it. Returns
+  /// null after an error, or at a limit of the lowering.
+  std::unique_ptr<Animation> animate(llvm::StringRef system, const Run *run = nullptr);
 
   /// Gives the settings of a repair those of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;

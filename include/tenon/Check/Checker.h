@@ -32,8 +32,6 @@ public:
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Review &reviewer() { return *review; }
-  /// Names the actions and components in what a search has found.
-  static Counterexample describe(const Network &network, const SafetySearch::Finding &finding);
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
@@ -67,7 +65,7 @@ private:
   CheckResult safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
-  static std::vector<Counterexample::Step> describe(const Network &network, llvm::ArrayRef<Step> steps);
+
   /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
   /// because the budget ended. In the latter case, Holds becomes Unknown.
   void setCertified(CheckResult &result, std::optional<bool> certified) const;

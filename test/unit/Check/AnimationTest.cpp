@@ -1,9 +1,10 @@
 //===- AnimationTest.cpp - Counterexamples done by hand -------------------===//
 
+#include "Methods.h"
 #include "RandomSystems.h"
 
-#include "tenon/Check/Animation.h"
 #include "tenon/Check/Checker.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "Lower/LoweredText.h"
@@ -25,26 +26,25 @@ struct Tally {
 
 /// Every counterexample that is about `System` can be followed, to an end of the kind that it shows, and the choices on
 /// the way do the same again.
-void followAll(StringRef source, SafetyMethod method, Tally &tally, const std::string &context) {
+void followAll(StringRef source, StringRef method, Tally &tally, const std::string &context) {
   LoweredText text(source);
   ASSERT_TRUE(text.ok()) << context << text.diagnostics();
-  CheckOptions options;
-  options.engine.method = method;
-  options.system = "System";
-  for (const CheckResult &result : Checker(*text.lowering, options).run()) {
+
+  for (const CheckResult &result : Checker(*text.lowering, optionsFor(method)).run("System")) {
     if (!result.counterexample)
       continue;
     const SystemModel *data = text.model().findSystem("System");
     // Progress is checked on transition systems.
-    bool isProgram = method == SafetyMethod::Auto && result.kind != CheckKind::Progress;
+    bool isProgram = method == "auto" && result.kind != CheckKind::Progress;
     std::unique_ptr<Animation> animation =
         isProgram ? animate(*lowerSystem(*data, *text.lowering)) : animate(*text.network("System"));
     std::string wanted = result.kind == CheckKind::Deadlock ? "deadlock"
                          : result.kind == CheckKind::Safety ? "ERROR of " + result.counterexample->culprit
                                                             : "";
-    if (Error problem = animation->follow(*result.counterexample, {}, wanted))
+    if (Error problem = animation->follow(*result.counterexample).takeError())
       FAIL() << context << toString(std::move(problem));
     std::string outcome = animation->outcome();
+    ASSERT_TRUE(wanted.empty() || outcome == wanted) << context << outcome;
     std::vector<Animation::Choice> choices = animation->choices();
     animation->goBack(0);
     for (const Animation::Choice &choice : choices) {
@@ -69,8 +69,8 @@ TEST(Animation, FollowsEveryCounterexample) {
     if (!explore(example.system, 500, false).complete)
       continue;
     std::string source = example.source(), context = "seed " + std::to_string(seed) + "\n" + source;
-    followAll(source, SafetyMethod::Auto, data, context);
-    followAll(source, SafetyMethod::Direct, explicitly, context);
+    followAll(source, "auto", data, context);
+    followAll(source, "direct", explicitly, context);
     if (HasFatalFailure())
       return;
   }

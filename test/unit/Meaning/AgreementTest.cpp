@@ -1,12 +1,12 @@
 //===- AgreementTest.cpp - Every model has one meaning --------------------===//
 
 #include "Lower/LoweredText.h"
+#include "Methods.h"
 #include "RandomModel.h"
 #include "RandomSystems.h"
 
-#include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Check/Animation.h"
-#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Check/Checker.h"
+#include "tenon/Explore/Animation.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lts/Relations.h"
 
@@ -36,10 +36,9 @@ public:
     text.budget.onProgress = nullptr;
     if (const SystemModel *data = text.model().findSystem("S"))
       programs = lowerSystem(*data, *text.lowering);
-    Verdict deadlock = compareMethods(""), safety = compareMethods("P");
-    compareMethods("Safe");
-    compareMethods("Live");
-    compareRules(safety);
+    Verdict deadlock = compareMethods("");
+    for (const char *property : {"P", "Safe", "Live"})
+      compareMethods(property);
     compareWordings(*whole, deadlock);
     walk(*animate(*network), *whole);
     if (programs) {
@@ -53,32 +52,23 @@ public:
 private:
   static constexpr uint64_t MaxStates = 150;
 
-  /// Without a property, the question is about deadlock.
-  CheckResult ask(llvm::StringRef system, llvm::StringRef property, SafetyMethod method, llvm::StringRef rule = "") {
-    CheckOptions options;
-    options.review = false;
-    options.certify = true;
-    options.engine.method = method;
-    VerifyOptions rules;
-    rules.certify = true;
-    options.runners = {ruleRunner(rules)};
-    Goal &goal = options.goal.emplace();
-    goal.kind = property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies;
-    goal.subject.text = system;
-    goal.property.text = property;
-    goal.method = rule;
-    std::vector<CheckResult> results = Checker(*text.lowering, options).run();
-    results.resize(1);
-    EXPECT_TRUE(results.front().verdict == Verdict::Unknown || results.front().certified == true);
-    return results.front();
-  }
-
+  /// Asks every method of the table that applies. Without a property, the question is about deadlock.
   Verdict compareMethods(const std::string &property) {
+    static const CheckOptions options{.engines = standardEngines(), .certify = true, .review = false};
+    Question question(options, "S", property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies, property);
+    size_t sides = text.lowering->operands(*text.model().findDefinition("S"))->size();
+    bool hasSafety = property.empty() || property == "P";
     std::optional<Verdict> first;
-    for (SafetyMethod method :
-         {SafetyMethod::Direct, SafetyMethod::Auto, SafetyMethod::Reduced, SafetyMethod::Compositional}) {
-      SCOPED_TRACE(property + " by " + safetyMethodName(method).str());
-      CheckResult result = ask("S", property, method);
+    for (llvm::StringRef name : options.engines->methodNames()) {
+      const Engine *engine = question.method.engine = options.engines->findMethod(name)->engine;
+      Engine::Input input = engine ? engine->input : Engine::Input::Network;
+      if ((input == Engine::Input::Programs && !(programs && hasSafety)) ||
+          (input == Engine::Input::Source && (property != "P" || sides < 2)) || (name == "circular" && sides > 2))
+        continue;
+      SCOPED_TRACE(property + " by " + name.str());
+      CheckResult result = Checker(*text.lowering, options).ask(question).at(0);
+      EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified == true);
+      EXPECT_TRUE(input == Engine::Input::Network || result.answeredBy == engine);
       first = first.value_or(result.verdict);
       EXPECT_EQ(verdictName(result.verdict).str(), verdictName(*first).str()) << result.reason;
       replay(result);
@@ -87,30 +77,32 @@ private:
     return *first;
   }
 
-  void compareRules(Verdict expected) {
-    size_t sides = text.lowering->operands(*text.model().findDefinition("S"))->size();
-    for (Rule rule : {Rule::AsymLearn, Rule::AsymSat, Rule::Symmetric, Rule::Circular, Rule::NWay}) {
-      if (sides < 2 || (rule == Rule::Circular && sides > 2))
-        continue;
-      SCOPED_TRACE(ruleName(rule).str());
-      CheckResult result = ask("S", "P", SafetyMethod::Auto, ruleName(rule));
-      EXPECT_EQ(verdictName(result.verdict).str(), verdictName(expected).str()) << result.reason;
-      replay(result);
-    }
-  }
-
+  /// A run has the very transitions, both of the network and of the programs, so it is repeated without any search.
   void replay(const CheckResult &result) {
-    // Where the system hides an action of the property, the run is one of the composed system.
-    auto isOfWhole = [](const Counterexample::Step &step) { return llvm::is_contained(step.movers, "S"); };
     if (!result.counterexample)
       return;
-    const Counterexample &run = *result.counterexample;
-    std::unique_ptr<Animation> animation =
-        !result.engine.empty()
-            ? animate(*programs)
-            : animate(llvm::any_of(run.trace, isOfWhole) ? networkOfOne(text.lts("S", true)) : *network);
-    std::string ending = result.kind == CheckKind::Deadlock ? "deadlock" : "";
-    EXPECT_EQ(llvm::toString(animation->follow(run, {"P"}, ending)), "");
+    const Run &run = *result.counterexample;
+    EXPECT_EQ(run.programs != nullptr, programs.has_value());
+    EXPECT_TRUE(result.kind != CheckKind::Deadlock || run.ending == Run::Ending::Deadlock);
+    EXPECT_TRUE(result.kind != CheckKind::Safety || run.ending == Run::Ending::Error);
+    if (run.programs)
+      replay(run, *animate(*programs));
+    if (!run.network)
+      return;
+    // Under priority, the run of a property is one of the composed system.
+    llvm::ArrayRef<Component> own = run.partOf(*network);
+    replay(run, *animate(own.front().name == "S" ? networkOfOne(own.front().lts) : *network));
+  }
+
+  static void replay(const Run &run, Animation &animation) {
+    llvm::Expected<std::vector<size_t>> taken = animation.follow(run);
+    ASSERT_EQ(llvm::toString(taken.takeError()), "");
+    EXPECT_TRUE(run.ending != Run::Ending::Deadlock || animation.outcome() == "deadlock");
+    if (run.cycle.empty() || run.rests() || run.programs)
+      return;
+    auto end = animation.states();
+    animation.goBack(llvm::count_if(*taken, [&](size_t step) { return step < run.trace.size(); }));
+    EXPECT_EQ(animation.states(), end) << "the cycle is closed";
   }
 
   /// What a user reaches by hand, the search has found, too.
