@@ -16,7 +16,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     variable.range = declared.range;
     if (declared.initial) {
       DataValue value{variable.sort, {}};
-      llvm::transform(*declared.initial, std::back_inserter(value.elements), numberOf);
+      value.elements = *declared.initial;
       variable.initial = constantOf(terms, value);
     }
     program.variables.push_back(std::move(variable));

@@ -7,29 +7,6 @@
 
 using namespace tenon;
 
-Sort tenon::sortOf(const DataType &type) {
-  Sort sort;
-  switch (type.kind) {
-  case DataType::Kind::Int:
-  case DataType::Kind::Range:
-  case DataType::Kind::Enum:
-    sort = Sort::integer();
-    break;
-  case DataType::Kind::Record:
-    llvm_unreachable("Sema has taken records apart");
-  case DataType::Kind::Real:
-    sort = Sort::real();
-    break;
-  case DataType::Kind::Bool:
-    sort = Sort::boolean();
-    break;
-  case DataType::Kind::Bits:
-    sort = Sort::bits(type.width);
-    break;
-  }
-  return type.isArray() ? Sort::array(sort, type.size) : sort;
-}
-
 ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
   ProgramVariable variable;
   variable.name = std::move(name);
@@ -60,7 +37,7 @@ DefinedTerm DataTerms::lower(const DataExpr &expression) {
   DefinedTerm result;
   switch (expression.op) {
   case DataOp::Constant:
-    result = {terms.number(sortOf(expression.type), numberOf(expression.constant)), terms.boolean(true)};
+    result = {terms.number(sortOf(expression.type), expression.constant), terms.boolean(true)};
     break;
   case DataOp::Variable:
   case DataOp::Element:
@@ -130,60 +107,23 @@ Term DataTerms::apply(const DataExpr &expression, llvm::ArrayRef<Term> operands)
         array = terms.store(array, terms.integer(static_cast<int64_t>(i)), operands[i]);
     return array;
   }
-  case DataOp::IntToReal:
-    return terms.make(TermOp::IntToReal, a, sort);
-  case DataOp::IntToBits:
-    return terms.make(TermOp::IntToBits, a, sort);
-  case DataOp::BitsToInt:
-    return terms.make(TermOp::BitsToInt, a, sort);
-  case DataOp::Negate:
-    return terms.make(TermOp::Negate, a, sort);
-  case DataOp::Not:
-    return terms.notOf(a);
-  case DataOp::Equal:
-    return terms.equal(a, b);
   case DataOp::NotEqual:
     return terms.notEqual(a, b);
-  case DataOp::Less:
-    return terms.less(a, b);
-  case DataOp::LessEqual:
-    return terms.lessEqual(a, b);
   case DataOp::Greater:
     return terms.less(b, a);
   case DataOp::GreaterEqual:
     return terms.lessEqual(b, a);
-  case DataOp::Add:
-    return terms.add(a, b);
   case DataOp::Subtract:
     return terms.subtract(a, b);
-  case DataOp::Multiply:
-    return terms.multiply(a, b);
-  case DataOp::Divide:
-    return terms.make(TermOp::Divide, {a, b}, sort);
-  case DataOp::Remainder:
-    return terms.make(TermOp::Remainder, {a, b}, sort);
-  default:
-    return applyBits(expression.op, operands);
-  }
-}
-
-Term DataTerms::applyBits(DataOp op, llvm::ArrayRef<Term> operands) {
-  Term a = operands[0], b = operands.back();
-  bool isBool = a->sort().kind == SortKind::Bool;
-  switch (op) {
-  case DataOp::Complement:
-    return terms.make(TermOp::BitNot, a, a->sort());
   case DataOp::BitOr:
-    return isBool ? terms.orOf({a, b}) : terms.make(TermOp::BitOr, {a, b}, a->sort());
   case DataOp::BitAnd:
-    return isBool ? terms.andOf({a, b}) : terms.make(TermOp::BitAnd, {a, b}, a->sort());
   case DataOp::BitXor:
-    return isBool ? terms.notEqual(a, b) : terms.make(TermOp::BitXor, {a, b}, a->sort());
-  case DataOp::ShiftLeft:
-    return terms.make(TermOp::ShiftLeft, {a, b}, a->sort());
-  case DataOp::ShiftRight:
-    return terms.make(TermOp::ShiftRight, {a, b}, a->sort());
+    if (sort.kind == SortKind::Bool)
+      return expression.op == DataOp::BitXor
+                 ? terms.notEqual(a, b)
+                 : terms.make(expression.op == DataOp::BitOr ? TermOp::Or : TermOp::And, operands, sort);
+    [[fallthrough]];
   default:
-    llvm_unreachable("the other operators have a case elsewhere");
+    return terms.make(*termOpOf(expression.op), operands, sort);
   }
 }

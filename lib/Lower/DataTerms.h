@@ -13,11 +13,6 @@
 
 namespace tenon {
 
-Sort sortOf(const DataType &type);
-inline Rational numberOf(const ScalarValue &value) {
-  return {value.numerator, value.denominator};
-}
-
 /// A term and when it is well-defined: divisors are not zero, indices inside, `&&`, `||` and `?:` evaluated from the
 /// left as far as needed. An operand counts even where its value cannot matter (`0*(x/y)`).
 struct DefinedTerm {
@@ -42,7 +37,6 @@ private:
   DefinedTerm lowerOperator(const DataExpr &expression);
   DefinedTerm lowerLazily(const DataExpr &expression);
   Term apply(const DataExpr &expression, llvm::ArrayRef<Term> operands);
-  Term applyBits(DataOp op, llvm::ArrayRef<Term> operands);
 
   TermContext &terms;
   llvm::ArrayRef<ProgramVariable> variables;

@@ -173,15 +173,8 @@ const RowEvaluator::Compiled &RowEvaluator::compile(Term term) {
   Compiled &compiled = entry->second;
   if (!isNew)
     return compiled;
-  std::vector<Term> nodes{term};
-  llvm::SmallDenseSet<Term, 16> seen{term};
-  for (size_t next = 0; next < nodes.size(); ++next)
-    for (Term operand : nodes[next]->operands())
-      if (seen.insert(operand).second)
-        nodes.push_back(operand);
-  llvm::sort(nodes, [](Term a, Term b) { return a->id() < b->id(); }); // Operands are older.
   llvm::DenseMap<Term, uint32_t> numberOf;
-  for (Term node : nodes) {
+  for (Term node : subtermsOf(term)) {
     bool isArray = node->sort().kind == SortKind::Array;
     if (isArray && node->op() == TermOp::Variable)
       continue; // Only elements of it are computed with.

@@ -8,22 +8,6 @@ using namespace llvm;
 
 namespace tenon {
 
-Rational operator+(const Rational &a, const Rational &b) {
-  return {a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator};
-}
-Rational operator-(const Rational &a, const Rational &b) {
-  return {a.numerator * b.denominator - b.numerator * a.denominator, a.denominator * b.denominator};
-}
-Rational operator*(const Rational &a, const Rational &b) {
-  return {a.numerator * b.numerator, a.denominator * b.denominator};
-}
-Rational operator/(const Rational &a, const Rational &b) {
-  DynamicAPInt numerator = a.numerator * b.denominator, denominator = a.denominator * b.numerator;
-  return denominator < 0 ? Rational(-numerator, -denominator) : Rational(numerator, denominator);
-}
-Rational operator-(const Rational &a) {
-  return {-a.numerator, a.denominator};
-}
 Rational floorOf(const Rational &number) {
   return floorDiv(number.numerator, number.denominator);
 }

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_PROGRAM_SEQUENTIALARITHMETIC_H
 #define TENON_LIB_PROGRAM_SEQUENTIALARITHMETIC_H
 
-#include "Numbers.h"
+#include "tenon/Support/Numbers.h"
 
 #include "tenon/Sema/SequentialProgram.h"
 

@@ -2,8 +2,7 @@
 
 #include "tenon/Program/Term.h"
 
-#include "Numbers.h"
-#include "TermOps.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

@@ -1,117 +1,13 @@
 //===- TermEvaluation.cpp - Values of terms -------------------------------===//
 
-#include "Numbers.h"
-#include "TermOps.h"
-
-#include "tenon/Program/LinearForm.h"
+#include "tenon/Program/Term.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
-
-Rational::Rational(Integer over, Integer under) : numerator(std::move(over)), denominator(std::move(under)) {
-  assert(denominator != 0);
-  if (denominator == 1) {
-    numerator = compacted(numerator);
-    return;
-  }
-  if (denominator < 0) {
-    numerator = -numerator;
-    denominator = -denominator;
-  }
-  Integer divisor = gcd(numerator < 0 ? -numerator : numerator, denominator);
-  numerator = compacted(numerator / divisor);
-  denominator = compacted(denominator / divisor);
-}
-
-//===----------------------------------------------------------------------===//
-// Operators on numbers
-//===----------------------------------------------------------------------===//
-
-namespace {
-
-/// The representative of the sort.
-Rational inSort(const Sort &sort, Rational value) {
-  return sort.kind == SortKind::Bits ? Rational(moduloPowerOfTwo(value.numerator, sort.width)) : value;
-}
-
-/// With divisor zero: 0, and the dividend as the remainder.
-Rational quotient(const Sort &sort, const Rational &a, const Rational &b) {
-  if (b.numerator == 0)
-    return {};
-  if (sort.kind == SortKind::Real)
-    return {a.numerator * b.denominator, a.denominator * b.numerator};
-  return truncatingQuotient(a.numerator, b.numerator);
-}
-
-Rational shift(TermOp op, const Sort &sort, const Rational &value, const Rational &amount) {
-  if (amount.numerator >= static_cast<int64_t>(sort.width))
-    return {};
-  Integer factor = powerOfTwo(static_cast<unsigned>(static_cast<int64_t>(amount.numerator)));
-  return op == TermOp::ShiftLeft ? value.numerator * factor : value.numerator / factor;
-}
-
-Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Rational *> operands) {
-  const Rational &a = *operands.front();
-  switch (op) {
-  case TermOp::Add: {
-    Rational result = a;
-    for (const Rational *operand : operands.drop_front())
-      result = result + *operand;
-    return result;
-  }
-  case TermOp::Multiply:
-    return a * *operands[1];
-  case TermOp::Negate:
-    return {-a.numerator, a.denominator};
-  case TermOp::Divide:
-    return quotient(sort, a, *operands[1]);
-  case TermOp::Remainder:
-    return operands[1]->numerator == 0 ? a : Rational(truncatingRemainder(a.numerator, operands[1]->numerator));
-  case TermOp::BitAnd:
-  case TermOp::BitOr:
-  case TermOp::BitXor:
-    return bitwise(op, a.numerator, operands[1]->numerator);
-  case TermOp::BitNot:
-    return powerOfTwo(sort.width) - 1 - a.numerator;
-  case TermOp::ShiftLeft:
-  case TermOp::ShiftRight:
-    return shift(op, sort, a, *operands[1]);
-  case TermOp::IntToReal:
-  case TermOp::BitsToInt:
-  case TermOp::IntToBits:
-    return a;
-  default:
-    llvm_unreachable("no operator on numbers");
-  }
-}
-
-} // namespace
-
-Rational tenon::applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {
-  switch (op) {
-  case TermOp::Not:
-    return truth(!isTrue(*operands[0]));
-  case TermOp::And:
-    return truth(llvm::all_of(operands, [](const Rational *value) { return isTrue(*value); }));
-  case TermOp::Or:
-    return truth(llvm::any_of(operands, [](const Rational *value) { return isTrue(*value); }));
-  case TermOp::Equal:
-    return truth(*operands[0] == *operands[1]);
-  case TermOp::Less:
-    return truth(*operands[0] < *operands[1]);
-  case TermOp::LessEqual:
-    return truth(!(*operands[1] < *operands[0]));
-  default:
-    return inSort(result, applyArithmetic(op, result, operands));
-  }
-}
-
-//===----------------------------------------------------------------------===//
-// Evaluation
-//===----------------------------------------------------------------------===//
 
 std::vector<Term> tenon::subtermsOf(Term term) {
   std::vector<Term> found{term};

@@ -1,7 +1,7 @@
 //===- TermPrinter.cpp - Terms and values as source -----------------------===//
 
-#include "Numbers.h"
-#include "TermOps.h"
+#include "tenon/Program/Term.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/raw_ostream.h"

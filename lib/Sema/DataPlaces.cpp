@@ -122,7 +122,7 @@ DataExprRef leastOf(const DataType &type) {
 
 void initialize(MutableArrayRef<VariableModel> variables, const DataTarget &place, const DataExprRef &value) {
   for (auto [part, scalar] : zip(scalarsOf(place), scalarsOf(value))) {
-    std::optional<std::vector<ScalarValue>> &initial = variables[part.variable].initial;
+    std::optional<std::vector<Rational>> &initial = variables[part.variable].initial;
     (initial ? *initial : initial.emplace()).push_back(scalar->constant);
   }
 }

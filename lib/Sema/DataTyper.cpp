@@ -152,15 +152,6 @@ DataExprRef DataTyper::integer(const ast::IntegerExpr &e) {
   return constantInt(parseLiteral(e.spelling), e.range);
 }
 
-static ScalarValue fraction(DynamicAPInt numerator, DynamicAPInt denominator) {
-  if (denominator < 0) {
-    numerator = -numerator;
-    denominator = -denominator;
-  }
-  DynamicAPInt divisor = numerator == 0 ? denominator : gcd(abs(numerator), denominator);
-  return {numerator / divisor, denominator / divisor};
-}
-
 DataExprRef DataTyper::decimal(const ast::DecimalExpr &e) {
   if (e.spelling.size() > MaxDigits)
     return reject(e.range, "this number has more than " + Twine(MaxDigits) + " digits");
@@ -173,25 +164,13 @@ DataExprRef DataTyper::decimal(const ast::DecimalExpr &e) {
   value->range = e.range;
   std::string all = (whole + digits).str();
   StringRef significant = StringRef(all).ltrim('0');
-  value->constant = fraction(significant.empty() ? DynamicAPInt(0) : parseLiteral(significant), scale);
+  value->constant = Rational(significant.empty() ? DynamicAPInt(0) : parseLiteral(significant), scale);
   return value;
 }
 
 //===----------------------------------------------------------------------===//
 // Conversions
 //===----------------------------------------------------------------------===//
-
-static bool fitsBits(const DynamicAPInt &value, unsigned width) {
-  if (value < 0)
-    return false;
-  DynamicAPInt limit(1);
-  for (unsigned i = 0; i < width; ++i) {
-    limit *= 2;
-    if (value < limit)
-      return true;
-  }
-  return value < limit;
-}
 
 /// Numbers take the type that they are used with, also where a condition chooses between several.
 bool DataTyper::isNumber(const DataExpr &e) {
@@ -221,7 +200,7 @@ DataExprRef DataTyper::convert(DataExprRef e, const DataType &wantedType, const 
     return real;
   }
   if (sameShape && e->isConstant() && e->type.kind == Kind::Int && wanted.kind == Kind::Bits) {
-    if (!fitsBits(e->constant.numerator, wanted.width))
+    if (e->constant.numerator < 0 || e->constant.numerator >= powerOfTwo(wanted.width))
       return reject(e->range, "the value " + toString(e->constant, e->type) + " does not fit into " + toString(wanted) +
                                   (what.isTriviallyEmpty() ? "" : ", the type of " + what));
     auto bits = std::make_shared<DataExpr>(*e);
@@ -710,9 +689,7 @@ DataExprRef DataTyper::shift(DataOp op, SMRange opRange, DataExprRef lhs, DataEx
                        : "divide by a power of two, or declare it as `bits[N]`");
       return nullptr;
     }
-    DynamicAPInt scale(1);
-    for (int64_t i = int64fromDynamicAPInt(rhs->constant.numerator); i > 0; --i)
-      scale *= 2;
+    DynamicAPInt scale = powerOfTwo(static_cast<unsigned>(int64fromDynamicAPInt(rhs->constant.numerator)));
     if (isLeft)
       return arithmetic(DataOp::Multiply, opRange, lhs, constantInt(scale, rhs->range));
     return constantInt(floorDiv(lhs->constant.numerator, scale), range);
@@ -819,12 +796,8 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
       return std::nullopt;
     return Interval{type.low, type.high};
   }
-  case DataOp::BitsToInt: {
-    DynamicAPInt limit(1);
-    for (unsigned i = 0; i < e.operand(0).type.width; ++i)
-      limit *= 2;
-    return Interval{DynamicAPInt(0), limit - 1};
-  }
+  case DataOp::BitsToInt:
+    return Interval{DynamicAPInt(0), powerOfTwo(e.operand(0).type.width) - 1};
   case DataOp::Negate: {
     std::optional<Interval> a = bounds(e.operand(0));
     return a ? std::optional<Interval>(Interval{-a->high, -a->low}) : std::nullopt;
@@ -867,136 +840,32 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
 // Constants
 //===----------------------------------------------------------------------===//
 
-static DynamicAPInt powerOfTwo(unsigned exponent) {
-  DynamicAPInt value(1);
-  for (unsigned i = 0; i < exponent; ++i)
-    value *= 2;
-  return value;
-}
-
-static ScalarValue reduced(DynamicAPInt numerator, DynamicAPInt denominator) {
-  if (denominator < 0) {
-    numerator = -numerator;
-    denominator = -denominator;
-  }
-  DynamicAPInt divisor = numerator == 0 ? denominator : gcd(abs(numerator), denominator);
-  return {numerator / divisor, denominator / divisor};
-}
-
-/// Bit by bit; of numbers that are not negative.
-static DynamicAPInt bitwise(DataOp op, DynamicAPInt a, DynamicAPInt b) {
-  DynamicAPInt result(0), scale(1);
-  while (a != 0 || b != 0) {
-    bool x = a % 2 != 0, y = b % 2 != 0;
-    if (op == DataOp::BitAnd ? x && y : op == DataOp::BitOr ? x || y : x != y)
-      result += scale;
-    a = a / 2;
-    b = b / 2;
-    scale *= 2;
-  }
-  return result;
-}
-
-static int compare(const ScalarValue &a, const ScalarValue &b) {
-  DynamicAPInt left = a.numerator * b.denominator, right = b.numerator * a.denominator;
-  return left < right ? -1 : left == right ? 0 : 1;
-}
-
-static std::optional<ScalarValue> foldNumbers(const DataExpr &e, const ScalarValue &a, const ScalarValue &b) {
-  switch (e.op) {
-  case DataOp::Add:
-    return reduced(a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator);
-  case DataOp::Subtract:
-    return reduced(a.numerator * b.denominator - b.numerator * a.denominator, a.denominator * b.denominator);
-  case DataOp::Multiply:
-    return reduced(a.numerator * b.numerator, a.denominator * b.denominator);
-  case DataOp::Divide:
-    if (e.type.kind == Kind::Real)
-      return reduced(a.numerator * b.denominator, a.denominator * b.numerator);
-    return ScalarValue{a.numerator / b.numerator, DynamicAPInt(1)};
-  case DataOp::Remainder:
-    return ScalarValue{a.numerator % b.numerator, DynamicAPInt(1)};
-  case DataOp::BitOr:
-  case DataOp::BitXor:
-  case DataOp::BitAnd:
-    if (a.numerator < 0 || b.numerator < 0)
-      return std::nullopt;
-    return ScalarValue{bitwise(e.op, a.numerator, b.numerator), DynamicAPInt(1)};
-  case DataOp::ShiftLeft:
-  case DataOp::ShiftRight: {
-    if (b.numerator >= static_cast<int64_t>(e.type.width))
-      return ScalarValue{};
-    DynamicAPInt scale = powerOfTwo(static_cast<unsigned>(int64fromDynamicAPInt(b.numerator)));
-    return ScalarValue{e.op == DataOp::ShiftLeft ? a.numerator * scale : a.numerator / scale, DynamicAPInt(1)};
-  }
-  default:
-    return std::nullopt;
-  }
-}
-
-static std::optional<bool> foldCondition(DataOp op, const ScalarValue &a, const ScalarValue &b) {
+static Rational valueOf(DataOp op, const Sort &sort, const Rational &a, const Rational &b) {
   switch (op) {
-  case DataOp::Or:
-    return a.numerator != 0 || b.numerator != 0;
-  case DataOp::And:
-    return a.numerator != 0 && b.numerator != 0;
-  case DataOp::Equal:
-    return compare(a, b) == 0;
+  case DataOp::Subtract:
+    return valueOf(DataOp::Add, sort, a, -b);
   case DataOp::NotEqual:
-    return compare(a, b) != 0;
-  case DataOp::Less:
-    return compare(a, b) < 0;
-  case DataOp::LessEqual:
-    return compare(a, b) <= 0;
+    return DynamicAPInt(a != b);
   case DataOp::Greater:
-    return compare(a, b) > 0;
+    return valueOf(DataOp::Less, sort, b, a);
   case DataOp::GreaterEqual:
-    return compare(a, b) >= 0;
+    return valueOf(DataOp::LessEqual, sort, b, a);
   default:
-    return std::nullopt;
-  }
-}
-
-static std::optional<ScalarValue> foldUnary(const DataExpr &e, const ScalarValue &a) {
-  switch (e.op) {
-  case DataOp::Negate:
-    return ScalarValue{-a.numerator, a.denominator};
-  case DataOp::Complement:
-    return ScalarValue{powerOfTwo(e.type.width) - 1 - a.numerator, DynamicAPInt(1)};
-  case DataOp::IntToBits:
-  case DataOp::BitsToInt:
-    return a;
-  default:
-    return std::nullopt;
+    return applyScalar(*termOpOf(op), sort, {&a, &b});
   }
 }
 
 /// The value of an operator whose operands are constants; otherwise the expression itself.
 DataExprRef DataTyper::fold(DataExprRef e, SMRange opRange) {
-  for (const DataExprRef &operand : e->operands)
-    if (!operand->isConstant())
-      return e;
-  const ScalarValue &a = e->operand(0).constant;
-  std::optional<ScalarValue> value;
-  if (e->operands.size() == 1) {
-    value = foldUnary(*e, a);
-  } else {
-    const ScalarValue &b = e->operand(1).constant;
-    if (std::optional<bool> condition = e->type.kind == Kind::Bool ? foldCondition(e->op, a, b) : std::nullopt)
-      return constantBool(*condition, e->range);
-    value = foldNumbers(*e, a, b);
-  }
-  if (!value) {
-    if (e->type.kind == Kind::Int)
-      return reject(opRange, "bit operations on constants need numbers that are not negative");
+  if (!all_of(e->operands, std::mem_fn(&DataExpr::isConstant)))
     return e;
-  }
-  if (e->type.kind == Kind::Bits)
-    value->numerator = mod(value->numerator, powerOfTwo(e->type.width));
+  const Rational &a = e->operands.front()->constant, &b = e->operands.back()->constant;
+  if (is_contained({DataOp::BitOr, DataOp::BitXor, DataOp::BitAnd}, e->op) && (a.numerator < 0 || b.numerator < 0))
+    return reject(opRange, "bit operations on constants need numbers that are not negative");
   auto constant = std::make_shared<DataExpr>();
   constant->type = e->type;
   constant->range = e->range;
-  constant->constant = std::move(*value);
+  constant->constant = valueOf(e->op, sortOf(e->type), a, b);
   return constant;
 }
 

@@ -13,8 +13,52 @@ bool operator==(const DataType &a, const DataType &b) {
          (a.kind != DataType::Kind::Range || (a.low == b.low && a.high == b.high));
 }
 
-bool operator==(const ScalarValue &a, const ScalarValue &b) {
-  return a.numerator == b.numerator && a.denominator == b.denominator;
+Sort sortOf(const DataType &type) {
+  Sort sort;
+  switch (type.kind) {
+  case DataType::Kind::Int:
+  case DataType::Kind::Range:
+  case DataType::Kind::Enum:
+    sort = Sort::integer();
+    break;
+  case DataType::Kind::Record:
+    llvm_unreachable("Sema has taken records apart");
+  case DataType::Kind::Real:
+    sort = Sort::real();
+    break;
+  case DataType::Kind::Bool:
+    sort = Sort::boolean();
+    break;
+  case DataType::Kind::Bits:
+    sort = Sort::bits(type.width);
+    break;
+  }
+  return type.isArray() ? Sort::array(sort, type.size) : sort;
+}
+
+std::optional<TermOp> termOpOf(DataOp op) {
+  static constexpr std::pair<DataOp, TermOp> Same[] = {{DataOp::IntToReal, TermOp::IntToReal},
+                                                       {DataOp::IntToBits, TermOp::IntToBits},
+                                                       {DataOp::BitsToInt, TermOp::BitsToInt},
+                                                       {DataOp::Negate, TermOp::Negate},
+                                                       {DataOp::Not, TermOp::Not},
+                                                       {DataOp::Complement, TermOp::BitNot},
+                                                       {DataOp::Or, TermOp::Or},
+                                                       {DataOp::And, TermOp::And},
+                                                       {DataOp::BitOr, TermOp::BitOr},
+                                                       {DataOp::BitXor, TermOp::BitXor},
+                                                       {DataOp::BitAnd, TermOp::BitAnd},
+                                                       {DataOp::Equal, TermOp::Equal},
+                                                       {DataOp::Less, TermOp::Less},
+                                                       {DataOp::LessEqual, TermOp::LessEqual},
+                                                       {DataOp::ShiftLeft, TermOp::ShiftLeft},
+                                                       {DataOp::ShiftRight, TermOp::ShiftRight},
+                                                       {DataOp::Add, TermOp::Add},
+                                                       {DataOp::Multiply, TermOp::Multiply},
+                                                       {DataOp::Divide, TermOp::Divide},
+                                                       {DataOp::Remainder, TermOp::Remainder}};
+  const auto *found = llvm::find_if(Same, [&](const auto &pair) { return pair.first == op; });
+  return found == std::end(Same) ? std::nullopt : std::optional(found->second);
 }
 
 DataType DataType::element() const {
@@ -118,7 +162,7 @@ std::string toString(const DataType &type) {
 }
 
 /// A fraction as a decimal number, or as a division where it has no end.
-static std::string realToString(const ScalarValue &value) {
+static std::string realToString(const Rational &value) {
   std::string sign = value.numerator < 0 ? "-" : "";
   llvm::DynamicAPInt numerator = abs(value.numerator), denominator = value.denominator;
   std::string whole = toString(numerator / denominator);
@@ -134,7 +178,7 @@ static std::string realToString(const ScalarValue &value) {
   return sign + whole + "." + (digits.empty() ? "0" : digits);
 }
 
-std::string toString(const ScalarValue &value, const DataType &type) {
+std::string toString(const Rational &value, const DataType &type) {
   if (type.kind == DataType::Kind::Enum)
     return type.named->members[static_cast<size_t>(static_cast<int64_t>(value.numerator))];
   if (type.kind == DataType::Kind::Bool)

@@ -38,11 +38,6 @@ Term termOf(TermContext &terms, const LinearForm &form, const Sort &sort);
 /// Converts a constraint back to a term, moving negative parts to the other side of the comparison.
 Term termOf(TermContext &terms, const LinearConstraint &constraint, const Sort &sort);
 
-Rational operator+(const Rational &a, const Rational &b);
-Rational operator-(const Rational &a, const Rational &b);
-Rational operator*(const Rational &a, const Rational &b);
-Rational operator/(const Rational &a, const Rational &b);
-Rational operator-(const Rational &a);
 inline bool isZero(const Rational &number) {
   return number.numerator == 0;
 }

@@ -13,8 +13,8 @@
 #ifndef TENON_PROGRAM_TERM_H
 #define TENON_PROGRAM_TERM_H
 
-#include "llvm/ADT/ArrayRef.h"
-#include "llvm/ADT/DynamicAPInt.h"
+#include "tenon/Support/Scalars.h"
+
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/ADT/StringRef.h"
 
@@ -29,43 +29,6 @@ namespace tenon {
 /// Position of a variable in the table of its Program or ProgramSystem.
 using VariableId = uint32_t;
 
-enum class SortKind : uint8_t { Bool, Int, Real, Bits, Array };
-
-/// What values a term has. Ranges are Int with a domain kept at the variable (Program.h).
-struct Sort {
-  SortKind kind = SortKind::Int;
-  SortKind element = SortKind::Int; ///< Array: of its elements, no Array itself.
-  unsigned width = 0;               ///< Bits, and arrays of Bits.
-  uint64_t length = 0;              ///< Array: indices are 0 .. length-1.
-
-  static Sort boolean() { return {SortKind::Bool}; }
-  static Sort integer() { return {SortKind::Int}; }
-  static Sort real() { return {SortKind::Real}; }
-  static Sort bits(unsigned width) { return {SortKind::Bits, SortKind::Int, width}; }
-  static Sort array(Sort element, uint64_t length) { return {SortKind::Array, element.kind, element.width, length}; }
-  Sort elementSort() const { return {element, SortKind::Int, width}; }
-  bool isNumeric() const { return kind == SortKind::Int || kind == SortKind::Real || kind == SortKind::Bits; }
-  friend bool operator==(const Sort &, const Sort &) = default;
-};
-
-/// A number as a fraction in lowest terms; denominator 1 for Int and Bits, for Bool 0 or 1.
-struct Rational {
-  llvm::DynamicAPInt numerator = llvm::DynamicAPInt(0);
-  llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1); ///< Positive.
-
-  Rational() = default;
-  /*implicit*/ Rational(llvm::DynamicAPInt numerator, llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1));
-  friend bool operator==(const Rational &a, const Rational &b) {
-    return a.numerator == b.numerator && a.denominator == b.denominator;
-  }
-  friend bool operator<(const Rational &a, const Rational &b) {
-    return a.numerator * b.denominator < b.numerator * a.denominator;
-  }
-};
-
-/// 2 to the power of `exponent`.
-llvm::DynamicAPInt powerOfTwo(unsigned exponent);
-
 /// A value of a sort: one number, or one for each element of an array.
 struct DataValue {
   Sort sort;
@@ -73,35 +36,6 @@ struct DataValue {
 
   const Rational &scalar() const { return elements.front(); }
   friend bool operator==(const DataValue &, const DataValue &) = default;
-};
-
-enum class TermOp : uint8_t {
-  Constant,   ///< scalar
-  Variable,   ///<
-  Not,        ///< Bool -> Bool
-  And,        ///< n-ary, n >= 2, flat, without duplicates
-  Or,         ///< likewise
-  Equal,      ///< any sort
-  Less,       ///< numeric; unsigned for Bits
-  LessEqual,  ///<
-  Add,        ///< n-ary, n >= 2
-  Multiply,   ///< binary
-  Negate,     ///<
-  Divide,     ///< truncating for Int, exact for Real, unsigned for Bits
-  Remainder,  ///< sign of the dividend for Int
-  BitAnd,     ///< Bits, as are those below
-  BitOr,      ///<
-  BitXor,     ///<
-  BitNot,     ///<
-  ShiftLeft,  ///< 0 once the shift is >= width
-  ShiftRight, ///< logical
-  IfThenElse, ///< condition, then, else
-  Select,     ///< array, index (Int); outside the array: unspecified, the step must exclude it
-  Store,      ///< array, index, value
-  Fill,       ///< the array whose elements all are the operand
-  IntToReal,  ///<
-  BitsToInt,  ///<
-  IntToBits,  ///< modulo 2^width
 };
 
 class TermContext;
@@ -179,6 +113,9 @@ private:
 
 /// The value of a term; all variables must have one. Knows nothing of solvers.
 DataValue evaluate(Term term, llvm::function_ref<DataValue(VariableId)> valueOf);
+
+/// The different subterms of a term, operands before what they are operands of.
+std::vector<Term> subtermsOf(Term term);
 
 /// Ids of the variables in `term`, sorted.
 std::vector<VariableId> variablesOf(Term term);

@@ -56,7 +56,7 @@ struct VariableModel {
   llvm::SMRange range; ///< Of the name in the declaration.
   /// The values that it starts with, one, or one for each element of an array, each of the type. Absent: arbitrary,
   /// within the type.
-  std::optional<std::vector<ScalarValue>> initial;
+  std::optional<std::vector<Rational>> initial;
   /// Declared in a block or function of the C-like form. Such a variable is the component's all the same: its value
   /// stays from one execution of the block to the next, unless the declaration has an initializer, which is an
   /// assignment each time.

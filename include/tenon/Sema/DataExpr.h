@@ -9,7 +9,8 @@
 #ifndef TENON_SEMA_DATAEXPR_H
 #define TENON_SEMA_DATAEXPR_H
 
-#include "llvm/ADT/DynamicAPInt.h"
+#include "tenon/Support/Scalars.h"
+
 #include "llvm/Support/SMLoc.h"
 
 #include "llvm/ADT/StringRef.h"
@@ -79,16 +80,11 @@ struct MessageType {
 /// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`.
 std::string toString(const DataType &type);
 
-/// A single value. Integers and bits in `numerator` (bits as the unsigned number), bool as 0 and 1, reals as a fraction
-/// in lowest terms with a positive denominator.
-struct ScalarValue {
-  llvm::DynamicAPInt numerator = llvm::DynamicAPInt(0);
-  llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1);
-  friend bool operator==(const ScalarValue &, const ScalarValue &);
-};
+/// The sort of the values of a type that is no record.
+Sort sortOf(const DataType &type);
 
 /// As the source writes a value of the type: `3`, `true`, `1.25`; `1.0/3` where there is no finite decimal.
-std::string toString(const ScalarValue &value, const DataType &type);
+std::string toString(const Rational &value, const DataType &type);
 
 /// Which variable an expression means. In a component: `component` is 0 and `variable` an index into
 /// ComponentModel::variables. In an observer bound to a system: an index into SystemModel::leaves, and one into the
@@ -131,6 +127,10 @@ enum class DataOp {
   Aggregate,   ///< A record or array, with an operand for each of DataType::scalars().
 };
 
+/// The operator of terms that computes the same from the same operands, if there is one. For bit operations that is so
+/// on bits only.
+std::optional<TermOp> termOpOf(DataOp op);
+
 struct DataExpr;
 using DataExprRef = std::shared_ptr<const DataExpr>;
 
@@ -145,7 +145,7 @@ struct DataExpr {
   DataType type; ///< Never a Range; an array only for Variable, Conditional and Aggregate.
   /// In the source. An expression from the body of an inlined function has its place there.
   llvm::SMRange range;
-  ScalarValue constant;              ///< Constant
+  Rational constant;                 ///< Constant
   VariableRef variable;              ///< Variable, Element
   std::vector<DataExprRef> operands; ///< In the order of the source.
 

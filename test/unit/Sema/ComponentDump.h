@@ -23,7 +23,7 @@ public:
     for (const VariableModel &variable : c.variables) {
       os << "  " << toString(variable.type) << ' ' << variable.name << (variable.isLocal ? " local" : "");
       if (variable.initial)
-        for (const ScalarValue &value : *variable.initial)
+        for (const Rational &value : *variable.initial)
           os << ' ' << toString(value, variable.type);
       os << '\n';
     }

@@ -1,13 +1,13 @@
-//===- Numbers.h - Arithmetic on numbers of any length ----------*- C++ -*-===//
+//===- tenon/Support/Numbers.h - Arithmetic on numbers of any length ------===//
 //
 // What DynamicAPInt lacks: a form that does not keep the width of its history, hashing by value, bit operations.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_PROGRAM_NUMBERS_H
-#define TENON_LIB_PROGRAM_NUMBERS_H
+#ifndef TENON_SUPPORT_NUMBERS_H
+#define TENON_SUPPORT_NUMBERS_H
 
-#include "tenon/Program/Term.h"
+#include "tenon/Support/Scalars.h"
 
 #include "llvm/ADT/Hashing.h"
 
@@ -25,6 +25,13 @@ inline llvm::hash_code hashOf(const Rational &value) {
   return llvm::hash_combine(hashOf(value.numerator), hashOf(value.denominator));
 }
 
+inline bool isTrue(const Rational &value) {
+  return value.numerator != 0;
+}
+inline Rational truth(bool value) {
+  return Rational(llvm::DynamicAPInt(value ? 1 : 0));
+}
+
 std::string printInteger(const Integer &value);
 
 /// The quotient towards zero, and what remains; the divisor is not zero.
@@ -37,4 +44,4 @@ Integer bitwise(TermOp op, Integer a, Integer b);
 
 } // namespace tenon
 
-#endif // TENON_LIB_PROGRAM_NUMBERS_H
+#endif // TENON_SUPPORT_NUMBERS_H

@@ -1,6 +1,6 @@
 //===- Numbers.cpp --------------------------------------------------------===//
 
-#include "Numbers.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/Support/raw_ostream.h"
 

@@ -1,0 +1,94 @@
+//===- tenon/Support/Scalars.h - Numbers and their operators --------------===//
+//
+// This is the one definition of what an operator on data computes. Sema folds constants with it, and terms are folded
+// and evaluated with it.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_SUPPORT_SCALARS_H
+#define TENON_SUPPORT_SCALARS_H
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/DynamicAPInt.h"
+
+namespace tenon {
+
+enum class SortKind : uint8_t { Bool, Int, Real, Bits, Array };
+
+/// What values a term has. Ranges are Int with a domain kept at the variable (Program.h).
+struct Sort {
+  SortKind kind = SortKind::Int;
+  SortKind element = SortKind::Int; ///< Array: of its elements, no Array itself.
+  unsigned width = 0;               ///< Bits, and arrays of Bits.
+  uint64_t length = 0;              ///< Array: indices are 0 .. length-1.
+
+  static Sort boolean() { return {SortKind::Bool}; }
+  static Sort integer() { return {SortKind::Int}; }
+  static Sort real() { return {SortKind::Real}; }
+  static Sort bits(unsigned width) { return {SortKind::Bits, SortKind::Int, width}; }
+  static Sort array(Sort element, uint64_t length) { return {SortKind::Array, element.kind, element.width, length}; }
+  Sort elementSort() const { return {element, SortKind::Int, width}; }
+  bool isNumeric() const { return kind == SortKind::Int || kind == SortKind::Real || kind == SortKind::Bits; }
+  friend bool operator==(const Sort &, const Sort &) = default;
+};
+
+/// A number as a fraction in lowest terms; denominator 1 for Int and Bits, for Bool 0 or 1.
+struct Rational {
+  llvm::DynamicAPInt numerator = llvm::DynamicAPInt(0);
+  llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1); ///< Positive.
+
+  Rational() = default;
+  /*implicit*/ Rational(llvm::DynamicAPInt numerator, llvm::DynamicAPInt denominator = llvm::DynamicAPInt(1));
+  friend bool operator==(const Rational &a, const Rational &b) {
+    return a.numerator == b.numerator && a.denominator == b.denominator;
+  }
+  friend bool operator<(const Rational &a, const Rational &b) {
+    return a.numerator * b.denominator < b.numerator * a.denominator;
+  }
+};
+
+Rational operator+(const Rational &a, const Rational &b);
+Rational operator-(const Rational &a, const Rational &b);
+Rational operator*(const Rational &a, const Rational &b);
+Rational operator/(const Rational &a, const Rational &b);
+Rational operator-(const Rational &a);
+
+/// 2 to the power of `exponent`.
+llvm::DynamicAPInt powerOfTwo(unsigned exponent);
+
+enum class TermOp : uint8_t {
+  Constant,   ///< scalar
+  Variable,   ///<
+  Not,        ///< Bool -> Bool
+  And,        ///< n-ary, n >= 2, flat, without duplicates
+  Or,         ///< likewise
+  Equal,      ///< any sort
+  Less,       ///< numeric; unsigned for Bits
+  LessEqual,  ///<
+  Add,        ///< n-ary, n >= 2
+  Multiply,   ///< binary
+  Negate,     ///<
+  Divide,     ///< truncating for Int, exact for Real, unsigned for Bits
+  Remainder,  ///< sign of the dividend for Int
+  BitAnd,     ///< Bits, as are those below
+  BitOr,      ///<
+  BitXor,     ///<
+  BitNot,     ///<
+  ShiftLeft,  ///< 0 once the shift is >= width
+  ShiftRight, ///< logical
+  IfThenElse, ///< condition, then, else
+  Select,     ///< array, index (Int); outside the array: unspecified, the step must exclude it
+  Store,      ///< array, index, value
+  Fill,       ///< the array whose elements all are the operand
+  IntToReal,  ///<
+  BitsToInt,  ///<
+  IntToBits,  ///< modulo 2^width
+};
+
+/// The value of an operator on numbers: all of TermOp but Constant, Variable, IfThenElse and those of arrays. Dividing
+/// by zero gives 0, and the dividend as the remainder.
+Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_SCALARS_H
