@@ -165,15 +165,10 @@ Error AsymmetricRule::checkVocabulary(const Lts &given) const {
 
 /// What the assumption does not say of the ERROR of covered sides it forbids.
 Lts AsymmetricRule::forbiddingErrors(const Lts &given) const {
-  std::vector<LabelId> labels = given.alphabet().labels();
-  copy_if(errors.labels(), std::back_inserter(labels),
-          [&](LabelId label) { return !given.alphabet().contains(label); });
-  Alphabet alphabet(interface.table(), std::move(labels));
-  LtsBuilder builder(alphabet);
-  builder.reserveStates(given.stateCount());
-  for (StateId s = 0; s < given.stateCount(); ++s)
-    for (const Transition &t : given.successors(s))
-      builder.addAction(s, *alphabet.find(given.alphabet().label(t.action)), t.target);
+  LtsBuilder builder(interface.table());
+  builder.copy(given);
+  for (LabelId label : errors.labels())
+    builder.addLabel(label);
   return builder.build(given.name());
 }
 

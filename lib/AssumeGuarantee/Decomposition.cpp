@@ -25,18 +25,10 @@ static LtsRef restrictedProperty(const Lts &monitor, const Network &network, std
     else
       absent.push_back(label);
   }
-  Alphabet occurring(alphabet.table(), std::move(labels));
-  LtsBuilder builder(occurring);
-  builder.reserveStates(monitor.stateCount());
+  LtsBuilder builder(Alphabet(alphabet.table(), std::move(labels)));
+  builder.copy(monitor);
   if (monitor.end())
     builder.setEnd(*monitor.end());
-  for (StateId s = 0; s < monitor.stateCount(); ++s)
-    for (const Transition &t : monitor.successors(s)) {
-      if (t.action == TauAction)
-        builder.addAction(s, TauAction, t.target);
-      else if (std::optional<Action> action = occurring.find(alphabet.label(t.action)))
-        builder.addAction(s, *action, t.target);
-    }
   return std::make_shared<const Lts>(builder.build(monitor.name()));
 }
 

@@ -41,17 +41,11 @@ LtsRef ErrorActions::withoutError(const LtsRef &side) {
     return side;
   LabelId label = unusedLabel(whole, "error", errorLabels.size() + 1);
   errorLabels.push_back(label);
-  std::vector<LabelId> labels = side->alphabet().labels();
-  labels.push_back(label);
-  Alphabet alphabet(side->alphabet().table(), std::move(labels));
-  LtsBuilder builder(alphabet);
+  LtsBuilder builder(side->alphabet().table());
   builder.reserveStates(side->stateCount());
   StateId dead = builder.addState();
-  builder.addAction(dead, *alphabet.find(label), dead);
-  for (StateId s = 0; s < side->stateCount(); ++s)
-    for (const Transition &t : side->successors(s))
-      builder.addAction(s, t.action == TauAction ? TauAction : *alphabet.find(side->alphabet().label(t.action)),
-                        t.target == ErrorState ? dead : t.target);
+  builder.add(dead, label, dead);
+  builder.copy(*side, [&](StateId, const Transition &t) { return t.target == ErrorState ? dead : t.target; });
   return std::make_shared<const Lts>(builder.build(side->name()));
 }
 

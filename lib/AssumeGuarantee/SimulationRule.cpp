@@ -18,18 +18,12 @@ namespace tenon {
 
 /// END becomes an action that stays possible in the states that are over.
 static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(StateId)> isOver) {
-  std::vector<LabelId> labels = lts.alphabet().labels();
-  labels.push_back(label);
-  Alphabet alphabet(lts.alphabet().table(), std::move(labels));
-  LtsBuilder builder(alphabet);
-  builder.reserveStates(lts.stateCount());
-  for (StateId s = 0; s < lts.stateCount(); ++s) {
-    for (const Transition &t : lts.successors(s))
-      builder.addAction(s, t.action == TauAction ? TauAction : *alphabet.find(lts.alphabet().label(t.action)),
-                        t.target);
+  LtsBuilder builder(lts.alphabet().table());
+  builder.copy(lts);
+  builder.addLabel(label);
+  for (StateId s = 0; s < lts.stateCount(); ++s)
     if (isOver(s))
-      builder.addAction(s, *alphabet.find(label), s);
-  }
+      builder.add(s, label, s);
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
 }
 

@@ -17,10 +17,7 @@ static LtsRef withoutRest(const LtsRef &lts) {
   if (!lts->end() && !lts->hasIdle())
     return lts;
   LtsBuilder builder(lts->alphabet());
-  builder.reserveStates(lts->stateCount());
-  for (StateId s = 0; s < lts->stateCount(); ++s)
-    for (const Transition &t : lts->successors(s))
-      builder.addAction(s, t.action, t.target);
+  builder.copy(*lts);
   return std::make_shared<const Lts>(builder.build(lts->name()));
 }
 

@@ -432,14 +432,10 @@ Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lo
 /// Without an action in its alphabet, a system would let the processes of the exercise do it alone.
 static Lts withLabelsOf(const Lts &lts, const Lts &other) {
   LtsBuilder builder(lts.alphabet().table());
-  builder.reserveStates(lts.stateCount());
+  builder.copy(lts);
   builder.copyMarks(lts);
-  for (const Lts *one : {&lts, &other})
-    for (LabelId label : one->alphabet().labels())
-      builder.addLabel(label);
-  for (StateId state = 0; state < lts.stateCount(); ++state)
-    for (const Transition &transition : lts.successors(state))
-      builder.add(state, lts.alphabet().label(transition.action), transition.target);
+  for (LabelId label : other.alphabet().labels())
+    builder.addLabel(label);
   return builder.build(lts.name());
 }
 

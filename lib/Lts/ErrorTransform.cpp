@@ -15,12 +15,8 @@ static Dangers findDangers(const Lts &lts) {
 /// The same states with the transitions that `map` gives a target.
 template <typename TargetOf> static Lts mapTargets(const Lts &lts, TargetOf targetOf) {
   LtsBuilder builder(lts.alphabet());
-  builder.reserveStates(lts.stateCount());
+  builder.copy(lts, targetOf);
   builder.copyMarks(lts);
-  for (StateId s = 0; s < lts.stateCount(); ++s)
-    for (const Transition &t : lts.successors(s))
-      if (std::optional<StateId> target = targetOf(s, t))
-        builder.addAction(s, t.action, *target);
   return builder.build(lts.name());
 }
 

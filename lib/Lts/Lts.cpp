@@ -146,6 +146,21 @@ void LtsBuilder::copyMarks(const Lts &lts) {
   idle = lts.idleStates();
 }
 
+void LtsBuilder::copy(const Lts &lts,
+                      llvm::function_ref<std::optional<StateId>(StateId, const Transition &)> targetOf) {
+  std::vector<std::optional<uint32_t>> own{fixedAlphabet ? TauAction : LabelTable::Tau};
+  for (LabelId label : lts.alphabet().labels()) {
+    own.push_back(fixedAlphabet ? fixedAlphabet->find(label) : label);
+    if (!fixedAlphabet)
+      addLabel(label);
+  }
+  reserveStates(lts.stateCount());
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      if (std::optional<StateId> target = targetOf ? targetOf(s, t) : t.target; target && own[t.action])
+        edges.push_back({s, *own[t.action], *target});
+}
+
 Lts LtsBuilder::fromRows(std::string name, const Alphabet &alphabet, std::vector<size_t> rowStart,
                          std::vector<Transition> transitions, std::optional<StateId> end, Keep keep, StateId initial,
                          std::vector<bool> idle) {

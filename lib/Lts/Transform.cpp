@@ -221,11 +221,8 @@ llvm::Expected<Lts> determinized(const Lts &lts, const Budget &budget) {
 
 Lts reachable(const Lts &lts) {
   LtsBuilder builder(lts.alphabet());
-  builder.reserveStates(lts.stateCount());
+  builder.copy(lts);
   builder.copyMarks(lts);
-  for (StateId s = 0; s < lts.stateCount(); ++s)
-    for (const Transition &t : lts.successors(s))
-      builder.addAction(s, t.action, t.target);
   return builder.build(lts.name());
 }
 

@@ -326,9 +326,7 @@ AcceptanceSearch searchAccepting(const Product &product, const std::vector<bool>
 Lts withFailure(const Lts &lts) {
   LtsBuilder builder(lts.alphabet());
   builder.reserveStates(lts.stateCount() + 1);
-  for (StateId q = 0; q < lts.stateCount(); ++q)
-    for (const Transition &t : lts.successors(q))
-      builder.addAction(q, t.action, t.target == ErrorState ? lts.stateCount() : t.target);
+  builder.copy(lts, [&](StateId, const Transition &t) { return t.target == ErrorState ? lts.stateCount() : t.target; });
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 

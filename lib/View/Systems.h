@@ -32,7 +32,6 @@ public:
   /// That of programAt() in the system of this name.
   std::optional<size_t> add(const ProgramSystem &system, size_t number, llvm::StringRef name);
 
-  Automata &theAutomata() { return automata; }
   const Model &model() const { return lowering.theModel(); }
   Lowering &theLowering() { return lowering; }
   const ModelPageOptions &theOptions() const { return options; }

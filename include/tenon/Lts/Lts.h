@@ -105,6 +105,10 @@ public:
   void setIdle(StateId s);
   /// Takes over END and the idle states of an LTS whose states have the same numbers here.
   void copyMarks(const Lts &lts);
+  /// Adds the states of an LTS under the same numbers, and its transitions, without END and idle marks. `targetOf` may
+  /// redirect a transition, or drop it with nullopt. A fixed alphabet drops the transitions whose labels it lacks;
+  /// any other gets all labels of `lts`, which must have the same table.
+  void copy(const Lts &lts, llvm::function_ref<std::optional<StateId>(StateId, const Transition &)> targetOf = {});
   /// Adds to the alphabet without a transition. Only without a fixed alphabet.
   void addLabel(LabelId label) { extraLabels.push_back(label); }
   /// `label` may be LabelTable::Tau. Only without a fixed alphabet.
