@@ -50,9 +50,8 @@ StringRef systemOf(const Goal &goal) {
 }
 
 bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
-  return any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Vacuous && systemOf(goal) == system &&
-           isInFamily(property, goal.property.text);
+  return any_of(model.goalsAbout(system, property.split('.').first), [&](const Goal *goal) {
+    return goal->expectation == Goal::Expectation::Vacuous && systemOf(*goal) == system;
   });
 }
 
@@ -135,7 +134,11 @@ std::vector<Checker::Target> Checker::targets() const {
 
 /// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
 bool Checker::compileEverything() {
-  if (options.language.ltsa || !lowering.theModel().specs.empty())
+  struct Compiled {
+    bool isDone = false;
+  };
+  if (options.language.ltsa || !lowering.theModel().specs.empty() ||
+      std::exchange(lowering.memo<Compiled>().isDone, true))
     return true;
   unsigned errors = lowering.theDiagnostics().errorCount();
   const Model &model = lowering.theModel();
@@ -146,7 +149,7 @@ bool Checker::compileEverything() {
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
       if (StringRef name = model.definitionName(definition);
-          used.contains(name) == isUsed && !model.findSystem(name) &&
+          used.contains(name) == isUsed && !model.hasData(name) &&
           (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])))
         lowering.network(definition);
   for (const ComponentModel &component : lowering.theModel().components)

@@ -76,11 +76,7 @@ void Checker::markIfVacuous(CheckResult &result, ArrayRef<LabelId> watched, cons
 //===----------------------------------------------------------------------===//
 
 std::vector<const ProgressTest *> Checker::progressTestsOf(StringRef name) const {
-  std::vector<const ProgressTest *> tests;
-  for (const ProgressTest &test : lowering.theModel().progressTests)
-    if (isInFamily(test.name, name))
-      tests.push_back(&test);
-  return tests;
+  return lowering.theModel().findProgressTests(name);
 }
 
 /// A terminal set without actions violates every other test.
@@ -323,8 +319,9 @@ static TemporalFormulaRef overValues(const TemporalFormulaRef &formula, const Lo
 static void expandOverValues(FormulaOverValues &result, const AssertionModel &assertion, const Lowering &lowering,
                              const Alphabet &occurring) {
   result.model.labels = lowering.theModel().labels;
-  result.model.fluents = lowering.theModel().fluents;
-  for (Fluent &fluent : result.model.fluents) {
+  for (uint32_t number : fluentsOf(*assertion.formula)) {
+    result.model.fluents.resize(std::max<size_t>(result.model.fluents.size(), number + 1));
+    Fluent &fluent = result.model.fluents[number] = lowering.theModel().fluents[number];
     fluent.starting = lowering.overValues(fluent.starting, occurring);
     fluent.ending = lowering.overValues(fluent.ending, occurring);
   }

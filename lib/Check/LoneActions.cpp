@@ -6,6 +6,8 @@
 
 #include "LoneActions.h"
 
+#include "llvm/ADT/SetOperations.h"
+
 #include <map>
 #include <set>
 
@@ -195,16 +197,20 @@ private:
 
   /// An extension may be there to keep an action in the alphabet for a fluent, or for the property of a goal.
   bool isWatched(LabelId label) {
-    const Model &model = lowering.theModel();
-    return any_of(model.fluents,
-                  [&](const Fluent &fluent) {
-                    return is_contained(fluent.starting, label) || is_contained(fluent.ending, label);
-                  }) ||
-           any_of(model.goals, [&](const Goal &goal) {
-             const ProcessModel *process = model.findProcess(goal.property.text);
-             LtsRef property = process ? lowering.process(*process, {}) : nullptr;
-             return property && property->alphabet().contains(label);
-           });
+    struct Watched : std::optional<DenseSet<LabelId>> {};
+    auto &watched = lowering.memo<Watched>();
+    if (!watched) {
+      const Model &model = lowering.theModel();
+      watched.emplace();
+      for (const Fluent &fluent : model.fluents)
+        for (const std::vector<LabelId> *labels : {&fluent.starting, &fluent.ending})
+          set_union(*watched, *labels);
+      for (const Goal &goal : model.goals)
+        if (const ProcessModel *process = model.findProcess(goal.property.text))
+          if (LtsRef property = lowering.process(*process, {}))
+            set_union(*watched, property->alphabet().labels());
+    }
+    return watched->contains(label);
   }
 
   void blockingNobody(const Use &use) {

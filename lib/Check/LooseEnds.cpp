@@ -62,7 +62,7 @@ static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &
   for (const OpenEnd &end : ends) {
     StringRef name = actions.nameOf(end.use.part->label);
     auto isSame = [&](const Diagnostic &other) {
-      return other.name == warningName(Warning::OpenChannel) && other.range.Start == end.channel->range.Start;
+      return other.range.Start == end.channel->range.Start && other.name == warningName(Warning::OpenChannel);
     };
     if ((looksOpen && !end.channel->buffer) || lone.contains(name) || any_of(diagnostics.all(), isSame))
       continue;

@@ -47,19 +47,6 @@ static std::string traceNote(const Counterexample &run) {
 // Behind priorities
 //===----------------------------------------------------------------------===//
 
-void collectUses(const CompositeBodyModel &body, StringSet<> &used) {
-  if (body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Composite)
-    used.insert(body.name.text);
-  for (const CompositeBodyModel::Branch &branch : body.branches)
-    collectUses(*branch.body, used);
-  if (body.otherwise)
-    collectUses(*body.otherwise, used);
-  if (body.body)
-    collectUses(*body.body, used);
-  for (const CompositeBodyModel *operand : body.operands)
-    collectUses(*operand, used);
-}
-
 /// The composites that one is made of, in the order of their names.
 static std::vector<const CompositeModel *> compositesIn(const CompositeModel &whole, const Model &model) {
   StringSet<> used;
@@ -74,10 +61,8 @@ static std::vector<const CompositeModel *> compositesIn(const CompositeModel &wh
 
 static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) {
   return !part.modifiers.property &&
-         none_of(model.goals, [&](const Goal &goal) { return systemOf(goal) == part.name.text; }) &&
-         none_of(model.composites, [&](const CompositeModel &other) {
-           return !other.prioritySet && is_contained(compositesIn(other, model), &part);
-         });
+         none_of(model.goalsAbout(part.name.text), [](const Goal *goal) { return !systemOf(*goal).empty(); }) &&
+         all_of(model.usersOf(part), [&](const CompositeModel *user) { return user->prioritySet || user == &part; });
 }
 
 /// The part may rely on its arguments and neighbors, so all that stands under the priority is searched.
@@ -170,7 +155,8 @@ static bool asksForSafety(const Goal &goal, const Model &model) {
 bool warnOfUncheckedError(StringRef system, const CheckResult *checked, Lowering &lowering,
                           const CheckOptions &options) {
   const Model &model = lowering.theModel();
-  auto goals = make_filter_range(model.goals, [&](const Goal &goal) { return systemOf(goal) == system; });
+  auto goals = make_filter_range(make_pointee_range(model.goalsAbout(system)),
+                                 [&](const Goal &goal) { return systemOf(goal) == system; });
   if (goals.empty() || any_of(goals, [&](const Goal &goal) { return asksForSafety(goal, model); }))
     return false;
   std::optional<Counterexample> run = runToError(system, checked, lowering, options);

@@ -7,9 +7,6 @@
 
 namespace tenon {
 
-/// Adds the names of the composites that occur in a composite body.
-void collectUses(const CompositeBodyModel &body, llvm::StringSet<> &used);
-
 /// Warns if a composite within `system` is used only under priorities, and reaches ERROR or a deadlock without them.
 /// `checked` is a result about the system, or null.
 void warnOfMaskedFaults(llvm::StringRef system, const CheckResult *checked, Lowering &lowering,

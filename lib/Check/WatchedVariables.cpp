@@ -22,13 +22,18 @@ public:
   }
 
   bool run(const Goal *goal) {
-    for (const AssertionModel &assertion : model.assertions)
-      if (goal ? assertion.name.text == goal->property.text : !assertion.constraint)
-        checkFormula(assertion);
-    for (const ProgressTest &test : model.progressTests)
-      if (!goal || isInFamily(test.name, goal->property.text))
-        for (LabelId label : concat<const LabelId>(test.condition, test.labels))
-          check(label, [&] { return test.range; });
+    if (!goal) {
+      for (const AssertionModel &assertion : model.assertions)
+        if (!assertion.constraint)
+          checkFormula(assertion);
+    } else if (const AssertionModel *assertion = model.findAssertion(goal->property.text)) {
+      checkFormula(*assertion);
+    }
+    auto all = make_pointer_range(model.progressTests);
+    auto tests = goal ? model.findProgressTests(goal->property.text) : std::vector(all.begin(), all.end());
+    for (const ProgressTest *test : tests)
+      for (LabelId label : concat<const LabelId>(test->condition, test->labels))
+        check(label, [&] { return test->range; });
     if (goal && goal->observer)
       checkObserver(*goal->observer);
     else if (goal && model.findDefinition(goal->property.text))

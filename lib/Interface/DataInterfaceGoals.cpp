@@ -210,7 +210,8 @@ bool DataInterfaceTask::addLabelsOf(const DefinitionRef &definition, DenseSet<La
 /// What is beside the component in composites; if it is in none, all other definitions.
 bool DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
   bool isPart = false;
-  for (const SystemModel &composite : model.systems) {
+  for (const SystemModel &listed : model.systems) {
+    const SystemModel &composite = listed.isPending ? *model.findSystem(listed.name) : listed;
     auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == result.system; };
     if (composite.name == result.system || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))
       continue;

@@ -27,6 +27,15 @@ private:
   bool collectFrom(const Network &network);
   bool collectRest();
 
+  using Users = StringMap<std::vector<DefinitionRef>>;
+  /// All questions about one model share this.
+  struct Known {
+    std::optional<Users> composites, processes;
+  };
+  /// The composites by the names of their parts, and the processes by their actions. Null if one cannot be lowered.
+  const Users *composites();
+  const Users *processes();
+
   Lowering &lowering;
   const Model &model;
   const InterfaceQuestion &question;
@@ -98,37 +107,68 @@ bool Selection::collectFrom(const Network &network) {
 
 /// False if something in the model is wrong.
 bool Selection::collectRest() {
+  const Users *users = composites();
+  if (!users)
+    return false;
   auto isComponent = [&](const DefinitionRef &d) {
     return d.kind == question.component.kind && d.index == question.component.index;
   };
   bool isPart = false;
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind != DefinitionKind::Composite || isComponent(definition))
-      continue;
-    std::optional<Network> network = lowering.network(definition);
-    if (!network)
-      return false;
-    isPart |= collectFrom(*network);
-  }
+  for (const DefinitionRef &definition : users->lookup(model.definitionName(question.component)))
+    if (std::optional<Network> network = isComponent(definition) ? std::nullopt : lowering.network(definition))
+      isPart |= collectFrom(*network);
   if (isPart)
     return true;
-  std::vector<std::string> own;
+  if (users = processes(); !users)
+    return false;
+  StringSet<> own;
   if (question.component.kind == DefinitionKind::Composite)
     if (std::optional<Network> network = lowering.network(question.component))
       for (const Component &part : network->components)
-        own.push_back(part.name);
+        own.insert(part.name);
+  for (LabelId label : component.alphabet().labels())
+    if (auto found = users->find(model.labels->text(label));
+        found != users->end() && any_of(found->second, [&](const DefinitionRef &other) {
+          return !isComponent(other) && !own.contains(model.definitionName(other));
+        }))
+      shared.insert(label);
+  return true;
+}
+
+const Selection::Users *Selection::composites() {
+  std::optional<Users> &known = lowering.memo<Known>().composites;
+  if (known)
+    return &*known;
+  Users users;
   for (const DefinitionRef &definition : model.definitions) {
-    StringRef name = model.definitionName(definition);
-    if (definition.kind == DefinitionKind::Composite || isComponent(definition) || isProperty(name) ||
-        is_contained(own, name))
+    if (definition.kind != DefinitionKind::Composite)
+      continue;
+    std::optional<Network> network = lowering.network(definition);
+    if (!network)
+      return nullptr;
+    for (const Component &part : network->components)
+      if (auto &list = users[StringRef(part.name).split('.').first];
+          list.empty() || list.back().index != definition.index)
+        list.push_back(definition);
+  }
+  return &known.emplace(std::move(users));
+}
+
+const Selection::Users *Selection::processes() {
+  std::optional<Users> &known = lowering.memo<Known>().processes;
+  if (known)
+    return &*known;
+  Users users;
+  for (const DefinitionRef &definition : model.definitions) {
+    if (definition.kind == DefinitionKind::Composite || isProperty(model.definitionName(definition)))
       continue;
     LtsRef lts = lowering.lts(definition);
     if (!lts)
-      return false;
+      return nullptr;
     for (LabelId label : lts->alphabet().labels())
-      shared.insert(label);
+      users[model.labels->text(label)].push_back(definition);
   }
-  return true;
+  return &known.emplace(std::move(users));
 }
 
 std::optional<std::vector<LabelId>> Selection::byModel() {

@@ -154,10 +154,7 @@ bool InterfaceTask::prepare(const Lts *given) {
 std::string freshInterfaceName(const Model &model, StringRef component) {
   bool isUpper = none_of(component, [](char c) { return isLower(c); });
   std::string base = component.str() + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface"), name = base;
-  auto isTaken = [&](StringRef text) {
-    return any_of(model.definitions, [&](const DefinitionRef &d) { return model.definitionName(d) == text; });
-  };
-  for (unsigned i = 2; isTaken(name); ++i)
+  for (unsigned i = 2; model.findDefinition(name); ++i)
     name = base + std::to_string(i);
   return name;
 }

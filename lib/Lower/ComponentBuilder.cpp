@@ -14,11 +14,8 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   for (const VariableModel &declared : component.variables) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
-    if (declared.initial) {
-      DataValue value{variable.sort, {}};
-      value.elements = *declared.initial;
-      variable.initial = constantOf(terms, value);
-    }
+    if (declared.initial)
+      variable.initial = constantOf(terms, {variable.sort, *declared.initial});
     program.variables.push_back(std::move(variable));
   }
   program.events = component.alphabet;

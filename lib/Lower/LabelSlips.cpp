@@ -131,26 +131,36 @@ void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment
 void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actions) {
   struct Subject {
     std::string owner;
-    std::vector<LabelId> labels = {};
+    DenseSet<LabelId> labels = {};
   };
   MapVector<const LabelOperation *, Subject> subjects;
+  DenseSet<const LabelOperation *> borders;
   for (const SystemLeaf &leaf : system.leaves)
-    for (auto [level, operation] : enumerate(leaf.operations))
-      if (operation->body || operation->scope != 0) {
-        std::string owner =
-            operation->body ? leaf.operandName(*model.labels, level) : operation->composite->name.text.str();
-        if (Subject &subject = subjects.insert({operation.get(), {owner}}).first->second; subject.owner != owner)
-          subject.owner.clear();
-      }
-  for (const LeafAction &action : subjects.empty() ? std::nullopt : actions)
+    for (auto [level, operation] : enumerate(leaf.operations)) {
+      if (operation->kind == LabelOperation::Kind::Enclose && !borders.insert(operation).second)
+        break; // From here on the owners are those of an earlier leaf.
+      if (!operation->body && operation->scope == 0)
+        continue;
+      std::string owner =
+          operation->body ? leaf.operandName(*model.labels, level) : operation->composite->name.text.str();
+      if (Subject &subject = subjects.insert({operation, {owner}}).first->second; subject.owner != owner)
+        subject.owner.clear();
+    }
+  for (const LeafAction &action : subjects.empty() ? std::nullopt : actions) {
+    // If the label has come here from another leaf, its way from here on is known.
+    ArrayRef<const LabelOperation *> own = system.leaves[action.leaf].operations;
+    own = own.drop_while([](const LabelOperation *first) { return first->kind == LabelOperation::Kind::Enclose; });
+    if (own.empty() || (subjects.contains(own.front()) && subjects[own.front()].labels.contains(action.label)))
+      continue;
     followLabel(action.label, system.leaves[action.leaf], *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
       for (auto [operation, label] : zip(system.leaves[action.leaf].operations, way.take_front(hiddenAt + 1)))
-        if (auto *subject = subjects.find(operation.get()); subject != subjects.end())
-          subject->second.labels.push_back(label);
+        if (operation->body || operation->scope != 0)
+          subjects[operation].labels.insert(label);
     });
+  }
   for (auto &[operation, subject] : subjects) {
     Environment env(ArrayRef(operation->environment));
-    Alphabet alphabet(model.labels, std::move(subject.labels));
+    Alphabet alphabet(model.labels, std::vector(subject.labels.begin(), subject.labels.end()));
     if (operation->body) // What one copy does not have, another may.
       warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
                   !operation->isRepeated && operation->composite->parameters.empty());

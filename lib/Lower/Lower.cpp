@@ -15,6 +15,15 @@ using namespace llvm;
 
 namespace tenon {
 
+namespace {
+/// A goal asks for the network of its system several times, and the next goal often for the same.
+struct LastNetwork {
+  const CompositeModel *composite = nullptr;
+  bool isLikeLtsa = false;
+  Network network;
+};
+} // namespace
+
 Lowering::Lowering(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget,
                    const LanguageOptions &languageOptions)
     : model(model), diagnostics(diagnostics), budget(budget), options(languageOptions),
@@ -39,6 +48,7 @@ void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
 void Lowering::substitute(StringRef process, const Lts &system, const Lowering &origin) {
   processCache[process] = std::make_shared<const Lts>(system.renamed(process.str()));
   channelValues = origin.channelValues;
+  memo<LastNetwork>() = {};
 }
 
 LtsRef Lowering::bystander(const std::string &name) const {
@@ -257,20 +267,26 @@ LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
 //===----------------------------------------------------------------------===//
 
 std::optional<Network> Lowering::compositeNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  return composite.control == ControlKind::None ? undivided(bodyNetwork(&composite, arguments))
-                                                : controlledNetwork(composite, arguments);
+  if (composite.control != ControlKind::None)
+    return controlledNetwork(composite, arguments);
+  LastNetwork &last = memo<LastNetwork>();
+  if (arguments.empty() && last.composite == &composite && last.isLikeLtsa == composesLikeLtsa)
+    return last.network;
+  std::optional<Network> network = undivided(bodyNetwork(&composite, arguments));
+  if (network && arguments.empty())
+    last = {&composite, composesLikeLtsa, *network};
+  return network;
 }
 
 std::optional<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite,
                                                               ArrayRef<Value> arguments) {
   if (composite && reportDeferred(composite->deferredErrors))
     return std::nullopt;
-  auto data = find_if(model.systems, [&](const SystemModel &system) {
-    return composite ? system.range.Start == composite->name.range.Start : system.name == "DEFAULT";
-  });
-  if (data != model.systems.end() && arguments.empty())
+  if (const SystemModel *data = !arguments.empty() ? nullptr
+                                : composite        ? model.systemOf(*composite)
+                                                   : model.findSystem("DEFAULT"))
     return dataNetwork(*data);
-  if (data != model.systems.end()) {
+  if (composite && composite->system) {
     std::optional<SystemModel> instance = flatten(composite, arguments, model, evaluator, {});
     return instance ? dataNetwork(*instance) : std::nullopt;
   }

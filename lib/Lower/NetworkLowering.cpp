@@ -24,17 +24,16 @@ static std::vector<Operand> operandsOf(const SystemModel &system, const Network 
 }
 
 void Lowering::noteUnits(const SystemModel &system, const DenseSet<const CompositeModel *> &merged) {
-  for (SystemLeaf leaf : system.leaves) {
+  for (const SystemLeaf &leaf : system.leaves) {
     auto border = find_if(reverse(leaf.operations), [&](const auto &operation) {
       return !operation->instance.empty() && (operation->composite->hiding || merged.contains(operation->composite));
     });
     if (border == leaf.operations.rend())
       continue;
-    std::string &unit = units[system.name][leaf.machineName(*model.labels)];
-    leaf.definition = (*border)->instance;
-    leaf.arguments.clear();
-    leaf.operations.erase(leaf.operations.begin(), border.base());
-    unit = leaf.machineName(*model.labels);
+    SystemLeaf unit;
+    unit.definition = (*border)->instance;
+    unit.operations.assign(border.base(), leaf.operations.end());
+    units[system.name][leaf.machineName(*model.labels)] = unit.machineName(*model.labels);
   }
 }
 
@@ -168,11 +167,12 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
   noteUnits(*system, rules->merged);
   Network network = networkOfRules(*system, processes, std::move(*rules), model);
   network.ltsaEndRule = options.ltsa;
+  DenseSet<const LabelOperation *> seen;
   for (auto [leaf, lts, component] : zip(system->leaves, processes, network.components)) {
     if (std::shared_ptr<const Network> parts = partsOf(*lts))
       composedOf[component.lts.get()] = {component.lts, parts};
-    for (const LabelOperation &operation : make_pointee_range(leaf.operations))
-      if (operation.instance == operation.composite->name.text)
+    for (size_t i = 0; i < leaf.operations.size() && seen.insert(leaf.operations[i]).second; ++i)
+      if (const LabelOperation &operation = *leaf.operations[i]; operation.instance == operation.composite->name.text)
         nestedComposites.insert(operation.composite);
   }
   std::vector<Operand> operands = operandsOf(*system, network);

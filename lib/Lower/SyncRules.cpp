@@ -143,7 +143,7 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
   NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
   bool isRelabelled = false;
   for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
-    const LabelOperation *operation = leaf.operations[i].get();
+    const LabelOperation *operation = leaf.operations[i];
     isRelabelled |= operation->kind == LabelOperation::Kind::Relabel;
     if (operation->kind == LabelOperation::Kind::Enclose && std::exchange(isRelabelled, false))
       named.borders.emplace_back(operation, way[i]);

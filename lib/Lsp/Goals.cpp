@@ -67,10 +67,12 @@ struct GoalPlace {
 
 static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange range) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
-  for (size_t i = 0; i < definitions.size(); ++i)
-    if (definitions[i]->range.Start == range.Start)
-      return i;
-  return std::nullopt;
+  const auto *found = partition_point(definitions, [&](const ast::Definition *definition) {
+    return std::less()(definition->range.Start.getPointer(), range.Start.getPointer());
+  });
+  if (found == definitions.end() || (*found)->range.Start != range.Start)
+    return std::nullopt;
+  return found - definitions.begin();
 }
 
 /// The definition of the system that a default check is about.

@@ -2,6 +2,7 @@
 
 #include "tenon/Lts/LabelSpelling.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -10,7 +11,7 @@ using namespace llvm;
 namespace tenon {
 
 /// A search among more labels than this takes longer than it helps.
-static constexpr size_t MaxLabels = 20000, MaxNames = 2000;
+static constexpr size_t MaxLabels = 20000, MaxNames = 2000, MaxResembling = 100;
 
 /// Two neighboring letters are exchanged.
 static bool isSwapped(StringRef written, StringRef meant) {
@@ -32,15 +33,19 @@ static std::string withoutTag(StringRef name) {
   return rest;
 }
 
-static LabelSpelling::Likeness likenessOf(StringRef shorter, StringRef longer) {
-  using Likeness = LabelSpelling::Likeness;
+LabelSpelling::Traits::Traits(StringRef name) : stem(withoutTag(name)) {
+  for (char c : name)
+    letters |= uint64_t(1) << (static_cast<unsigned char>(toUpper(c)) % 64);
+}
+
+LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef longer, bool haveOneStem) {
   if (shorter.size() > longer.size())
     std::swap(shorter, longer);
   if (shorter == longer || shorter.size() < 2 || longer.size() - shorter.size() > 3)
     return Likeness::None;
   if (shorter.equals_insensitive(longer))
     return Likeness::Typo;
-  if (withoutTag(shorter) == withoutTag(longer))
+  if (haveOneStem)
     return Likeness::None;
   if (isSwapped(shorter, longer))
     return shorter.size() > 2 ? Likeness::Typo : Likeness::Faint;
@@ -72,7 +77,7 @@ void LabelSpelling::add(StringRef label) {
   namesLike.clear();
   for (StringRef part : split(label, '.'))
     if (prefixes.insert(label.take_front(part.end() - label.begin())).second && !part.ltrim("-0123456789").empty())
-      names.insert(part);
+      names.try_emplace(part, part);
 }
 
 std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respellings(StringRef text) const {
@@ -83,10 +88,15 @@ std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respel
     if (part.ltrim("-0123456789").empty())
       continue;
     auto [like, isNew] = namesLike.try_emplace(part);
-    if (isNew)
-      for (StringRef name : names.keys())
-        if (Likeness likeness = likenessOf(part, name); likeness != Likeness::None)
-          like->second.emplace_back(likeness, name);
+    if (isNew && resembling < MaxResembling) {
+      Traits own(part);
+      for (const auto &[name, traits] : names)
+        // Two characters are replaced at most, or three are added.
+        if (popcount(own.letters ^ traits.letters) <= 4)
+          if (Likeness likeness = likenessOf(part, name, own.stem == traits.stem); likeness != Likeness::None)
+            like->second.emplace_back(likeness, name);
+      resembling += !like->second.empty();
+    }
     size_t at = part.begin() - text.begin();
     for (auto [likeness, name] : like->second)
       if (auto known = prefixes.find((text.take_front(at) + name + text.substr(at + part.size())).str());
@@ -117,14 +127,14 @@ std::vector<LabelSlip> labelSlips(ArrayRef<LabelId> written, const Alphabet &alp
   if (written.size() > MaxLabels || alphabet.size() > MaxLabels)
     return slips;
   LabelSpelling spelling(alphabet);
-  auto isWritten = [&](StringRef text) {
-    return any_of(written, [&](LabelId label) { return alphabet.table()->text(label) == text; });
-  };
+  DenseSet<StringRef> isWritten;
+  for (LabelId label : written)
+    isWritten.insert(alphabet.table()->text(label));
   for (auto [index, label] : enumerate(written)) {
     StringRef text = alphabet.table()->text(label);
     if (spelling.matches(text))
       continue;
-    if (StringRef meant = spelling.nearest(text); !meant.empty() && !isWritten(meant))
+    if (StringRef meant = spelling.nearest(text); !meant.empty() && !isWritten.contains(meant))
       slips.push_back({index, meant.str()});
   }
   return slips;

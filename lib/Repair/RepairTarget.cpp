@@ -74,9 +74,7 @@ StringRef definitionName(StringRef componentName) {
 
 bool isAboutSafety(const RepairQuestion &question, const Model &model) {
   return question.kind == Goal::Kind::Satisfies && question.property != DefaultProgress &&
-         !model.findAssertion(question.property) && none_of(model.progressTests, [&](const ProgressTest &test) {
-           return isInFamily(test.name, question.property);
-         });
+         !model.findAssertion(question.property) && model.findProgressTests(question.property).empty();
 }
 
 Error checkNames(const RepairQuestion &question, const Model &model) {

@@ -15,6 +15,7 @@
 #include "Scope.h"
 
 #include "tenon/Sema/Sema.h"
+#include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/EquivalenceClasses.h"
@@ -28,8 +29,9 @@ class DataTyper;
 inline constexpr size_t MaxInstances = size_t(1) << 20;
 
 /// The processes that the language itself defines.
+inline constexpr std::array<llvm::StringRef, 3> ReservedNames = {"STOP", "END", "ERROR"};
 inline bool isReserved(llvm::StringRef name) {
-  return name == "STOP" || name == "END" || name == "ERROR";
+  return llvm::is_contained(ReservedNames, name);
 }
 
 class Analyzer {
@@ -44,8 +46,8 @@ public:
         evaluator(*model->labels, diagnostics, options.language) {}
 
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
-  /// ", did you mean 'X'?" for the nearest of the candidates, or nothing.
-  static std::string suggestion(llvm::StringRef name, llvm::ArrayRef<llvm::StringRef> candidates);
+  bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
+                      std::vector<LabelId> &labels);
 
 private:
   /// A constant, range, set or record. It is visible to definitions of a higher order only.
@@ -67,6 +69,7 @@ private:
   void defineConst(const ast::ConstDefinition &definition);
   void defineRange(const ast::RangeDefinition &definition);
   void defineSet(const ast::SetDefinition &definition);
+  bool expandSet(const ast::LabelSet &set, llvm::StringRef note, std::vector<LabelId> &labels);
   void defineImport(const ast::ImportDefinition &definition);
   void defineMenu(const ast::MenuDefinition &definition);
   void checkOverrides();
@@ -140,6 +143,7 @@ private:
   const ComponentModel *componentInstance(const Name &name, llvm::ArrayRef<Value> arguments);
   void elaborateObserver(const ast::ProcessDefinition &definition);
   void flattenSystems();
+  void flattenComposites();
   void warnUnusedChannels();
   bool hasComponents(llvm::StringRef composite);
   bool hasComponents(const CompositeBodyModel &body);
@@ -163,6 +167,7 @@ private:
 
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
+  void reportUndefinedProcess(const ast::Identifier &name);
   bool checkSystemName(const ast::Identifier &name);
   bool checkPropertyName(const ast::Identifier &name);
   bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);
@@ -201,9 +206,11 @@ private:
   llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
   llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
   llvm::StringMap<bool> compositeHasComponents;
+  llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
   llvm::StringSet<> usedOverrides;
+  llvm::StringSet<> propertyNames; ///< The processes that are properties.
 
   size_t order = 0; ///< Of the definition at work.
   Scope scope;

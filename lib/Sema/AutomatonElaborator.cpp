@@ -327,11 +327,9 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
 
 void AutomatonElaborator::reportUnknown(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
-  SmallVector<StringRef, 16> candidates = {"STOP", "END", "ERROR"};
-  for (const auto &group : groups)
-    candidates.push_back(group.getKey());
-  analyzer.diagnostics.error(reference.target.range, "no local process named '" + name + "' in '" + owner.name + "'" +
-                                                         Analyzer::suggestion(name, candidates));
+  analyzer.diagnostics.error(reference.target.range,
+                             "no local process named '" + name + "' in '" + owner.name + "'" +
+                                 suggestion(analyzer.diagnostics, name, ReservedNames, groups.keys()));
 }
 
 //===----------------------------------------------------------------------===//

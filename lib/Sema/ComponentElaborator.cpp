@@ -242,12 +242,8 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
         error.note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
       return;
     }
-  SmallVector<StringRef, 16> candidates;
-  for (const Symbol &symbol : symbols)
-    candidates.push_back(symbol.name);
-  for (const Scope::Variable &variable : analyzer.scope.all())
-    candidates.push_back(variable.name);
-  std::string meant = Analyzer::suggestion(name, candidates);
+  std::string meant = suggestion(diagnostics, name, map_range(symbols, std::mem_fn(&Symbol::name)),
+                                 map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)));
   // A name that is misspelt is mended where it stands, one that is not declared at one place.
   if (meant.empty() && !undeclared.insert(name).second)
     return;
@@ -394,13 +390,12 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
   if (channel != analyzer.channelNumbers.end())
     return channel->second;
   std::string text = sourceName(analyzer.model->labels->text(label));
-  SmallVector<StringRef, 16> candidates;
-  for (const ChannelModel &known : analyzer.model->channels)
-    candidates.push_back(known.name);
-  Diagnostic &error =
-      diagnostics.error(range, "no channel named '" + text + "'" + Analyzer::suggestion(text, candidates));
+  const std::vector<ChannelModel> &channels = analyzer.model->channels;
+  Diagnostic &error = diagnostics.error(
+      range, "no channel named '" + text + "'" +
+                 suggestion(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
   std::string parts;
-  for (const ChannelModel &known : analyzer.model->channels)
+  for (const ChannelModel &known : diagnostics.maySuggest() ? ArrayRef(channels) : std::nullopt)
     if (isLabelPrefix(analyzer.model->labels->text(label), analyzer.model->labels->text(known.label)) &&
         parts.size() < 40)
       parts += (parts.empty() ? "" : ", ") + known.name;

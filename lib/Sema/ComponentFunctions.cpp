@@ -51,15 +51,13 @@ const ast::FunctionStatement *ComponentElaborator::findFunction(const ast::Label
     }
     return function;
   }
-  SmallVector<StringRef, 8> candidates(functions.keys());
-  append_range(candidates, analyzer.functions.keys());
-  append_range(candidates, analyzer.operations.keys());
   if (name.kind != ast::LabelPart::Kind::Name)
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
   else
     diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name +
                                       "', and nobody offers such an operation" +
-                                      Analyzer::suggestion(name.name, candidates));
+                                      suggestion(diagnostics, name.name, functions.keys(), analyzer.functions.keys(),
+                                                 analyzer.operations.keys()));
   return nullptr;
 }
 

@@ -352,8 +352,7 @@ DataExprRef DataTyper::member(StringRef name, SMRange range, const DataType *exp
   if (std::optional<uint32_t> number = set.find(name))
     return retyped(constantInt(DynamicAPInt(*number), range), *expected);
   diagnostics
-      .error(range, "'" + name + "' is no member of '" + set.name + "'" +
-                        suggestion(name, to_vector_of<StringRef>(set.members)))
+      .error(range, "'" + name + "' is no member of '" + set.name + "'" + suggestion(diagnostics, name, set.members))
       .note("its members are " + join(set.members, ", "));
   return nullptr;
 }

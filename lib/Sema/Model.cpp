@@ -30,17 +30,35 @@ void appendValue(const Value &value, const LabelTable &table, llvm::SmallVectorI
   text.append(begin, end);
 }
 
-template <typename Entry>
-static const Entry *findByName(const std::vector<Entry> &entries, const llvm::StringMap<uint32_t> &numbers,
-                               llvm::StringRef name) {
+template <typename Entries>
+static auto *findByName(Entries &entries, const llvm::StringMap<uint32_t> &numbers, llvm::StringRef name) {
   auto number = numbers.find(name);
   return number == numbers.end() ? nullptr : &entries[number->second];
 }
 
-template <typename Entry>
-static void indexEntries(const std::vector<Entry> &entries, llvm::StringMap<uint32_t> &numbers) {
+static llvm::StringRef textOf(const Name &name) {
+  return name.text;
+}
+static llvm::StringRef textOf(const std::string &name) {
+  return name;
+}
+
+template <typename Entries> static void indexEntries(const Entries &entries, llvm::StringMap<uint32_t> &numbers) {
   for (size_t i = 0; i < entries.size(); ++i)
-    numbers.try_emplace(entries[i].name.text, static_cast<uint32_t>(i));
+    numbers.try_emplace(textOf(entries[i].name), static_cast<uint32_t>(i));
+}
+
+void collectUses(const CompositeBodyModel &body, llvm::StringSet<> &used) {
+  if (body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Composite)
+    used.insert(body.name.text);
+  for (const CompositeBodyModel::Branch &branch : body.branches)
+    collectUses(*branch.body, used);
+  if (body.otherwise)
+    collectUses(*body.otherwise, used);
+  if (body.body)
+    collectUses(*body.body, used);
+  for (const CompositeBodyModel *operand : body.operands)
+    collectUses(*operand, used);
 }
 
 bool isPropositional(const TemporalFormula &formula) {
@@ -56,10 +74,51 @@ void Model::indexNames() {
   indexEntries(assertions, assertionNumbers);
   for (size_t i = 0; i < channels.size(); ++i)
     channelNumbers.try_emplace(channels[i].label, static_cast<uint32_t>(i));
-  for (size_t i = 0; i < fluents.size(); ++i)
-    fluentNumbers.try_emplace(fluents[i].name, static_cast<uint32_t>(i));
+  indexEntries(fluents, fluentNumbers);
+  indexEntries(systems, systemNumbers);
+  indexEntries(observers, observerNumbers);
+  definitionsByName.clear();
+  for (const DefinitionRef &definition : definitions)
+    if (DefinitionRef &known = definitionsByName.try_emplace(definitionName(definition), definition).first->second;
+        known.kind == DefinitionKind::Composite)
+      known = definition;
+  progressFamilies.clear();
+  for (auto [number, test] : llvm::enumerate(progressTests))
+    progressFamilies[llvm::StringRef(test.name).split('.').first].push_back(number);
+  goalsBySubject.clear();
+  for (const Goal &goal : goals)
+    for (llvm::StringRef property : {goal.property.text, llvm::StringRef("*")})
+      goalsBySubject[{goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text, property}].push_back(
+          &goal);
+  users.clear();
+  for (const CompositeModel &composite : composites) {
+    llvm::StringSet<> used;
+    collectUses(*composite.body, used);
+    for (llvm::StringRef part : used.keys())
+      users[part].push_back(&composite);
+  }
 }
 
+ComponentModel &Model::addComponent(ComponentModel component) {
+  componentNumbers.try_emplace(component.name, static_cast<uint32_t>(components.size()));
+  return components.emplace_back(std::move(component));
+}
+
+llvm::ArrayRef<const Goal *> Model::goalsAbout(llvm::StringRef system, llvm::StringRef property) const {
+  auto found = goalsBySubject.find({system, property});
+  return found == goalsBySubject.end() ? llvm::ArrayRef<const Goal *>() : found->second;
+}
+llvm::ArrayRef<const CompositeModel *> Model::usersOf(const CompositeModel &part) const {
+  auto found = users.find(part.name.text);
+  return found == users.end() ? llvm::ArrayRef<const CompositeModel *>() : found->second;
+}
+std::vector<const ProgressTest *> Model::findProgressTests(llvm::StringRef name) const {
+  std::vector<const ProgressTest *> tests;
+  for (uint32_t number : progressFamilies.lookup(name.split('.').first))
+    if (isInFamily(progressTests[number].name, name))
+      tests.push_back(&progressTests[number]);
+  return tests;
+}
 const ProcessModel *Model::findProcess(llvm::StringRef name) const {
   return findByName(processes, processNumbers, name);
 }
@@ -70,23 +129,23 @@ const CompositeModel *Model::findComposite(llvm::StringRef name) const {
   return findByName(composites, compositeNumbers, name);
 }
 const ComponentModel *Model::findComponent(llvm::StringRef name, llvm::ArrayRef<Value> arguments) const {
-  for (const ComponentModel &component : components)
-    if (component.declaredName == name &&
-        (arguments.empty() || arguments == llvm::ArrayRef<Value>(component.arguments)))
-      return &component;
-  return nullptr;
+  const ComponentModel *first = findByName(components, componentNumbers, name);
+  if (!first || arguments.empty() || arguments == llvm::ArrayRef<Value>(first->arguments))
+    return first;
+  return findByName(components, componentNumbers, instanceName(name, arguments, *labels));
 }
 const SystemModel *Model::findSystem(llvm::StringRef name) const {
-  for (const SystemModel &system : systems)
-    if (system.name == name)
-      return &system;
-  return nullptr;
+  const SystemModel *system = findByName(systems, systemNumbers, name);
+  return system && system->isPending ? systemOf(*findComposite(name)) : system;
+}
+const SystemModel *Model::systemOf(const CompositeModel &composite) const {
+  SystemModel *system = composite.system ? &systems[*composite.system] : nullptr;
+  if (system && std::exchange(system->isPending, false))
+    takeApart(composite, *system);
+  return system;
 }
 const ObserverModel *Model::findObserver(llvm::StringRef name) const {
-  for (const ObserverModel &observer : observers)
-    if (observer.name == name)
-      return &observer;
-  return nullptr;
+  return findByName(observers, observerNumbers, name);
 }
 std::optional<uint32_t> Model::findChannel(LabelId label) const {
   auto number = channelNumbers.find(label);
@@ -101,15 +160,8 @@ const AssertionModel *Model::findAssertion(llvm::StringRef name) const {
 }
 
 std::optional<DefinitionRef> Model::findDefinition(llvm::StringRef name) const {
-  std::optional<DefinitionRef> composite;
-  for (const DefinitionRef &definition : definitions) {
-    if (definitionName(definition) != name)
-      continue;
-    if (definition.kind != DefinitionKind::Composite)
-      return definition;
-    composite = definition;
-  }
-  return composite;
+  auto found = definitionsByName.find(name);
+  return found == definitionsByName.end() ? std::nullopt : std::optional(found->second);
 }
 
 llvm::StringRef definitionKindName(DefinitionKind kind) {

@@ -203,9 +203,10 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
     const ast::PathStep &last =
         path.steps.back().index && path.steps.size() > 1 ? path.steps[path.steps.size() - 2] : path.steps.back();
     diagnostics
-        .error(last.index ? last.range : last.name.range,
-               "component '" + first->component->declaredName + "' has no variable '" +
-                   (last.index ? StringRef() : last.name.name) + "'" + Analyzer::suggestion(last.name.name, candidates))
+        .error(last.index ? last.range : last.name.range, "component '" + first->component->declaredName +
+                                                              "' has no variable '" +
+                                                              (last.index ? StringRef() : last.name.name) + "'" +
+                                                              suggestion(diagnostics, last.name.name, candidates))
         .note(first->component->range, "the component is defined here");
     return nullptr;
   }
@@ -214,7 +215,7 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
       candidates.push_back(leaf.name);
   StringRef root = path.root.name;
   Diagnostic &error = diagnostics.error(path.root.range, "'" + system.name + "' has no component named '" + root + "'" +
-                                                             Analyzer::suggestion(root, candidates));
+                                                             suggestion(diagnostics, root, candidates));
   if (candidates.empty()) {
     error.note("it has no components with variables at all");
     return nullptr;

@@ -7,7 +7,6 @@
 
 #include "Buffers.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
 
 using namespace llvm;
 
@@ -68,6 +67,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     flattenSystems();
     warnUnusedChannels();
   }
+  model->indexNames();
 }
 
 //===----------------------------------------------------------------------===//
@@ -415,10 +415,11 @@ void Analyzer::defineComponent(const ast::ComponentDefinition &definition) {
   if (componentDefinitions.lookup(definition.name.name) != &definition)
     return;
   model->definitions.push_back({DefinitionKind::Component, static_cast<uint32_t>(model->components.size())});
-  ComponentModel &component = model->components.emplace_back();
+  ComponentModel component;
   component.name = component.declaredName = definition.name.name.str();
   component.range = definition.name.range;
   component.definitionRange = definition.range;
+  model->addComponent(std::move(component));
 }
 
 void Analyzer::elaborate(const ast::ComponentDefinition &definition, ArrayRef<Value> arguments,
@@ -445,23 +446,16 @@ const ComponentModel *Analyzer::componentInstance(const Name &name, ArrayRef<Val
   component.declaredName = name.text.str();
   component.range = definition.name.range;
   component.definitionRange = definition.range;
-  SmallString<32> text(name.text);
-  for (const Value &value : arguments) {
-    text.push_back(&value == arguments.begin() ? '(' : ',');
-    appendValue(value, *model->labels, text);
-  }
-  text.push_back(')');
-  component.name = text.str().str();
+  component.name = instanceName(name.text, arguments, *model->labels);
   unsigned errors = diagnostics.errorCount();
   size_t mark = diagnostics.all().size();
   elaborate(definition, arguments, component);
   if (diagnostics.errorCount() != errors) {
     for (Diagnostic &problem : diagnostics.takeSince(mark))
-      diagnostics.add(problem.note(name.range, "this is of '" + text + "', which is composed here"));
+      diagnostics.add(problem.note(name.range, "this is of '" + component.name + "', which is composed here"));
     return nullptr;
   }
-  model->components.push_back(std::move(component));
-  return &model->components.back();
+  return &model->addComponent(std::move(component));
 }
 
 void Analyzer::elaborateObserver(const ast::ProcessDefinition &definition) {
@@ -505,6 +499,45 @@ bool Analyzer::hasComponents(StringRef name) {
   return result;
 }
 
+/// Taking every level of a deep nest apart by itself needs cubic time. So after much work, a composite that was seen
+/// inside another is left until somebody asks for it, and its channels are checked only as those of the other.
+void Analyzer::flattenComposites() {
+  constexpr size_t MuchWork = 100'000;
+  size_t work = 0;
+  std::vector<CompositeModel *> left;
+  auto flattenNow = [&](CompositeModel &composite) {
+    SystemModel &system = model->systems[*composite.system];
+    system.isPending = false;
+    if (!SystemFlattener(*this, system).run(composite)) {
+      system = {};
+      composite.system.reset();
+      return;
+    }
+    checkChannels(system, *model, diagnostics);
+    for (const SystemLeaf &leaf : system.leaves)
+      work += leaf.operations.size();
+  };
+  for (CompositeModel &composite : model->composites) {
+    if (!hasComponents(composite.name.text))
+      continue;
+    composite.system = model->systems.size();
+    model->systems.push_back({.name = composite.name.text.str(), .isPending = true});
+    if (work < MuchWork || model->usersOf(composite).empty())
+      flattenNow(composite);
+    else
+      left.push_back(&composite);
+  }
+  for (CompositeModel *composite : reverse(left))
+    if (!seenInside.contains(composite))
+      flattenNow(*composite);
+  model->takeApart = [&model = *model, &sources = diagnostics.sourceManager(),
+                      language = options.language](const CompositeModel &composite, SystemModel &system) {
+    DiagnosticEngine unheard(sources);
+    Evaluator own(*model.labels, unheard, language);
+    SystemFlattener(model, own, system, {}).run(composite);
+  };
+}
+
 void Analyzer::flattenSystems() {
   if (componentDefinitions.empty())
     return;
@@ -515,16 +548,7 @@ void Analyzer::flattenSystems() {
     SystemModel &system = model->systems.emplace_back();
     SystemFlattener(*this, system).run(model->components[i]);
   }
-  for (const CompositeModel &composite : model->composites) {
-    if (!hasComponents(composite.name.text))
-      continue;
-    SystemModel &system = model->systems.emplace_back();
-    if (!SystemFlattener(*this, system).run(composite)) {
-      model->systems.pop_back();
-      continue;
-    }
-    checkChannels(system, *model, diagnostics);
-  }
+  flattenComposites();
   if (model->composites.empty()) {
     SystemModel &system = model->systems.emplace_back();
     SystemFlattener(*this, system).runDefault();

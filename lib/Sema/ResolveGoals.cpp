@@ -4,12 +4,19 @@
 #include "SystemFlattener.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 #include <set>
 
 using namespace llvm;
 
 namespace tenon {
+
+void Analyzer::reportUndefinedProcess(const ast::Identifier &name) {
+  diagnostics.error(name.range, "no process named '" + name.name + "'" +
+                                    suggestion(diagnostics, name.name, processes.keys(), composites.keys(),
+                                               imports.keys(), componentDefinitions.keys()));
+}
 
 bool Analyzer::checkSystemName(const ast::Identifier &name) {
   if (processes.contains(name.name) || composites.contains(name.name) || imports.contains(name.name) ||
@@ -20,12 +27,7 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
         .note(observer->second->name.range, "it is defined here");
     return false;
   }
-  SmallVector<StringRef, 16> candidates;
-  append_range(candidates, processes.keys());
-  append_range(candidates, composites.keys());
-  append_range(candidates, imports.keys());
-  append_range(candidates, componentDefinitions.keys());
-  diagnostics.error(name.range, "no process named '" + name.name + "'" + suggestion(name.name, candidates));
+  reportUndefinedProcess(name);
   return false;
 }
 
@@ -56,18 +58,11 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
         .note(formula->second->name.range, "it is defined here; 'assert' in place of 'constraint' makes it a property");
     return false;
   }
-  for (const auto &entry : progressNames)
-    if (entry.getKey() == name.name)
-      return true;
-  SmallVector<StringRef, 16> candidates;
-  for (const auto &entry : processes)
-    if (entry.second->modifiers.property)
-      candidates.push_back(entry.getKey());
-  append_range(candidates, observerDefinitions.keys());
-  append_range(candidates, formulas.keys());
-  append_range(candidates, progressNames.keys());
+  if (progressNames.contains(name.name))
+    return true;
   diagnostics.error(name.range, "no property, assertion or progress test named '" + name.name + "'" +
-                                    suggestion(name.name, candidates));
+                                    suggestion(diagnostics, name.name, propertyNames.keys(), observerDefinitions.keys(),
+                                               formulas.keys(), progressNames.keys()));
   return false;
 }
 
@@ -143,13 +138,14 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
 /// A label of an observer that the system does not have never occurs.
 void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemModel &system, SMRange goal) {
   std::vector<StringRef> known;
+  StringSet<> isKnown;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       return; // The labels of a process are known when it is lowered.
     auto add = [&](LabelId label) {
       for (LabelId changed : labelsInSystem(label, leaf, *model->labels))
-        if (!model->labels->text(changed).contains('#'))
-          known.push_back(model->labels->text(changed));
+        if (StringRef text = model->labels->text(changed); !text.contains('#') && isKnown.insert(text).second)
+          known.push_back(text);
     };
     for (LabelId label : leaf.component->alphabet)
       add(label);
@@ -160,10 +156,12 @@ void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
 
   auto checkLabel = [&](LabelId label, SMRange range) {
     StringRef text = model->labels->text(label);
-    if (none_of(known, [&](StringRef k) { return isLabelPrefix(k, text); }))
+    if (none_of(split(text, '.'),
+                [&](StringRef part) { return isKnown.contains(text.take_front(part.end() - text.begin())); }))
       diagnostics
           .warning(Warning::AbsentAction, range,
-                   "'" + sourceName(text) + "' never occurs in '" + system.name + "'" + suggestion(text, known))
+                   "'" + sourceName(text) + "' never occurs in '" + system.name + "'" +
+                       suggestion(diagnostics, text, known))
           .note(goal, "the goal is here");
   };
   std::set<LabelId> used;

@@ -165,18 +165,14 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
       return; // Otherwise it was defined with an error, which is reported.
     }
   }
-  SmallVector<StringRef, 16> candidates;
-  if (use == UpperUse::Value) {
-    for (const Scope::Variable &variable : scope.all())
-      candidates.push_back(variable.name);
-    for (const auto &entry : constants)
-      candidates.push_back(entry.getKey());
-  }
-  for (const Table *table : {&ranges, &sets})
-    for (const auto &entry : *table)
-      candidates.push_back(entry.getKey());
-  diagnostics.error(range, (use == UpperUse::Value ? "no constant or parameter named '" : "no range or set named '") +
-                               name + "'" + suggestion(name, candidates));
+  auto variables = map_range(scope.all(), std::mem_fn(&Scope::Variable::name));
+  if (use == UpperUse::Value)
+    diagnostics.error(range,
+                      "no constant or parameter named '" + name + "'" +
+                          suggestion(diagnostics, name, variables, constants.keys(), ranges.keys(), sets.keys()));
+  else
+    diagnostics.error(range, "no range or set named '" + name + "'" +
+                                 suggestion(diagnostics, name, ranges.keys(), sets.keys()));
 }
 
 //===----------------------------------------------------------------------===//
@@ -314,10 +310,9 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
         diagnostics.error(set.name.range, "set '" + set.name.name + "' is used before it is defined")
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
     } else {
-      SmallVector<StringRef, 16> candidates;
-      for (const auto &known : sets)
-        candidates.push_back(known.getKey());
-      diagnostics.error(set.name.range, "no set named '" + set.name.name + "'" + suggestion(set.name.name, candidates))
+      diagnostics
+          .error(set.name.range,
+                 "no set named '" + set.name.name + "'" + suggestion(diagnostics, set.name.name, sets.keys()))
           .note("actions start with a lower-case letter");
     }
     break;

@@ -102,10 +102,9 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
     } else if (auto import = imports.find(call.name.name); import != imports.end()) {
       declaration = import->second->name.range;
     } else {
-      SmallVector<StringRef, 16> candidates;
-      append_range(candidates, processes.keys());
-      Diagnostic &error = diagnostics.error(call.name.range, "no process named '" + call.name.name + "'" +
-                                                                 suggestion(call.name.name, candidates));
+      Diagnostic &error =
+          diagnostics.error(call.name.range, "no process named '" + call.name.name + "'" +
+                                                 suggestion(diagnostics, call.name.name, processes.keys()));
       if (auto local = localGroups.find(call.name.name); local != localGroups.end())
         error.note(process.locals[process.groups[local->second].front()].name.range,
                    "this local process cannot be followed by ';': only a global process that ends in END can");
@@ -175,11 +174,9 @@ void Analyzer::resolveTarget(const ast::ReferenceBody &body, const ProcessModel 
   }
   if (isGlobal)
     return reportGlobalTarget(body.target, process);
-  SmallVector<StringRef, 16> candidates = {"STOP", "END", "ERROR"};
-  for (const LocalModel &local : process.locals)
-    candidates.push_back(local.name.text);
+  auto locals = map_range(process.locals, [](const LocalModel &local) { return local.name.text; });
   diagnostics.error(body.target.range, "no local process named '" + name + "' in '" + process.name.text + "'" +
-                                           suggestion(name, candidates));
+                                           suggestion(diagnostics, name, ReservedNames, locals));
 }
 
 ArrayRef<const Expression *> Analyzer::resolveArguments(const ast::Identifier &name,
@@ -301,12 +298,7 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
         .note(formula->second->name.range, "it is defined here; 'constraint' in place of 'assert' makes it a process");
     return false;
   }
-  SmallVector<StringRef, 16> candidates;
-  append_range(candidates, processes.keys());
-  append_range(candidates, composites.keys());
-  append_range(candidates, imports.keys());
-  append_range(candidates, componentDefinitions.keys());
-  diagnostics.error(instance.name.range, "no process named '" + name + "'" + suggestion(name, candidates));
+  reportUndefinedProcess(instance.name);
   return false;
 }
 

@@ -222,13 +222,9 @@ const FormulaPattern *Analyzer::resolveFormulaName(const ast::NameFormula &formu
     pattern->target = declarationOf(definition);
     return pattern;
   }
-  SmallVector<StringRef, 16> candidates;
-  for (const auto &entry : fluents)
-    candidates.push_back(entry.getKey());
-  for (const auto &entry : formulas)
-    candidates.push_back(entry.getKey());
-  Diagnostic &error = diagnostics.error(formula.name.range,
-                                        "no fluent or assertion named '" + name + "'" + suggestion(name, candidates));
+  Diagnostic &error =
+      diagnostics.error(formula.name.range, "no fluent or assertion named '" + name + "'" +
+                                                suggestion(diagnostics, name, fluents.keys(), formulas.keys()));
   if (sets.contains(name))
     error.note("the actions of a set are written in braces: {" + name + "}");
   return nullptr;

@@ -29,8 +29,7 @@ const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
   const auto &[name, where] = call.callee;
   auto macro = macros.find(name);
   if (!macroNames.contains(name)) {
-    diagnostics.error(where,
-                      "no def named '" + name + "'" + suggestion(name, to_vector_of<StringRef>(macroNames.keys())));
+    diagnostics.error(where, "no def named '" + name + "'" + suggestion(diagnostics, name, macroNames.keys()));
   } else if (macro == macros.end()) {
     diagnostics.error(where, "'" + name + "' is used before it is defined")
         .note(macroNames.lookup(name), "a def must come before its use, and cannot call itself");
@@ -59,10 +58,8 @@ void Analyzer::checkSpecCondition(const Name &name) {
           .error(name.range, "'" + name.text + "' has a temporal operator, and a condition on states is needed here")
           .note(assertion->name.range, "it is defined here; a controllerSpec puts `[]<>` in front by itself");
   } else if (const ast::FluentDefinition *fluent = fluents.lookup(name.text); !fluent) {
-    auto candidates = to_vector_of<StringRef>(formulas.keys());
-    append_range(candidates, fluents.keys());
-    diagnostics.error(name.range,
-                      "no fluent or assertion named '" + name.text + "'" + suggestion(name.text, candidates));
+    diagnostics.error(name.range, "no fluent or assertion named '" + name.text + "'" +
+                                      suggestion(diagnostics, name.text, formulas.keys(), fluents.keys()));
   } else if (!model->findFluent(name.text)) {
     diagnostics.error(name.range,
                       "the fluent '" + name.text + "' has " +
@@ -130,8 +127,8 @@ void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, Compos
   }
   const auto &[name, where] = composite.spec = nameOf(definition.spec->name);
   if (!specNames.contains(name))
-    diagnostics.error(where, "no controllerSpec named '" + name + "'" +
-                                 suggestion(name, to_vector_of<StringRef>(specNames.keys())));
+    diagnostics.error(where,
+                      "no controllerSpec named '" + name + "'" + suggestion(diagnostics, name, specNames.keys()));
   else if (word.empty())
     diagnostics.warning(Warning::IgnoredConstruct, where,
                         "'" + name + "' has no effect without `controller` in front of the definition");

@@ -17,6 +17,10 @@ std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const Se
   return Analyzer(options, diagnostics).run(files);
 }
 
+static bool isValue(const ast::Definition *definition) {
+  return isa<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>(definition);
+}
+
 std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile *file : files) {
@@ -32,9 +36,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   }
   // MTSA evaluates a process when it has read the whole file.
   if (any_of(definitions, IsaPred<ast::SpecDefinition>))
-    std::stable_partition(
-        definitions.begin(), definitions.end(),
-        IsaPred<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>);
+    std::stable_partition(definitions.begin(), definitions.end(), isValue);
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);
@@ -91,10 +93,6 @@ Name Analyzer::nameOf(const ast::Identifier &identifier) {
   return {identifier.name, identifier.range};
 }
 
-std::string Analyzer::suggestion(StringRef name, ArrayRef<StringRef> candidates) {
-  return tenon::suggestion(name, candidates);
-}
-
 //===----------------------------------------------------------------------===//
 // Names
 //===----------------------------------------------------------------------===//
@@ -139,6 +137,8 @@ void Analyzer::collect(const ast::Definition &definition) {
     bool observes = isObserver(process);
     if (SMRange earlier; isDefinedProcess(name.name, earlier))
       return reportDuplicate(diagnostics, name, observes ? "property or observer" : "process", earlier);
+    if (process.modifiers.property && !observes)
+      propertyNames.insert(name.name);
     return enter(observes ? observerDefinitions : processes, &process, "process");
   }
   case ast::Definition::Kind::Import:
@@ -335,16 +335,38 @@ void Analyzer::defineSet(const ast::SetDefinition &definition) {
   Entry &entry = sets[definition.name.name];
   if (entry.order != order)
     return;
-  unsigned errors = diagnostics.errorCount();
-  whyNoVariables = "a set definition is evaluated as it stands and has no variables";
-  const SetPattern *set = resolve(*definition.value);
-  whyNoVariables = {};
   std::vector<LabelId> labels;
-  Environment scratch(scope.slotCount());
-  if (diagnostics.errorCount() != errors || !evaluator.expandSet(*set, scratch, labels))
-    return;
-  entry.valid = true;
+  entry.valid = expandSet(*definition.value, "a set definition is evaluated as it stands and has no variables", labels);
   entry.labels = model->copy(ArrayRef<LabelId>(labels));
+}
+
+bool Analyzer::expandSet(const ast::LabelSet &set, StringRef note, std::vector<LabelId> &labels) {
+  unsigned errors = diagnostics.errorCount();
+  whyNoVariables = note;
+  const SetPattern *pattern = resolve(set);
+  whyNoVariables = {};
+  return diagnostics.errorCount() == errors && evaluator.expandSet(*pattern, Environment(scope.slotCount()), labels);
+}
+
+bool expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set, const SemaOptions &options,
+                    DiagnosticEngine &diagnostics, std::vector<LabelId> &labels) {
+  return Analyzer(options, diagnostics).expandSetAfter(files, set, labels);
+}
+
+bool Analyzer::expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
+                              std::vector<LabelId> &labels) {
+  for (const ast::SourceFile *file : files) {
+    if (file->isLibrary)
+      libraryBuffers.push_back(file->bufferId);
+    for (const ast::Definition *definition : make_filter_range(file->definitions, isValue)) {
+      ++order;
+      collect(*definition);
+      define(*definition);
+    }
+  }
+  ++order;
+  scope = Scope();
+  return expandSet(set, "a list of labels has no variables", labels);
 }
 
 std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters) {

@@ -57,12 +57,12 @@ bool SystemFlattener::isCalled(const ComponentModel &provider) const {
   });
 }
 
-void SystemFlattener::runDefault(StringRef only) {
+void SystemFlattener::runDefault(std::optional<DefinitionRef> only) {
   system.name = "DEFAULT";
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind == DefinitionKind::Composite || (!only.empty() && model.definitionName(definition) != only))
+  for (const DefinitionRef &definition : only ? ArrayRef(*only) : ArrayRef(model.definitions)) {
+    if (definition.kind == DefinitionKind::Composite)
       continue;
-    if (only.empty() && model.library.contains(model.definitionName(definition)) &&
+    if (!only && model.library.contains(model.definitionName(definition)) &&
         !isCalled(model.components[definition.index]))
       continue;
     SystemLeaf &leaf = addLeaf(SMRange());
@@ -100,7 +100,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
                             }});
   std::optional<DefinitionRef> definition = model.findDefinition(name);
   if (!definition || definition->kind != DefinitionKind::Composite)
-    flattener.runDefault(definition ? name : "");
+    flattener.runDefault(definition);
   else if (const CompositeModel &composite = model.composites[definition->index];
            cannotOpen(composite) || !flattener.run(composite) || isOpaque)
     return std::nullopt;
@@ -111,6 +111,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
 SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
   SystemLeaf &leaf = system.leaves.emplace_back();
   leaf.range = range;
+  leaf.store = store;
   leaf.operand = operandCount == 0 ? 0 : operandCount - 1;
   return leaf;
 }
@@ -128,8 +129,9 @@ void SystemFlattener::nameLeaves() {
   }
   std::map<std::string, unsigned> used;
   for (SystemLeaf &leaf : system.leaves) {
+    const AssertionModel *formula = model.findAssertion(leaf.definition); // Sema comes to formulas later.
     leaf.isProperty =
-        leaf.kind == DefinitionKind::Constraint ? !analyzer && model.findAssertion(leaf.definition)->property
+        leaf.kind == DefinitionKind::Constraint ? formula && formula->property
         : leaf.kind == DefinitionKind::Composite
             ? model.findComposite(leaf.definition)->modifiers.property
             : leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property;
@@ -145,10 +147,11 @@ void SystemFlattener::nameLeaves() {
 }
 
 /// The leaf once for each prefix that a visible label is shared under.
-static std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label, LabelTable &labels) {
+std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelId label) {
+  LabelTable &labels = *model.labels;
   std::vector<SystemLeaf> copies{leaf};
   copies.front().operations.clear();
-  for (const std::shared_ptr<const LabelOperation> &operation : leaf.operations)
+  for (const LabelOperation *operation : leaf.operations)
     for (const SystemLeaf &copy : std::exchange(copies, {})) {
       if (operation->kind != LabelOperation::Kind::Share ||
           labels.text(labelsInSystem(label, copy, labels).front()).contains('#'))
@@ -156,7 +159,7 @@ static std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label, L
       else
         for (LabelId prefix : operation->labels)
           copies.emplace_back(copy).operations.push_back(
-              std::make_shared<const LabelOperation>(LabelOperation{LabelOperation::Kind::Prefix, {prefix}, {}}));
+              &store->emplace_back(LabelOperation{LabelOperation::Kind::Prefix, {prefix}, {}}));
     }
   return copies;
 }
@@ -166,6 +169,9 @@ static std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label, L
 void SystemFlattener::addBuffers() {
   std::vector<SystemLeaf> buffers;
   std::set<LabelId> known;
+  StringSet<> taken;
+  for (const SystemLeaf &leaf : system.leaves)
+    taken.insert(leaf.name);
   for (auto used : {&ComponentModel::reads, &ComponentModel::writes})
     for (const SystemLeaf &user : system.leaves)
       for (uint32_t number : user.component ? ArrayRef(user.component->*used) : ArrayRef<uint32_t>()) {
@@ -175,7 +181,7 @@ void SystemFlattener::addBuffers() {
                                             binary_search(user.component->writes, buffer->reads.front()))))
           continue;
         LabelId input = model.channels[buffer->reads.front()].label;
-        for (SystemLeaf &leaf : unshared(user, input, *model.labels)) {
+        for (SystemLeaf &leaf : unshared(user, input)) {
           std::vector<LabelId> names = labelsInSystem(input, leaf, *model.labels);
           if (all_of(names, [&](LabelId name) { return known.contains(name); }))
             continue;
@@ -186,8 +192,7 @@ void SystemFlattener::addBuffers() {
               leaf.prefix = model.labels->text(way[hiddenAt]);
           });
           leaf.name = sourceName(leaf.prefix);
-          if (any_of(concat<SystemLeaf>(system.leaves, buffers),
-                     [&](const SystemLeaf &other) { return other.name == leaf.name; }))
+          if (!taken.insert(leaf.name).second)
             leaf.name += "#" + std::to_string(buffers.size() + 1);
           leaf.component = buffer;
           leaf.definition = buffer->declaredName;
@@ -252,6 +257,8 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   size_t first = system.leaves.size();
   bool good = body(*definition.body, env) && hide(definition, env, first);
   around.erase(instance);
+  if (good && analyzer && arguments.empty() && !around.empty())
+    analyzer->seenInside.insert(&definition);
   if (good && !around.empty())
     apply(first, {.kind = LabelOperation::Kind::Enclose, .instance = instance});
   return good;
@@ -274,7 +281,7 @@ bool SystemFlattener::hide(const CompositeModel &definition, const Environment &
 void SystemFlattener::apply(size_t first, LabelOperation operation) {
   operation.composite = current;
   operation.isRepeated = isRepeated;
-  auto shared = std::make_shared<const LabelOperation>(std::move(operation));
+  const LabelOperation *shared = &store->emplace_back(std::move(operation));
   for (size_t i = first; i < system.leaves.size(); ++i)
     system.leaves[i].operations.push_back(shared);
 }

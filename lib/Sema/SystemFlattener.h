@@ -20,7 +20,7 @@ public:
   /// A component by itself.
   void run(const ComponentModel &component);
   /// All components and processes of a file without composites, or the one that is named.
-  void runDefault(llvm::StringRef only = {});
+  void runDefault(std::optional<DefinitionRef> only = {});
 
 private:
   bool composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
@@ -33,6 +33,7 @@ private:
   bool admitsComponents(const CompositeModel &composite);
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
+  std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label);
   void addBuffers();
   bool isCalled(const ComponentModel &provider) const;
 
@@ -43,6 +44,7 @@ private:
   SystemModel &system;
   FlatteningOptions options;
   llvm::StringSet<> around; ///< The instances of composites that are being taken apart.
+  std::shared_ptr<std::deque<LabelOperation>> store = std::make_shared<std::deque<LabelOperation>>();
   const CompositeModel *current = nullptr;
   bool isRepeated = false;
   uint32_t operandCount = 0;

@@ -38,7 +38,7 @@ static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels,
     else if (operation.kind == LabelOperation::Kind::Enclose && !goesInside)
       return name + operation.instance;
     else if (operation.kind == LabelOperation::Kind::Enclose)
-      name += operation.instance + ".";
+      (name += operation.instance) += '.';
   }
   return name + instanceName(leaf.definition, leaf.arguments, labels);
 }
@@ -52,12 +52,14 @@ std::string SystemLeaf::operandName(const LabelTable &labels, size_t levels) con
 }
 
 /// A hidden label keeps getting prefixes, so that a trace tells whose it is. Nothing else can name it any more.
-static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, LabelId label, bool isHidden,
-                                           LabelTable &labels) {
+static bool leavesAlone(const LabelOperation &operation, bool isHidden) {
+  return operation.kind == LabelOperation::Kind::Enclose ||
+         (isHidden && operation.kind != LabelOperation::Kind::Prefix);
+}
+
+static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, LabelId label, LabelTable &labels) {
   using Kind = LabelOperation::Kind;
   SmallVector<LabelId, 2> images;
-  if (operation.kind == Kind::Enclose || (isHidden && operation.kind != Kind::Prefix))
-    return {label};
   if (operation.kind == Kind::Relabel)
     operation.relabelling.apply(label, images);
   else if (operation.scope == 0)
@@ -78,12 +80,14 @@ void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
   while (!pending.empty()) {
     auto [level, name, hiddenAt] = pending.pop_back_val();
     way[level] = name;
+    while (level < count && leavesAlone(*leaf.operations[level], hiddenAt < level))
+      way[++level] = name;
     if (level == count) {
       visit(way, hiddenAt);
       continue;
     }
     const LabelOperation &operation = *leaf.operations[level];
-    SmallVector<LabelId, 2> images = imagesUnder(operation, name, hiddenAt < level, labels);
+    SmallVector<LabelId, 2> images = imagesUnder(operation, name, labels);
     for (LabelId image : reverse(images))
       pending.emplace_back(level + 1, image, operation.scope != 0 && image != name ? level : hiddenAt);
   }
@@ -103,7 +107,7 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)
         if (StringRef rest = labels.text(label); rest.consume_front(labels.text(name)) && rest.consume_front("."))
-          found.push_back({operation.get(), label, rest});
+          found.push_back({operation, label, rest});
     }
   });
   return found;

@@ -142,7 +142,7 @@ std::string ModelPageWriter::data(ArrayRef<CheckResult> results) {
   for (const ast::SourceFile &source : frontend.files())
     buffers.push_back(source.bufferId);
   return pageData(file, frontend.sourceManager(), buffers, [&](json::OStream &json) {
-    systems.write(json);
+    systems.write(results, json);
     json.attributeArray("results", [&] {
       for (const CheckResult &result : results)
         writeJson(result, json);

@@ -38,9 +38,9 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
   if (!isProperty)
     return std::nullopt;
   std::shared_ptr<const BoundObserver> bound;
-  for (const Goal &goal : model().goals)
-    if (goal.observer && goal.property.text == property && (goal.subject.text == name || goal.system.text == name))
-      bound = goal.observer;
+  for (const Goal *goal : model().goalsAbout(name, property))
+    if (goal->observer)
+      bound = goal->observer;
   if (!bound && model().findObserver(property))
     return std::nullopt;
   if (!addMonitor(*system, *data, property, bound, lowering))
@@ -99,9 +99,16 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
 
 /// What a definition's modifiers make of it is no product any more.
 Systems::Place Systems::composition(StringRef name, const Network &network) {
-  Expected<std::optional<ComposedStates>> composed = composeUpTo(network, options.maxStates, lowering.theBudget());
+  // The work for a state grows with the square of the parts, and nobody has written DEFAULT or may want to see it.
+  constexpr uint64_t FewParts = 10;
+  uint64_t most = options.maxStates, parts = network.components.size();
+  if (parts > FewParts && !model().findComposite(name) && !asked.contains(name))
+    most = most / parts * FewParts / parts * FewParts;
+  Expected<std::optional<ComposedStates>> composed = composeUpTo(network, most, lowering.theBudget());
   if (!composed)
     return {std::nullopt, toString(composed.takeError())};
+  if (!*composed && most < options.maxStates)
+    return {std::nullopt, "it is large, and no goal names it; --system DEFAULT asks for it"};
   if (!*composed)
     return {std::nullopt,
             "it has more than " + std::to_string(options.maxStates) + " states, which is what --max-states allows"};
@@ -205,15 +212,14 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
 
 /// The properties that the file's goals ask of the system.
 void Systems::writeMonitors(StringRef name, const Network *network, json::OStream &json) {
-  std::set<std::string> asked;
-  for (const Goal &goal : model().goals)
-    if (StringRef system = goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text;
-        system == name && (goal.kind == Goal::Kind::Satisfies || goal.kind == Goal::Kind::Repair))
-      asked.insert(goal.property.text.str());
-  if (asked.empty())
+  std::set<std::string> properties;
+  for (const Goal *goal : model().goalsAbout(name))
+    if (goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair)
+      properties.insert(goal->property.text.str());
+  if (properties.empty())
     return;
   json.attributeArray("properties", [&] {
-    for (const std::string &property : asked) {
+    for (const std::string &property : properties) {
       std::optional<ProgramSystem> watched = network ? std::nullopt : program(name, property);
       LtsRef lts = network ? this->property(property, *network) : nullptr;
       if (!watched && !lts)
@@ -232,14 +238,29 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
   });
 }
 
+/// Each level of a nest of composites lists the leaves of all levels below it, so a page has a limit for their depths.
+static constexpr size_t MaxLevels = 100'000;
+
 void Systems::writeSystem(StringRef name, json::OStream &json) {
   json.object([&] {
     json.attribute("name", utf8(name));
+    if (nesting > MaxLevels && !asked.contains(name))
+      return json.attribute("reason",
+                            "the page is full of nested composites; --system " + utf8(name) + " asks for this one");
     std::optional<ProgramSystem> data = program(name);
     std::optional<Network> parts = network(name);
+    if (const SystemModel *source = model().findSystem(name))
+      for (const SystemLeaf &leaf : source->leaves)
+        nesting += leaf.operations.size();
+    else if (parts)
+      for (const Component &component : parts->components)
+        nesting += count(component.name, '.');
     if (data) {
       writeProgram(*data, *model().findSystem(name), json);
-      json.attribute("stepping", steppingOf(*data, lowering.theBudget()));
+      // The table has thousands of states of all components, which is too much for a large DEFAULT that nobody wants.
+      constexpr size_t ManyParts = 32;
+      if (data->components.size() <= ManyParts || model().findComposite(name) || asked.contains(name))
+        json.attribute("stepping", steppingOf(*data, lowering.theBudget()));
     } else if (parts) {
       writeNetwork(*parts, json);
       json.attribute("stepping", steppingOf(*parts));
@@ -255,7 +276,9 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
   });
 }
 
-void Systems::write(json::OStream &json) {
+void Systems::write(ArrayRef<CheckResult> results, json::OStream &json) {
+  for (const CheckResult &result : results)
+    asked.insert(result.system);
   bool hasComposite = false;
   json.attributeArray("systems", [&] {
     for (const DefinitionRef &definition : model().definitions)

@@ -17,8 +17,8 @@ public:
   Systems(Lowering &lowering, Automata &automata, const ModelPageOptions &options)
       : lowering(lowering), automata(automata), options(options) {}
 
-  /// `definitions` and `systems`.
-  void write(llvm::json::OStream &json);
+  /// `definitions` and `systems`. The systems that the results are about are written whatever they cost.
+  void write(llvm::ArrayRef<CheckResult> results, llvm::json::OStream &json);
 
   /// A composite, DEFAULT or any definition as a network; nothing if it has data of any size, or at a limit.
   std::optional<Network> network(llvm::StringRef name);
@@ -55,6 +55,8 @@ private:
   Lowering &lowering;
   Automata &automata;
   const ModelPageOptions &options;
+  llvm::StringSet<> asked;
+  size_t nesting = 0; ///< The sum of the depths of the leaves that were written.
 };
 
 } // namespace tenon

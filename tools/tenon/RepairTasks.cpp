@@ -84,7 +84,7 @@ static Error checkNames(const Model &model, const Options &options) {
   StringRef property = options.property;
   bool isKnown = property.empty() || property == DeadlockFree || model.findObserver(property) ||
                  model.findDefinition(property) || model.findAssertion(property) ||
-                 any_of(model.progressTests, [&](const ProgressTest &test) { return isInFamily(test.name, property); });
+                 !model.findProgressTests(property).empty();
   if (!isKnown)
     return missing("property", property, propertiesOf(model));
   bool isProcess = model.findProcess(property) || model.findComposite(property);

@@ -20,8 +20,11 @@
 #include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
 
+#include <any>
+#include <map>
 #include <optional>
 #include <string>
+#include <typeindex>
 
 namespace tenon {
 
@@ -131,6 +134,12 @@ public:
   /// Whether so many bytes fit the budget. False, with limit() set, if not.
   bool mayAllocate(size_t bytes);
 
+  /// The one object of a type that lives as long as this lowering. Callers keep in it what they have found out about
+  /// the whole model, so that they need not go through the model again for each goal.
+  template <typename Memo> Memo &memo() {
+    return std::any_cast<Memo &>(memos.try_emplace(typeid(Memo), std::in_place_type<Memo>).first->second);
+  }
+
   const Model &theModel() const { return model; }
   Evaluator &theEvaluator() { return evaluator; }
   DiagnosticEngine &theDiagnostics() { return diagnostics; }
@@ -193,6 +202,7 @@ private:
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
   std::vector<std::shared_ptr<ControlTask>> tasks;
   llvm::StringSet<> tasksInProgress;
+  std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   ChannelValues channelValues;                                 ///< The channel values of all networks so far.

@@ -32,7 +32,8 @@ public:
     None,
   };
   /// The labels and prefixes that differ from `text` by a letter or two in one part between dots, the most likely
-  /// first. Each new part is compared with all names in the alphabet; there is no answer if these are more than 2,000.
+  /// first. Each new part is compared with all names in the alphabet; there is no answer if these are more than 2,000,
+  /// or after 100 parts have resembled some.
   std::vector<std::pair<Likeness, llvm::StringRef>> respellings(llvm::StringRef text) const;
   /// The first of these, unless it is faint; otherwise empty.
   llvm::StringRef nearest(llvm::StringRef text) const;
@@ -43,7 +44,17 @@ public:
   std::string mostTelling(llvm::ArrayRef<std::string> texts) const;
 
 private:
-  llvm::StringSet<> prefixes, names;
+  /// What rules out most pairs of names at once.
+  struct Traits {
+    explicit Traits(llvm::StringRef name);
+    uint64_t letters = 0; ///< It has a bit for each character, whatever its case.
+    std::string stem;
+  };
+  static Likeness likenessOf(llvm::StringRef shorter, llvm::StringRef longer, bool haveOneStem);
+
+  llvm::StringSet<> prefixes;
+  llvm::StringMap<Traits> names;
+  mutable size_t resembling = 0; ///< How many parts were found to resemble a name.
   mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> namesLike;
 };
 

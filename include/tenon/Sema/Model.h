@@ -272,9 +272,13 @@ struct CompositeModel {
   bool isController() const { return control >= ControlKind::Controller && control <= ControlKind::Director; }
   bool hasVerdict() const { return isController() || control == ControlKind::Compatibility; }
   std::optional<HidingPattern> hiding;
+  std::optional<uint32_t> system; ///< Into Model::systems, if it has components.
   /// LTSA's reading: errors in the definition count only when it is lowered.
   std::vector<Diagnostic> deferredErrors;
 };
+
+/// Adds the names of the composites that a body uses.
+void collectUses(const CompositeBodyModel &body, llvm::StringSet<> &used);
 
 //===----------------------------------------------------------------------===//
 // Properties over traces
@@ -422,7 +426,8 @@ public:
   std::vector<ChannelModel> channels;
   /// The instances that the file uses; the first of a name has the default parameters. (DefinitionKind::Component)
   std::deque<ComponentModel> components;
-  std::deque<SystemModel> systems;
+  /// A nested composite may stand here without leaves, until findSystem() or systemOf() is asked for it.
+  mutable std::deque<SystemModel> systems;
   std::vector<ObserverModel> observers;
   bool hasIdle = false; ///< Some definition has an idle state.
 
@@ -434,6 +439,10 @@ public:
   const ComponentModel *findComponent(llvm::StringRef name, llvm::ArrayRef<Value> arguments = {}) const;
   /// A composite with components, or a component by itself, with default parameters.
   const SystemModel *findSystem(llvm::StringRef name) const;
+  /// The same for a composite, which may have the name of a component.
+  const SystemModel *systemOf(const CompositeModel &composite) const;
+  /// Whether findSystem() finds something. It takes no composite apart.
+  bool hasData(llvm::StringRef name) const { return systemNumbers.contains(name); }
   const ObserverModel *findObserver(llvm::StringRef name) const;
   std::optional<uint32_t> findChannel(LabelId label) const;
   /// By the name with its indices: index into `fluents`.
@@ -442,8 +451,20 @@ public:
   /// composite of the same name (docs/processes.md, Names).
   std::optional<DefinitionRef> findDefinition(llvm::StringRef name) const;
   llvm::StringRef definitionName(const DefinitionRef &definition) const;
-  /// Makes the look-ups by name work for what has been added.
+  /// The tests that a name stands for (isInFamily).
+  std::vector<const ProgressTest *> findProgressTests(llvm::StringRef name) const;
+  /// The goals that have this subject or, for repairs, this system, in textual order.
+  llvm::ArrayRef<const Goal *> goalsAbout(llvm::StringRef system) const { return goalsAbout(system, "*"); }
+  /// Those of them that name this property.
+  llvm::ArrayRef<const Goal *> goalsAbout(llvm::StringRef system, llvm::StringRef property) const;
+  /// The composites whose own bodies name this composite, in textual order.
+  llvm::ArrayRef<const CompositeModel *> usersOf(const CompositeModel &part) const;
+  /// Makes the look-ups work for what has been added. They take constant time, and this takes linear time.
   void indexNames();
+  /// Adds an instance, which findComponent() finds at once.
+  ComponentModel &addComponent(ComponentModel component);
+  /// Gives a composite that stands in `systems` without leaves its leaves.
+  std::function<void(const CompositeModel &, SystemModel &)> takeApart;
 
   /// The arena of the nodes.
   template <typename Node> Node *create() { return new (allocator.Allocate<Node>()) Node(); }
@@ -452,6 +473,11 @@ public:
 private:
   llvm::BumpPtrAllocator allocator;
   llvm::StringMap<uint32_t> processNumbers, importNumbers, compositeNumbers, assertionNumbers, fluentNumbers;
+  llvm::StringMap<uint32_t> componentNumbers, systemNumbers, observerNumbers;
+  llvm::StringMap<DefinitionRef> definitionsByName;
+  llvm::StringMap<llvm::SmallVector<uint32_t, 1>> progressFamilies;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, llvm::SmallVector<const Goal *, 1>> goalsBySubject;
+  llvm::StringMap<llvm::SmallVector<const CompositeModel *, 1>> users;
   llvm::DenseMap<LabelId, uint32_t> channelNumbers;
 };
 

@@ -48,6 +48,11 @@ struct SemaOptions {
 std::unique_ptr<Model> analyze(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                DiagnosticEngine &diagnostics);
 
+/// Appends the labels of a set that stands behind the files of a model without errors, and can use their constants,
+/// ranges, sets and macros. False after an error. The labels are those of `options.labels`.
+bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set, const SemaOptions &options,
+                    DiagnosticEngine &diagnostics, std::vector<LabelId> &labels);
+
 } // namespace tenon
 
 #endif // TENON_SEMA_SEMA_H

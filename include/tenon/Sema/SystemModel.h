@@ -60,10 +60,11 @@ struct SystemLeaf {
   const ComponentModel *component = nullptr; ///< Null for the others; they have no variables.
   DefinitionKind kind{};
   bool isProperty = false;
-  std::string definition;       ///< The name of the process, import, constraint or composite.
-  std::vector<Value> arguments; ///< Empty: the defaults.
-  llvm::SMRange range;          ///< Where the composite names it.
-  std::vector<std::shared_ptr<const LabelOperation>> operations; ///< Innermost first; leaves share them.
+  std::string definition;                         ///< The name of the process, import, constraint or composite.
+  std::vector<Value> arguments;                   ///< Empty: the defaults.
+  llvm::SMRange range;                            ///< Where the composite names it.
+  std::vector<const LabelOperation *> operations; ///< Innermost first; leaves share them.
+  std::shared_ptr<const void> store;              ///< It keeps `operations` alive.
   uint32_t operand = 0; ///< Which operand of the system's own outermost `( … || … )` it belongs to, from 0.
 
   /// The name that LTSA would give it, `x:S.P(2)`.
@@ -74,13 +75,14 @@ struct SystemLeaf {
 
 struct SystemModel {
   std::string name;
-  llvm::SMRange range;            ///< Of its name in the definition.
-  std::vector<SystemLeaf> leaves; ///< In textual order, `forall` and prefixes expanded in order of their values.
+  llvm::SMRange range = {};            ///< Of its name in the definition.
+  std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
 
-  bool isAlone = false;  ///< It is a component by itself, whose operations the environment calls.
-  bool isFlat = false;   ///< It has operations or buffers.
-  uint32_t scopes = 0;   ///< How many uses of composites hide something.
-  uint32_t ownScope = 0; ///< The scope of the system's own hiding, or 0 if it has none.
+  bool isAlone = false;   ///< It is a component by itself, whose operations the environment calls.
+  bool isPending = false; ///< It has not been taken apart yet; see Model::systems.
+  bool isFlat = false;    ///< It has operations or buffers.
+  uint32_t scopes = 0;    ///< How many uses of composites hide something.
+  uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
 
   /// The name of a variable as a property writes it: `Client.pw`, `c[1].a`.
   std::string variableName(const VariableRef &variable) const;

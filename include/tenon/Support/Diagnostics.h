@@ -63,6 +63,10 @@ public:
   /// Reports again what was taken back.
   void add(const Diagnostic &diagnostic);
 
+  /// Counts a search for what a wrong name was meant to be, and says whether it is among the first hundred. Each
+  /// compares the name with all others, and nobody reads more.
+  bool maySuggest() { return ++suggestions <= 100; }
+
   unsigned errorCount() const { return errors; }
   bool hasErrors() const { return errors != 0; }
   const std::deque<Diagnostic> &all() const { return diagnostics; }
@@ -85,6 +89,7 @@ private:
   llvm::StringSet<> seen;
   Diagnostic repeated;
   unsigned errors = 0;
+  size_t suggestions = 0;
 };
 
 } // namespace tenon
