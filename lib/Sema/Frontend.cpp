@@ -202,7 +202,29 @@ const Model *Frontend::analyze(SemaOptions options) {
   analyzed = tenon::analyze(list, options, diagnostics);
   if (analyzed)
     addImports();
+  analyzedWith = std::move(options);
   return analyzed.get();
+}
+
+bool Frontend::expandLabels(StringRef list, StringRef origin, std::vector<std::string> &labels) {
+  auto files = to_vector_of<const ast::SourceFile *>(make_pointer_range(parsed));
+  StringSet<> sets;
+  for (const ast::SourceFile *file : files)
+    for (const ast::Definition *definition : make_filter_range(file->definitions, IsaPred<ast::SetDefinition>))
+      sets.insert(definition->name.name);
+  unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(list, origin), SMLoc());
+  const ast::LabelSet *set = parseLabels(
+      sources, id, [&](StringRef word) { return sets.contains(word); }, context, diagnostics);
+  SemaOptions options = analyzedWith;
+  options.labels = std::make_shared<LabelTable>();
+  std::vector<LabelId> found;
+  if (!set || !expandSetAfter(files, *set, options, diagnostics, found))
+    return false;
+  if (found.empty())
+    diagnostics.error(set->range, "this list has no labels");
+  for (LabelId label : found)
+    labels.push_back(options.labels->text(label).str());
+  return !found.empty();
 }
 
 /// Diagnostics may point into imported files, too. Their texts belong to the model.

@@ -21,6 +21,7 @@ public:
       : tokens(buffer), context(astContext), diagnostics(diagnosticEngine) {}
 
   ast::Definition *definition(grammar::TenonParser::DefinitionContext *rule);
+  const ast::LabelSet *braces(grammar::TenonParser::BracesContext *rule);
 
 private:
   using P = grammar::TenonParser;
@@ -95,7 +96,6 @@ private:
   template <typename PartRule> ast::LabelPart labelPart(PartRule *rule, bool dotBefore);
   ast::LabelPart namePart(antlr4::Token *name, bool dotBefore);
   const ast::LabelSet *set(P::SetContext *rule);
-  const ast::LabelSet *braces(P::BracesContext *rule);
   const ast::LabelSet *difference(const ast::LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted);
   ast::IndexSpec indexSpec(P::IndexSpecContext *rule);
   llvm::ArrayRef<ast::IndexSpec> indexSpecs(const std::vector<P::IndexSpecContext *> &rules);

@@ -6,6 +6,8 @@
 #include "ContextualWords.h"
 #include "SyntaxErrors.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 namespace tenon {
 
 using namespace ast;
@@ -145,6 +147,60 @@ SourceFile parseSource(const llvm::SourceMgr &sources, unsigned bufferId, AstCon
   if (!tokens.gaveUp() && !nestsTooDeep(tokens, diagnostics))
     SourceParser(tokens, context, diagnostics, file).run();
   return file;
+}
+
+/// Makes one name of each word outside of square brackets, and one decimal number of the digits inside.
+static void markLabelWords(TokenBuffer &tokens, llvm::function_ref<bool(llvm::StringRef)> isSet) {
+  int depth = 0;
+  for (size_t i = 0; i < tokens.last(); ++i) {
+    const SourceToken &token = tokens.at(i);
+    depth += (token.type == TokenType::LeftBracket) - (token.type == TokenType::RightBracket);
+    auto belongs = [&](const SourceToken &part) {
+      return part.type == TokenType::Decimal ? depth == 0 : llvm::all_of(tokens.spelling(part), [&](char c) {
+        return llvm::isDigit(c) || (depth == 0 && (llvm::isAlpha(c) || c == '_'));
+      });
+    };
+    if (!belongs(token) || isSet(tokens.spelling(token)))
+      continue;
+    size_t begin = token.begin, end = token.end;
+    for (; i + 1 < tokens.last() && tokens.at(i + 1).begin == end && belongs(tokens.at(i + 1)); tokens.erase(i + 1, 1))
+      end = tokens.at(i + 1).end;
+    while (depth != 0 && begin + 1 < end && tokens.source()[begin] == '0')
+      ++begin;
+    tokens.replace(i, {depth == 0 ? TokenType::Lower : TokenType::Integer, begin, end});
+  }
+}
+
+const LabelSet *parseLabels(const llvm::SourceMgr &sources, unsigned bufferId,
+                            llvm::function_ref<bool(llvm::StringRef)> isSet, AstContext &context,
+                            DiagnosticEngine &diagnostics) {
+  unsigned errors = diagnostics.errorCount();
+  std::vector<Comment> comments;
+  TokenBuffer tokens(sources.getMemoryBuffer(bufferId)->getBuffer(), comments, context, diagnostics);
+  if (diagnostics.errorCount() != errors || nestsTooDeep(tokens, diagnostics))
+    return nullptr;
+  markLabelWords(tokens, isSet);
+  tokens.insert(0, TokenType::LeftBrace);
+  tokens.insert(tokens.last(), TokenType::RightBrace);
+  grammar::TenonParser parser(&tokens);
+  parser.removeErrorListeners();
+  parser.setBuildParseTree(false);
+  parser.setErrorHandler(std::make_shared<StopAtError>());
+  size_t wrong = 0;
+  try {
+    const LabelSet *set = AstBuilder(tokens, context, diagnostics).braces(parser.braces());
+    if (tokens.index() == tokens.last())
+      return diagnostics.errorCount() == errors ? set : nullptr;
+    wrong = tokens.index() - 1;
+  } catch (const SyntaxErrorFound &found) {
+    wrong = found.token;
+  }
+  llvm::StringRef text = tokens.spelling(tokens.at(wrong));
+  diagnostics
+      .error(tokens.range(tokens.at(wrong)),
+             text.empty() ? "this list of labels is unfinished" : "unexpected `" + text.str() + "` in a list of labels")
+      .note("labels are written as in a set of the model: `a, b[0..N].{x, y}`");
+  return nullptr;
 }
 
 } // namespace tenon

@@ -86,6 +86,7 @@ public:
   /// Edits for error recovery. `insert` puts a token that has no text before token `i`.
   void insert(size_t i, size_t type);
   void erase(size_t i, size_t count);
+  void replace(size_t i, const SourceToken &token) { tokens[i] = &storage.emplace_back(token); }
   void retype(size_t i, size_t type) { tokens[i]->type = type; }
 
   // antlr4::TokenStream

@@ -53,6 +53,12 @@ ExitCode runInterface(Session &session) {
   Expected<InterfaceQuestion> question = questionOf(*model, options);
   if (!question)
     return session.fail(question.takeError());
+  InterfaceOptions how = options.interface;
+  for (const std::string &list : options.alphabet)
+    if (!frontend.expandLabels(list, "--alphabet", how.alphabet)) {
+      session.printDiagnostics(frontend);
+      return ExitCode::BadInput;
+    }
   LtsRef given;
   if (ExitCode problem = ExitCode::BadInput; !options.given.empty())
     if (given = loadGiven(session, options.given, options.component + "Interface", problem); !given)
@@ -60,8 +66,8 @@ ExitCode runInterface(Session &session) {
   Lowering lowering(*model, frontend.diagnosticEngine(), session.budget(), session.language());
   lowering.setMaxStates(session.options().maxStates);
   double begin = session.seconds();
-  std::optional<CheckResult> result = given ? checkInterface(lowering, *question, *given, options.interface)
-                                            : findInterface(lowering, *question, options.interface);
+  std::optional<CheckResult> result =
+      given ? checkInterface(lowering, *question, *given, how) : findInterface(lowering, *question, how);
   if (session.printDiagnostics(frontend) || !result)
     return ExitCode::BadInput;
   result->seconds = session.seconds() - begin;

@@ -421,19 +421,13 @@ bool parseDefinitions(Options &options) {
   return true;
 }
 
-bool parseInterface(Options &options) {
+void parseInterface(Options &options) {
   options.interface.method = interfaceMethod;
   options.interface.learner = learner;
   options.interface.certify = certify;
   options.interface.abstraction = abstraction;
   options.interface.maxPredicates = maxPredicates;
-  for (const std::string &text : interfaceAlphabet) {
-    Expected<std::vector<std::string>> labels = expandLabelList(text);
-    if (!labels)
-      return usageError("--alphabet: " + toString(labels.takeError()));
-    append_range(options.interface.alphabet, map_range(*labels, canonicalName));
-  }
-  return true;
+  options.alphabet = interfaceAlphabet;
 }
 
 void chooseMethod(Options &options) {
@@ -692,7 +686,8 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   readProofOptions(options);
   readRepairOptions(options);
   readOutputOptions(options);
-  if (!checkNumbers() || !parseInterface(options) || !parseDefinitions(options) || !checkArguments(options))
+  parseInterface(options);
+  if (!checkNumbers() || !parseDefinitions(options) || !checkArguments(options))
     return std::nullopt;
   return options;
 }

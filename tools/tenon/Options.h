@@ -98,8 +98,9 @@ struct Options {
   bool inPlace = false, checkFormat = false;
 
   std::string component;
-  InterfaceOptions interface; ///< Its `certify` is the one above.
-  std::string given;          ///< A file with an interface to check.
+  InterfaceOptions interface;        ///< Its `certify` is the one above.
+  std::vector<std::string> alphabet; ///< Lists of labels as they were typed, which only a model can expand.
+  std::string given;                 ///< A file with an interface to check.
 
   std::optional<RepairMethod> repairMethod; ///< None: the goal's, or the best.
   bool isMutation = false;                  ///< Repair, of components: by mutation.

@@ -65,10 +65,6 @@ std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQue
 /// Answers the goals `interface M for P`.
 GoalRunner interfaceGoals(const InterfaceOptions &options);
 
-/// Returns the labels that a list like `a, b[1..3].{x, y}` stands for, as dotted text. Of FSP's syntax for sets, only
-/// names and numbers are accepted. An error says what is wrong.
-llvm::Expected<std::vector<std::string>> expandLabelList(llvm::StringRef text);
-
 } // namespace tenon
 
 #endif // TENON_INTERFACE_INTERFACEGOALS_H

@@ -40,6 +40,9 @@ public:
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay;
   /// Analyzes all files parsed so far as one model; null if errors were reported (or if there is nothing to analyze).
   const Model *analyze(SemaOptions options);
+  /// Appends the labels of a list such as `a[0..N], b.1` (see parseLabels()), which can use the constants, ranges and
+  /// sets of the model that was analyzed. False after an error, for which `origin` stands in the place of a file.
+  bool expandLabels(llvm::StringRef list, llvm::StringRef origin, std::vector<std::string> &labels);
 
   /// Returns the format of the last file parsed. For a benchmark, the last of files() is its translation.
   InputFormat format() const { return lastFormat; }
@@ -68,6 +71,7 @@ private:
   std::map<std::string, unsigned> automata; ///< The buffers of files that are transition systems, by absolute path.
   /// By the buffers of translations: where their parts come from, as BenchmarkTranslation has it.
   std::vector<std::pair<unsigned, std::vector<std::pair<size_t, llvm::SMRange>>>> origins;
+  SemaOptions analyzedWith;
   std::unique_ptr<Model> analyzed;
 };
 

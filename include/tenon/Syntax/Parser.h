@@ -26,6 +26,13 @@ constexpr unsigned MaxExpressionDepth = 2000;
 ast::SourceFile parseSource(const llvm::SourceMgr &sources, unsigned bufferId, ast::AstContext &context,
                             DiagnosticEngine &diagnostics);
 
+/// Parses a buffer that lists labels, as they stand between the braces of a set. Outside of square brackets every word
+/// is a part of a label, also a number, a keyword and a word in upper case, unless `isSet` knows it. So labels can be
+/// typed as Tenon prints them. Returns null after an error.
+const ast::LabelSet *parseLabels(const llvm::SourceMgr &sources, unsigned bufferId,
+                                 llvm::function_ref<bool(llvm::StringRef)> isSet, ast::AstContext &context,
+                                 DiagnosticEngine &diagnostics);
+
 } // namespace tenon
 
 #endif // TENON_SYNTAX_PARSER_H
