@@ -94,7 +94,7 @@ bool Checker::compileEverything() {
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
       if (StringRef name = model.definitionName(definition);
-          used.contains(name) == isUsed && !model.findSystem(name) &&
+          used.contains(name) == isUsed && !model.hasData(name) &&
           (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])))
         lowering.network(definition);
   for (const ComponentModel &component : lowering.theModel().components)
@@ -419,11 +419,7 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
     return addLimit(question);
   if (assertion)
     return checkFormula(question, *network, *assertion);
-  std::vector<const ProgressTest *> tests; // An indexed definition gives several.
-  for (const ProgressTest &test : model.progressTests)
-    if (isInFamily(test.name, question.property))
-      tests.push_back(&test);
-  checkProgress(question, *network, tests);
+  checkProgress(question, *network, model.findProgressTests(question.property));
 }
 
 void Checker::checkRefines(const Question &question) {

@@ -315,8 +315,9 @@ static TemporalFormulaRef overValues(const TemporalFormulaRef &formula, const Lo
 static void expandOverValues(FormulaOverValues &result, const AssertionModel &assertion, const Lowering &lowering,
                              const Alphabet &occurring) {
   result.model.labels = lowering.theModel().labels;
-  result.model.fluents = lowering.theModel().fluents;
-  for (Fluent &fluent : result.model.fluents) {
+  for (uint32_t number : fluentsOf(*assertion.formula)) {
+    result.model.fluents.resize(std::max<size_t>(result.model.fluents.size(), number + 1));
+    Fluent &fluent = result.model.fluents[number] = lowering.theModel().fluents[number];
     fluent.starting = lowering.overValues(fluent.starting, occurring);
     fluent.ending = lowering.overValues(fluent.ending, occurring);
   }

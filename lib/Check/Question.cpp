@@ -25,42 +25,9 @@ StringRef systemOf(const Goal &goal) {
 }
 
 bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
-  return any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Vacuous && systemOf(goal) == system &&
-           isInFamily(property, goal.property.text);
+  return any_of(model.goalsAbout(system, property.split('.').first), [&](const Goal *goal) {
+    return goal->expectation == Goal::Expectation::Vacuous && systemOf(*goal) == system;
   });
-}
-
-void locate(CheckResult &result, Lowering &lowering) {
-  std::vector<Run *> runs;
-  if (result.counterexample)
-    runs.push_back(&*result.counterexample);
-  for (TerminalSetReport &set : result.terminalSets)
-    runs.push_back(&set.run);
-  locate(runs, lowering);
-}
-
-StringRef verdictName(Verdict verdict) {
-  switch (verdict) {
-  case Verdict::Holds:
-    return "holds";
-  case Verdict::Violated:
-    return "violated";
-  case Verdict::Unknown:
-    return "unknown";
-  }
-  llvm_unreachable("all verdicts are covered");
-}
-
-StringRef CheckResult::word() const {
-  return vacuous && verdict == Verdict::Holds ? "vacuous" : verdictName(verdict);
-}
-
-void CheckResult::setVacuous(const std::string &why) {
-  vacuous = true;
-  reason += (reason.empty() ? "" : "; ") + ("nothing was checked: " + why);
-  if (certified == true)
-    certified.reset();
 }
 
 StringRef checkKindName(CheckKind kind) {

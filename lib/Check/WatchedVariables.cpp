@@ -22,16 +22,21 @@ public:
   }
 
   bool run(const Question &question) {
-    for (const AssertionModel &assertion : model.assertions)
-      if (question.aim ? assertion.name.text == question.property : !assertion.constraint)
-        checkFormula(assertion);
-    for (const ProgressTest &test : model.progressTests)
-      if (!question.aim || isInFamily(test.name, question.property))
-        for (LabelId label : concat<const LabelId>(test.condition, test.labels))
-          check(label, [&] { return test.range; });
+    if (!question.aim) {
+      for (const AssertionModel &assertion : model.assertions)
+        if (!assertion.constraint)
+          checkFormula(assertion);
+    } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
+      checkFormula(*assertion);
+    }
+    auto all = make_pointer_range(model.progressTests);
+    auto tests = question.aim ? model.findProgressTests(question.property) : std::vector(all.begin(), all.end());
+    for (const ProgressTest *test : tests)
+      for (LabelId label : concat<const LabelId>(test->condition, test->labels))
+        check(label, [&] { return test->range; });
     if (question.observer())
       checkObserver(*question.observer());
-    else if (question.aim && model.findDefinition(question.property))
+    else if (goal && model.findDefinition(question.property))
       checkProperties(question.property);
     if (any_of(system.leaves, isWatcher))
       checkProperties(system.name);

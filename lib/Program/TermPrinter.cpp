@@ -1,7 +1,7 @@
 //===- TermPrinter.cpp - Terms and values as source -----------------------===//
 
-#include "TermOps.h"
-#include "tenon/Program/Numbers.h"
+#include "tenon/Program/Term.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/raw_ostream.h"

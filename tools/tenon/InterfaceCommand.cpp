@@ -53,11 +53,17 @@ ExitCode runInterface(Session &session) {
   Expected<InterfaceQuestion> question = questionOf(model, options);
   if (!question)
     return session.fail(question.takeError());
+  InterfaceOptions how = options.engines.interface;
+  for (const std::string &list : options.alphabet)
+    if (!workspace->frontend().expandLabels(list, "--alphabet", how.alphabet)) {
+      session.printDiagnostics(*workspace);
+      return ExitCode::BadInput;
+    }
   LtsRef given;
   if (ExitCode problem = ExitCode::BadInput; !options.given.empty())
     if (given = loadGiven(session, options.given, options.component + "Interface", problem); !given)
       return problem;
-  std::optional<CheckResult> result = workspace->interface(*question, options.engines.interface, given.get());
+  std::optional<CheckResult> result = workspace->interface(*question, how, given.get());
   if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
 

@@ -402,19 +402,12 @@ bool parseDefinitions(Options &options) {
   return true;
 }
 
-bool parseInterface(Options &options) {
+void parseInterface(Options &options) {
   options.engines.interface.method = interfaceMethod;
   options.engines.interface.learner = learner;
-
   options.engines.interface.abstraction = abstraction;
   options.engines.interface.maxPredicates = maxPredicates;
-  for (const std::string &text : interfaceAlphabet) {
-    Expected<std::vector<std::string>> labels = expandLabelList(text);
-    if (!labels)
-      return usageError("--alphabet: " + toString(labels.takeError()));
-    append_range(options.engines.interface.alphabet, map_range(*labels, canonicalName));
-  }
-  return true;
+  options.alphabet = interfaceAlphabet;
 }
 
 void chooseRelation(Options &options) {
@@ -631,7 +624,8 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   readProofOptions(options);
   readRepairOptions(options);
   readOutputOptions(options);
-  if (!checkNumbers() || !parseInterface(options) || !parseDefinitions(options) || !checkArguments(options))
+  parseInterface(options);
+  if (!checkNumbers() || !parseDefinitions(options) || !checkArguments(options))
     return std::nullopt;
   return options;
 }

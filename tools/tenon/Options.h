@@ -90,8 +90,8 @@ struct Options {
   bool inPlace = false, checkFormat = false;
 
   std::string component;
-
-  std::string given; ///< A file with an interface to check.
+  std::vector<std::string> alphabet; ///< Lists of labels as they were typed, which only a model can expand.
+  std::string given;                 ///< A file with an interface to check.
 
   std::optional<RepairMethod> repairMethod; ///< None: the goal's, or the best.
 

@@ -67,10 +67,6 @@ std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQue
 /// options, `reading` and `certify` play no part.
 std::unique_ptr<Engine> interfaceEngine(InterfaceOptions options);
 
-/// Returns the labels that a list like `a, b[1..3].{x, y}` stands for, as dotted text. Of FSP's syntax for sets, only
-/// names and numbers are accepted. An error says what is wrong.
-llvm::Expected<std::vector<std::string>> expandLabelList(llvm::StringRef text);
-
 } // namespace tenon
 
 #endif // TENON_INTERFACE_INTERFACEGOALS_H

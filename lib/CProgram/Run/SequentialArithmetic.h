@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_CPROGRAM_RUN_SEQUENTIALARITHMETIC_H
 #define TENON_LIB_CPROGRAM_RUN_SEQUENTIALARITHMETIC_H
 
-#include "tenon/Program/Numbers.h"
+#include "tenon/Support/Numbers.h"
 
 #include "tenon/CProgram/SequentialProgram.h"
 

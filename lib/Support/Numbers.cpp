@@ -1,6 +1,6 @@
 //===- Numbers.cpp --------------------------------------------------------===//
 
-#include "tenon/Program/Numbers.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/Support/raw_ostream.h"
 
