@@ -370,10 +370,15 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
     return result;
   LtsBuilder builder(network.table);
   builder.reserveStates(root->lts.stateCount());
+  RestRule rule = network.restRule();
   for (StateId s = 0; s < root->lts.stateCount(); ++s)
     for (const Transition &t : root->lts.successors(s))
       if (t.action != common->endMark())
         builder.add(s, t.action == common->divergenceMark() ? LabelTable::Tau : common->label(t.action), t.target);
+      else if (rule.hasIdle())
+        builder.setIdle(s);
+      else if (rule.canEnd() && root->lts.successors(s).size() == 1)
+        builder.setEnd(s);
   result.network.table = network.table;
   result.network.seenAs = network.seenAs;
   result.network.components.push_back(

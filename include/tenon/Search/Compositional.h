@@ -42,7 +42,9 @@ llvm::Expected<SafetySearch> searchCompositional(const Network &network, const S
 /// The behavior of a network when only some of its labels are visible.
 struct ProjectedNetwork {
   /// One component that is weakly bisimilar to the network with all other labels hidden. It has a silent loop where the
-  /// network can move unseen for ever. If it has ERROR, so may the network, and nothing else is kept for certain.
+  /// network can move unseen for ever. If it has ERROR, so may the network, and nothing is kept for certain but
+  /// the traces up to ERROR. Unless the rule of rest has covers, it may rest where the network may: at END if the
+  /// network has no idle states, and else in idle states.
   Network network;
   /// Turns a run of the projection into a run of the whole network. The result has the same visible labels, ends if the
   /// given run does, and begins its cycle in a bisimilar state. Returns nullopt if the budget ends.
