@@ -4,7 +4,6 @@
 
 #include "SavedFiles.h"
 
-#include "tenon/Lower/Participants.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Repair/RepairSearch.h"
@@ -28,10 +27,6 @@ static SmallVector<StringRef> wordsOfLabel(StringRef label) {
 StringRef lastWordOf(StringRef label) {
   SmallVector<StringRef> words = wordsOfLabel(label);
   return words.empty() ? label : words.back();
-}
-
-static bool doesAnyOf(const LtsRef &lts, const LabelMatcher &actions) {
-  return lts && any_of(labelsDoneBy(*lts, /*isProperty=*/false), [&](LabelId label) { return actions.matches(label); });
 }
 
 static std::string familyOf(StringRef label) {
@@ -167,8 +162,8 @@ Error Exercise::loadJudge(const Budget &budget) {
 }
 
 /// If the system has none of the named actions, all of its actions count.
-static void takeReference(GradedSystem &system, const Lts &whole, const std::vector<LabelId> &named) {
-  std::vector<LabelId> all = whole.alphabet().labels();
+static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named) {
+  std::vector<LabelId> all = version.network.visibleAlphabet().labels();
   system.listed = LabelMatcher(system.labels, named);
   if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
     system.listed = LabelMatcher(system.labels, all);
@@ -179,17 +174,27 @@ static void takeReference(GradedSystem &system, const Lts &whole, const std::vec
       system.watched.insert(label);
     else
       system.families.erase(familyOf(system.labels->text(label)));
-  system.reference = system.visiblePart(whole);
+  system.reference = version;
+  system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
 }
 
-Error Exercise::chooseActions(ArrayRef<LtsRef> wholes) {
+/// A minimized system is exact only up to ERROR, which is enough where the reference has none.
+static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
+  if (version.network.components.size() == 1)
+    version.compose(FewStates, lowering);
+  else if (system.reference.error.holds())
+    version.minimize(isWeak, lowering.theBudget());
+}
+
+Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering) {
   const LabelTable &labels = *settings.sema.labels;
   std::vector<LabelId> all, named;
   if (!actions.empty())
     named = judge->theModel().menus.back().labels;
-  for (auto [system, whole] : zip(systems, wholes)) {
-    append_range(all, whole->alphabet().labels());
-    takeReference(system, *whole, named);
+  for (auto [system, version] : zip(systems, versions)) {
+    append_range(all, version->network.visibleAlphabet().labels());
+    takeReference(system, *version, named);
+    findVisible(system, system.reference, isWeak, lowering);
   }
   for (LabelId name : named)
     if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
@@ -213,6 +218,10 @@ void Exercise::leaveUngraded(size_t number) {
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
+static RepairQuestion questionFor(const Goal &goal) {
+  return {goal.subject.text.str(), "", goal.property.text.str(), goal.kind};
+}
+
 void Exercise::chooseGoals(Lowering &lowering) {
   const Model &model = judge->theModel();
   for (auto [number, goal] : enumerate(model.goals)) {
@@ -220,16 +229,11 @@ void Exercise::chooseGoals(Lowering &lowering) {
       leaveUngraded(number);
       continue;
     }
-    goals.emplace_back(goal).method.clear();
-    goals.back().range = written->theModel().goals[number].range;
+    goals.emplace_back(goal).range = written->theModel().goals[number].range;
     std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
     if (goal.subject.text != mainSystem())
       name += goal.subject.text.str() + " ";
-    RepairQuestion question{goal.subject.text.str(), "", goal.property.text.str(), goal.kind};
-    name += question.aim();
-    if (std::optional<CheckResult> answer = answerOf(question, written->lowering(), settings);
-        answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
-      lowering.theDiagnostics().error(goals.back().range, answer->reason);
+    name += questionFor(goal).aim();
     criteria.push_back({name, goalPoints.contains(number) ? goalPoints[number] : 1});
     std::vector<LabelId> labels;
     if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
@@ -240,10 +244,30 @@ void Exercise::chooseGoals(Lowering &lowering) {
     for (GradedSystem &system : systems)
       if (isAbout(goal, system.users))
         system.watched.insert(labels.begin(), labels.end());
-    if (LabelMatcher own(model.labels, labels); doesAnyOf(lowering.ltsNamed(goal.subject.text), own))
+    if (LabelMatcher own(model.labels, labels); doesAnyOf(goal.subject.text, lowering, own))
       concerns[{goal.subject.text, goal.property.text}] = own;
   }
   criteria.push_back({"behavior", behaviorPoints});
+}
+
+static Error undecidedReference(const Twine &reason) {
+  return createStringError(make_error_code(std::errc::operation_canceled), "the reference is undecided: " + reason);
+}
+
+Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowering) {
+  std::vector<Mark> marks = checkGoals(versions, lowering);
+  if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
+    return undecidedReference(lowering.theBudget().describe(limit));
+  for (const Goal &goal : goals)
+    if (std::optional<CheckResult> answer = answerOf(questionFor(goal), written->lowering(), settings);
+        answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
+      lowering.theDiagnostics().error(goal.range, answer->reason);
+  if (lowering.theDiagnostics().hasErrors())
+    return written->failure();
+  for (auto [goal, mark] : zip(goals, marks))
+    if (!mark.holds())
+      return refuse(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
+  return Error::success();
 }
 
 Error Exercise::load(StringRef file, const Budget &budget) {
@@ -268,20 +292,16 @@ Error Exercise::load(StringRef file, const Budget &budget) {
   if (Error error = loadJudge(budget))
     return error;
   Lowering lowering = unwatched(written->lowering(), systems.front());
-  std::vector<LtsRef> wholes = composeSystems(lowering, systems.front());
-  if (!wholes.empty())
+  SystemVersions versions = lowerSystems(lowering, systems.front());
+  if (!versions.empty())
     chooseGoals(lowering);
   if (lowering.theDiagnostics().hasErrors())
     return written->failure();
-  if (wholes.empty())
-    return createStringError(make_error_code(std::errc::operation_canceled),
-                             "the reference is undecided: " + lowering.describeLimit());
-  if (Error error = chooseActions(wholes))
+  if (versions.empty())
+    return undecidedReference(lowering.describeLimit());
+  if (Error error = chooseActions(versions, lowering))
     return error;
-  for (std::vector<Mark> marks = checkGoals(wholes, lowering); auto [goal, mark] : zip(goals, marks))
-    if (!mark.holds())
-      return refuse(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
-  return Error::success();
+  return checkReference(versions, lowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -295,45 +315,36 @@ Lowering Exercise::unwatched(Lowering &lowering, const GradedSystem &system) con
   return lowering.withoutProperties(lowering.theDiagnostics(), lowering.theBudget());
 }
 
-std::vector<LtsRef> Exercise::composeSystems(Lowering &lowering, const GradedSystem &system) const {
-  std::vector<LtsRef> wholes;
+SystemVersions Exercise::lowerSystems(Lowering &lowering, const GradedSystem &system) const {
+  SystemVersions versions;
   for (const GradedSystem &one : systems) {
-    LtsRef &whole = wholes.emplace_back();
+    std::optional<SystemVersion> &version = versions.emplace_back();
     if (!lowering.theModel().findDefinition(one.name))
       continue;
     if (one.isProperty == system.isProperty) {
-      whole = lowering.ltsNamed(one.name);
+      version = SystemVersion::lower(one.name, lowering);
     } else {
       Lowering other = unwatched(lowering, one);
-      whole = other.ltsNamed(one.name);
+      version = SystemVersion::lower(one.name, other);
       lowering.setLimit(other.limit());
     }
-    if (!whole)
+    if (!version)
       return {};
+    version->shown = one.visiblePart(version->network.visibleAlphabet());
   }
-  return wholes;
+  return versions;
 }
 
 bool GradedSystem::counts(LabelId label) const {
   return listed.matches(label) || families.contains(familyOf(labels->text(label)));
 }
 
-Lts GradedSystem::visiblePart(const Lts &whole) const {
-  std::vector<LabelId> counted = whole.alphabet().labels();
+Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
+  std::vector<LabelId> counted = all.labels(), shown = counted;
   erase_if(counted, [&](LabelId label) { return !counts(label); });
-  return hidden(whole, {LabelMatcher(labels, counted), /*expose=*/true});
-}
-
-/// A shortest run to a deadlock or to ERROR, of a system that has one.
-static Mark runToFailure(const Lts &lts, bool isDeadlock) {
-  Network network{lts.name(), lts.alphabet().table(), {{lts.name(), std::make_shared<const Lts>(lts)}}, {}, {}};
-  SafetySearch search = searchSafety(network, {.wantError = !isDeadlock, .wantDeadlock = isDeadlock}, Budget());
-  Mark mark{.verdict = "violated", .reason = isDeadlock ? "then it is stuck" : "then it is in ERROR"};
-  if (const auto &finding = isDeadlock ? search.deadlock : search.error)
-    for (const Step &step : finding->trace.steps)
-      if (step.label != LabelTable::Tau)
-        mark.trace.push_back(network.table->text(step.label).str());
-  return mark;
+  LabelMatcher matcher(labels, counted);
+  erase_if(shown, [&](LabelId label) { return !matcher.matches(label); });
+  return {labels, shown};
 }
 
 Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
@@ -341,16 +352,14 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   if (!runs.equivalent && runs.endsInError)
     return {"violated", runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
   if (!runs.equivalent)
-    return {"violated",
-            runs.trace,
-            {},
-            runs.leftHas ? "the last step should not be possible" : "the last step should be possible"};
+    return {"violated", runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
+  auto stuck = [](const Lts &lts) { return runToFailure(networkOfOne(std::make_shared<Lts>(lts)), true, Budget()); };
   if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0)
-    return runToFailure(visible, /*isDeadlock=*/true);
+    return stuck(visible);
   // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
   auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
   if (Lts own = settled(visible); own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
-    return runToFailure(own, /*isDeadlock=*/true);
+    return stuck(own);
   if (isWeak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
     return {.verdict = "violated", .reason = "the runs are right, but a choice is made too early or too late"};
   return {"holds"};
@@ -360,16 +369,33 @@ static Mark markOfMissing(const GradedSystem &system) {
   return {.verdict = "violated", .reason = system.name + " is not defined"};
 }
 
-Mark Exercise::compareAll(ArrayRef<LtsRef> wholes) const {
-  for (auto [system, whole] : zip(systems, wholes)) {
-    if (!whole)
+Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
+  SystemVersion reference = system.reference;
+  if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
+    return {"holds"};
+  findVisible(system, own, isWeak, lowering);
+  if (!own.visible || !reference.visible) {
+    Mark mark = compareParts(own, reference, isWeak, lowering.theBudget());
+    uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
+    if (mark.verdict != "unknown" || !own.compose(maxStates, lowering) || !reference.compose(maxStates, lowering))
+      return mark;
+  }
+  return compare(*own.visible, *reference.visible);
+}
+
+Mark Exercise::compareAll(SystemVersions &versions, Lowering &lowering) const {
+  Mark result{"holds"};
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!version)
       return markOfMissing(system);
-    if (Mark mark = compare(system.visiblePart(*whole), system.reference); !mark.holds()) {
+    if (Mark mark = compare(system, *version, lowering); mark.verdict == "unknown") {
+      result = mark;
+    } else if (!mark.holds()) {
       mark.reason += systems.size() > 1 ? " (" + system.name + ")" : "";
       return mark;
     }
   }
-  return {"holds"};
+  return result;
 }
 
 static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> steps) {
@@ -380,34 +406,59 @@ static std::vector<std::string> visibleActions(ArrayRef<Counterexample::Step> st
   return actions;
 }
 
-/// The reasons of the checker are not passed on, because they quote the exercise.
-Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lowering) const {
-  LtsRef erring;
-  for (auto [system, whole] : zip(systems, wholes)) {
-    if (!isAbout(goal, system.users))
-      continue;
-    if (!whole)
-      return markOfMissing(system);
-    if (whole->hasError() && !system.reference.hasError())
-      erring = whole;
-  }
+/// A short direct search comes first, because its runs are shortest. Then comes the method that the goal names, and
+/// last the default, because a rule may be unable to divide the submission.
+std::vector<CheckResult> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
   CheckOptions check;
-  check.goal = goal;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   check.fair = options.fair;
   check.language = settings.sema.language;
-  check.engine.method = SafetyMethod::Direct;
-  std::vector<CheckResult> results = Checker(lowering, check).run();
+  std::vector<CheckResult> results;
+  auto decides = [&](StringRef method, std::optional<uint64_t> maxStates) {
+    check.goal.emplace(goal).method = method;
+    check.engine.method = method == "direct" ? SafetyMethod::Direct : SafetyMethod::Auto;
+    budget.setMaxStates(maxStates);
+    results = Checker(lowering, check).run();
+    budget.setMaxStates(std::nullopt);
+    lowering.setLimit(Budget::Limit::None);
+    lowering.theDiagnostics().takeSince(0);
+    return !results.empty() && !is_contained(map_range(results, std::mem_fn(&CheckResult::verdict)), Verdict::Unknown);
+  };
+  // A review takes a search that has reached a limit for one that has found an action.
+  if (decides("direct", check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
+    return results;
+  // ERROR fails the goal in any case, and only the direct search could tell whether something else does, too.
+  if (errs && goal.kind == Goal::Kind::Satisfies)
+    if (std::optional<Network> subject = lowering.networkNamed(goal.subject.text);
+        subject && !runToFailure(*subject, /*isDeadlock=*/false, budget).holds())
+      return results;
+  if (goal.method.empty() || !decides(goal.method, {}))
+    decides("", {});
+  return results;
+}
+
+/// The reasons of the checker are not passed on, because they quote the exercise.
+Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lowering &lowering, Budget &budget) const {
+  const Mark *erring = nullptr;
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!isAbout(goal, system.users))
+      continue;
+    if (!version)
+      return markOfMissing(system);
+    if (!version->error.holds() && system.reference.error.holds())
+      erring = &version->error;
+  }
+  std::vector<CheckResult> results = ask(goal, erring != nullptr, lowering, budget);
   if (results.empty())
     return {"unknown"};
   auto result = find_if_not(results, std::mem_fn(&CheckResult::asWanted));
   // An ERROR violates every property, so it does not show that what is expected can happen.
   if (erring && (goal.expectation == Goal::Expectation::Violated ||
                  (result != results.end() && result->verdict == Verdict::Unknown)))
-    return runToFailure(*erring, /*isDeadlock=*/false);
+    return *erring;
   if (result == results.end()) {
     auto own = concerns.find({goal.subject.text, goal.property.text});
-    if (own != concerns.end() && !doesAnyOf(lowering.ltsNamed(goal.subject.text), own->second))
+    if (own != concerns.end() && !doesAnyOf(goal.subject.text, lowering, own->second))
       return {.verdict = "vacuous", .reason = "nothing happens that this goal is about"};
     return {"holds"};
   }
@@ -424,37 +475,28 @@ Mark Exercise::checkGoal(const Goal &goal, ArrayRef<LtsRef> wholes, Lowering &lo
   else if (result->kind == CheckKind::Progress || !run->cycle.empty())
     mark.reason = mark.cycle.empty() ? "then nothing happens any more" : "";
   else
-    mark.reason = std::ranges::count(systems, run->culprit, &GradedSystem::name) > 0 ? "then it is in ERROR"
-                                                                                     : "the last step is not allowed";
+    mark.reason = std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0
+                      ? "then it is in ERROR"
+                      : "the last step is not allowed";
   return mark;
 }
 
-/// Without an action in its alphabet, a system would let the processes of the exercise do it alone.
-static Lts withLabelsOf(const Lts &lts, const Lts &other) {
-  LtsBuilder builder(lts.alphabet().table());
-  builder.reserveStates(lts.stateCount());
-  builder.copyMarks(lts);
-  for (const Lts *one : {&lts, &other})
-    for (LabelId label : one->alphabet().labels())
-      builder.addLabel(label);
-  for (StateId state = 0; state < lts.stateCount(); ++state)
-    for (const Transition &transition : lts.successors(state))
-      builder.add(state, lts.alphabet().label(transition.action), transition.target);
-  return builder.build(lts.name());
-}
-
-std::vector<Mark> Exercise::checkGoals(ArrayRef<LtsRef> wholes, const Lowering &origin) {
+std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin) {
   DiagnosticEngine unheard(judge->frontend().sourceManager());
-  Budget unlimited;
-  Lowering lowering(judge->theModel(), unheard, unlimited, settings.sema.language);
-  lowering.reuse(judge->lowering(), users);
-  for (auto [system, whole] : zip(systems, wholes))
-    if (whole)
-      lowering.substitute(system.name, withLabelsOf(*whole, system.reference), origin);
-  std::vector<Mark> marks;
-  marks.reserve(criteria.size());
-  for (const Goal &goal : goals)
-    marks.push_back(checkGoal(goal, wholes, lowering));
+  Budget budget;
+  budget.inherit(origin.theBudget());
+  std::vector<Mark> marks(goals.size());
+  for (bool restMatters : {false, true}) {
+    Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
+    lowering.reuse(judge->lowering(), users);
+    // Without an action in its alphabet, a system would let the processes of the exercise do it alone.
+    for (auto [system, version] : zip(systems, versions))
+      if (version)
+        lowering.substitute(system.name, version->network, system.reference.shown.labels(), origin, restMatters);
+    for (auto [goal, mark] : zip(goals, marks))
+      if (restMatters == (goal.kind != Goal::Kind::Satisfies))
+        mark = checkGoal(goal, versions, lowering, budget);
+  }
   return marks;
 }
 

@@ -3,7 +3,8 @@
 #ifndef TENON_LIB_GRADE_EXERCISE_H
 #define TENON_LIB_GRADE_EXERCISE_H
 
-#include "tenon/Grade/Grade.h"
+#include "SystemVersion.h"
+
 #include "tenon/Repair/Versions.h"
 
 #include <set>
@@ -13,20 +14,23 @@ namespace tenon {
 /// A system that students define, with the teacher's version of it.
 struct GradedSystem {
   bool counts(LabelId label) const;
-  /// A system in which all that does not count is hidden.
-  Lts visiblePart(const Lts &whole) const;
+  /// The labels that count, and those below them.
+  Alphabet visiblePart(const Alphabet &all) const;
 
   std::string name;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
-  Lts reference;                   ///< Its visible part.
+  SystemVersion reference;
   llvm::DenseSet<LabelId> watched; ///< What counts, and what goals look at.
   llvm::StringSet<> users;         ///< The system, and all that is made of it.
   LabelMatcher listed;
   llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
 };
 
-/// Judges systems of other models that have its table of labels. Nothing in it asks a budget, because the process that
+/// A model's version of each system, if it defines one.
+using SystemVersions = std::vector<std::optional<SystemVersion>>;
+
+/// Judges systems of other models that have its table of labels. Not all in it asks a budget, because the process that
 /// grades a submission is ended from outside.
 class Exercise {
 public:
@@ -36,15 +40,17 @@ public:
 
   /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
   Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
-  /// Composes a model's version of each system, or gives null for one that it does not define. `lowering` is unwatched
-  /// for `system`. After an error or at a limit, which the lowering tells, the result is empty.
-  std::vector<LtsRef> composeSystems(Lowering &lowering, const GradedSystem &system) const;
+  /// `lowering` is unwatched for `system`. After an error or at a limit, which the lowering tells, the result is empty.
+  SystemVersions lowerSystems(Lowering &lowering, const GradedSystem &system) const;
   /// The mark of a visible part for its behavior, with the first difference.
   Mark compare(const Lts &visible, const Lts &reference) const;
+  /// The same for a version. It is unknown at a limit, which the lowering tells, or if optional behavior costs too
+  /// much.
+  Mark compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const;
   /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
-  Mark compareAll(llvm::ArrayRef<LtsRef> wholes) const;
+  Mark compareAll(SystemVersions &versions, Lowering &lowering) const;
   /// The marks of the systems for the goals.
-  std::vector<Mark> checkGoals(llvm::ArrayRef<LtsRef> wholes, const Lowering &origin);
+  std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin);
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
@@ -64,10 +70,12 @@ private:
   void chooseSystems();
   void leaveUngraded(size_t number);
   llvm::Error loadJudge(const Budget &budget);
-  llvm::Error chooseActions(llvm::ArrayRef<LtsRef> wholes);
+  llvm::Error chooseActions(const SystemVersions &versions, Lowering &lowering);
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
-  Mark checkGoal(const Goal &goal, llvm::ArrayRef<LtsRef> wholes, Lowering &lowering) const;
+  llvm::Error checkReference(const SystemVersions &versions, Lowering &lowering);
+  std::vector<CheckResult> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
+  Mark checkGoal(const Goal &goal, const SystemVersions &versions, Lowering &lowering, Budget &budget) const;
 
   std::string path;
   std::unique_ptr<LoadedModel> written;

@@ -33,7 +33,8 @@ private:
 
 class HintSearch {
 public:
-  HintSearch(Exercise &exercise, const GradedSystem &system) : exercise(exercise), system(system) {}
+  HintSearch(Exercise &exercise, const GradedSystem &system)
+      : exercise(exercise), system(system), reference(*system.reference.visible) {}
 
   std::optional<MendedText> run(LoadedModel &submission, StringRef file) {
     constexpr size_t MaxSecondTries = 4;
@@ -69,7 +70,7 @@ private:
         edit.changes.push_back({size_t(place.begin() - words.text.begin()), place.size(), text.str()});
     };
     std::set<StringRef> wanted;
-    for (LabelId label : system.reference.alphabet().labels())
+    for (LabelId label : reference.alphabet().labels())
       wanted.insert(lastWordOf(exercise.settings.sema.labels->text(label)));
     std::map<StringRef, std::vector<StringRef>> names, numbers;
     for (const ast::Definition *definition : words.system)
@@ -97,7 +98,7 @@ private:
     EditWords words = cantFail(wordsFor(base, mentions, {system.name, "", ""}, {}));
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
-      for (LabelId label : system.reference.alphabet().labels())
+      for (LabelId label : reference.alphabet().labels())
         if (StringRef word = lastWordOf(base.theModel().labels->text(label));
             none_of(entry.second, [&](StringRef known) { return lastWordOf(known) == word; }))
           entry.second.push_back(word.str());
@@ -123,7 +124,7 @@ private:
   }
 
   void keepDifference(const Mark &mark) {
-    ComposedSpace wanted(system.reference);
+    ComposedSpace wanted(reference);
     differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
   }
 
@@ -143,10 +144,14 @@ private:
     return differs;
   }
 
+  Lts visiblePart(const Lts &whole) const {
+    return hidden(whole, {LabelMatcher(system.labels, system.visiblePart(whole.alphabet()).labels()), /*expose=*/true});
+  }
+
   bool passes(Lowering &lowering) {
-    std::vector<LtsRef> wholes = exercise.composeSystems(lowering, system);
-    return !wholes.empty() && all_of(exercise.checkGoals(wholes, lowering), std::mem_fn(&Mark::holds)) &&
-           (!exercise.needsSameBehavior() || exercise.compareAll(wholes).holds());
+    SystemVersions versions = exercise.lowerSystems(lowering, system);
+    return !versions.empty() && all_of(exercise.checkGoals(versions, lowering), std::mem_fn(&Mark::holds)) &&
+           (!exercise.needsSameBehavior() || exercise.compareAll(versions, lowering).holds());
   }
 
   /// The first version that behaves as the reference does and meets all goals.
@@ -156,9 +161,9 @@ private:
     LtsRef original = before.ltsNamed(system.name);
     if (!original)
       return std::nullopt;
-    Mark known = exercise.compare(system.visiblePart(*original), system.reference);
+    Mark known = exercise.compare(visiblePart(*original), reference);
     keepDifference(known);
-    uint64_t maxStates = MaxGrowth * std::max(original->stateCount(), system.reference.stateCount());
+    uint64_t maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
     Mentions mentions(base);
     for (const ModelEdit &edit : editsFor(base, mentions)) {
       // Two large edits are no slip, but another solution.
@@ -176,19 +181,18 @@ private:
       MendedText mended{applyEdits(base.text(), edit.changes), earlier};
       mended.hints.push_back(
           {int(base.text().take_front(edit.changes.front().offset).count('\n') + 1), edit.description});
-      Lts visible = system.visiblePart(*whole);
-      Mark mark = exercise.compare(visible, system.reference);
+      Lts visible = visiblePart(*whole);
+      Mark mark = exercise.compare(visible, reference);
       keepDifference(mark);
-      bool mayPass =
-          mark.holds() || (!passing && !exercise.needsSameBehavior() &&
-                           set_is_subset(labelsDoneBy(system.reference, false), labelsDoneBy(visible, false)));
+      bool mayPass = mark.holds() || (!passing && !exercise.needsSameBehavior() &&
+                                      set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
       if (mayPass && passes(lowering)) {
         if (mark.holds())
           return mended;
         passing = std::move(mended);
       } else if (earlier.empty() && edit.kind <= EditKind::Widen && mark.trace.size() >= known.trace.size() &&
                  mark.trace != known.trace) {
-        ComposedSpace wanted(system.reference), found(visible);
+        ComposedSpace wanted(reference), found(visible);
         RunCounts runs = compareRuns(wanted, found, known.trace.size() + RunCounts::Length);
         work += found.work;
         closer.try_emplace({~mark.trace.size(), runs.lost + runs.added}, std::move(mended));
@@ -199,6 +203,7 @@ private:
 
   Exercise &exercise;
   const GradedSystem &system;
+  const Lts &reference;
   Budget unlimited;
   uint64_t work = 0;
   /// Runs in which some version has differed, the shortest first, and whether the reference has them.

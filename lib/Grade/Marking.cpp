@@ -122,7 +122,7 @@ private:
   }
 
   /// No goal can object to what it does not see.
-  void refuseHiding(const GradedSystem &system, const Lts &whole, ArrayRef<Participant> participants) {
+  void refuseHiding(const GradedSystem &system, const Alphabet &visible, ArrayRef<Participant> participants) {
     const Model &model = loaded->theModel();
     for (const Participant &who : participants) {
       std::vector<LabelId> written;
@@ -138,10 +138,10 @@ private:
       erase_if(leaf.operations, [](const auto &operation) { return operation->kind >= LabelOperation::Kind::Hide; });
       for (LabelId own : written)
         for (LabelId label : labelsInSystem(own, leaf, *model.labels))
-          if (StringRef name = model.labels->text(label);
-              system.watched.contains(label) && !whole.alphabet().contains(label) &&
-              none_of(whole.alphabet().labels(),
-                      [&](LabelId shown) { return isLabelPrefix(name, model.labels->text(shown)); })) {
+          if (StringRef name = model.labels->text(label); system.watched.contains(label) && !visible.contains(label) &&
+                                                          none_of(visible.labels(), [&](LabelId shown) {
+                                                            return isLabelPrefix(name, model.labels->text(shown));
+                                                          })) {
             diagnostics().error(placeOfAction(who, own, model),
                                 "'" + name + "' counts in this exercise, and must not be hidden by `\\` or `@`");
             return;
@@ -172,28 +172,31 @@ private:
 
   void judge() {
     Lowering lowering = exercise.unwatched(loaded->lowering(), exercise.systems.front());
-    std::vector<LtsRef> wholes = exercise.composeSystems(lowering, exercise.systems.front());
+    SystemVersions versions = exercise.lowerSystems(lowering, exercise.systems.front());
     std::vector<Participant> participants;
-    for (auto [system, whole] : zip(exercise.systems, wholes))
-      if (whole) {
+    for (auto [system, version] : zip(exercise.systems, versions))
+      if (version) {
         std::vector<Participant> own = participantsOf(system.name, lowering);
-        refuseHiding(system, *whole, own);
+        refuseHiding(system, version->network.visibleAlphabet(), own);
         append_range(participants, own);
       }
     if (diagnostics().hasErrors())
       return;
-    if (wholes.empty()) {
+    Mark behavior = exercise.compareAll(versions, lowering);
+    if (versions.empty() || (behavior.verdict == "unknown" && exercise.needsSameBehavior())) {
       result.status = "undecided";
       result.reason = lowering.describeLimit();
       return;
     }
-    result.marks = exercise.checkGoals(wholes, lowering);
-    result.marks.push_back(exercise.compareAll(wholes));
+    result.marks = exercise.checkGoals(versions, lowering);
+    result.marks.push_back(behavior);
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
     result.status = passes ? "passed" : "failed";
     if (!result.marks.back().holds())
-      for (auto [system, whole] : zip(exercise.systems, wholes))
-        result.likeness += whole ? digestOfRuns(system.visiblePart(*whole)) : "missing";
+      for (std::optional<SystemVersion> &version : versions)
+        result.likeness += !version                                ? "missing"
+                           : version->compose(FewStates, lowering) ? digestOfRuns(*version->visible)
+                                                                   : result.text;
     for (auto [criterion, mark] : zip(exercise.criteria, result.marks)) {
       result.points += mark.holds() ? criterion.points : 0;
       result.likeness += mark.verdict;
@@ -203,16 +206,17 @@ private:
         if (!result.lines.contains(action))
           findLines(action, participants);
     }
-    if (!passes && level >= HintLevel::Place && !is_contained(wholes, nullptr))
-      addHints(wholes);
+    if (!passes && level >= HintLevel::Place && !is_contained(versions, std::nullopt))
+      addHints(versions, lowering);
   }
 
-  void addHints(ArrayRef<LtsRef> wholes) {
+  void addHints(SystemVersions &versions, Lowering &lowering) {
     // Where the behavior has to be the same and is not, only a system that differs is worth editing.
     bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
     std::optional<MendedText> mended;
-    for (auto [system, whole] : zip(exercise.systems, wholes))
-      if (!mended && (isAnySuspect || !exercise.compare(system.visiblePart(*whole), system.reference).holds()))
+    for (auto [system, version] : zip(exercise.systems, versions))
+      if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
+          system.reference.compose(UINT64_MAX, lowering))
         mended = findHints(exercise, system, *loaded, file.path);
     if (!mended)
       return;

@@ -3,6 +3,7 @@
 #include "tenon/Lower/Lower.h"
 
 #include "ProcessLowering.h"
+#include "SyncRules.h"
 
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -36,9 +37,29 @@ void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
         (this->*cache)[instance] = lts;
 }
 
-void Lowering::substitute(StringRef process, const Lts &system, const Lowering &origin) {
-  processCache[process] = std::make_shared<const Lts>(system.renamed(process.str()));
+void Lowering::substitute(StringRef process, Network system, std::vector<LabelId> blocked, const Lowering &origin,
+                          bool restMatters) {
+  LtsBuilder outline(model.labels);
+  for (LabelId rule : system.rules().labels()) {
+    StateId state = outline.addState();
+    outline.add(state, system.visible(rule), state);
+  }
+  outline.addState();
+  for (LabelId label : blocked)
+    outline.addLabel(label);
+  system.name = process;
+  for (Component &component : system.components)
+    component.name = system.name + "." + component.name;
+  substitutes[process] = {system, std::make_shared<const Lts>(outline.build(system.name, LtsBuilder::Keep::All)),
+                          restMatters};
   channelValues = origin.channelValues;
+}
+
+const Lowering::Substitute *Lowering::uncomposed(StringRef name) const {
+  auto found = substitutes.find(name);
+  return found == substitutes.end() || found->second.system.components.size() == 1 || processCache.contains(name)
+             ? nullptr
+             : &found->second;
 }
 
 LtsRef Lowering::bystander(const std::string &name) const {
@@ -165,6 +186,13 @@ std::optional<Network> Lowering::network(const DefinitionRef &definition) {
     return compositeNetwork(model.composites[definition.index], {});
   if (definition.kind == DefinitionKind::Component)
     return undivided(dataNetwork(model.systems[definition.index]));
+  if (const Substitute *other = uncomposed(model.definitionName(definition)); other && !other->system.priority) {
+    Network network = networkOfOne(other->outline);
+    splice(network, 0, other->system);
+    return network;
+  } else if (other && !options.ltsa) { // As LTSA does, the checks would look behind its hiding.
+    return other->system;
+  }
   LtsRef only = lts(definition);
   if (!only)
     return std::nullopt;
@@ -191,6 +219,14 @@ LtsRef Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments)
   std::string name = instanceName(process.name.text, arguments, *model.labels);
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;
+  if (auto other = substitutes.find(name); other != substitutes.end()) {
+    auto itself = [](LabelId label, SmallVectorImpl<LabelId> &images) { images.push_back(label); };
+    LtsRef whole = composedWhole(other->second.system, *this);
+    return whole
+               ? processCache[name] =
+                     std::make_shared<const Lts>(mapLabels(*whole, itself, other->second.outline->alphabet().labels()))
+               : nullptr;
+  }
   if (ignoresProperties && process.modifiers.property)
     return bystander(name);
   if (reportDeferred(process.deferredErrors))

@@ -148,8 +148,17 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
     return std::nullopt;
   std::vector<LtsRef> processes;
   std::vector<LeafAction> actions;
+  std::vector<std::pair<uint32_t, const Substitute *>> outlined;
+  // A process that runs this composite in sequence goes on at its END.
+  auto restMatters = [&](const Substitute *other) { return other->restMatters || !processesInProgress.empty(); };
+  auto hasMarks = [](const Component &part) { return part.lts->end() || part.lts->hasIdle(); };
   for (uint32_t number = 0; number < system->leaves.size(); ++number) {
-    if (!withinBudget(number) || !processes.emplace_back(process(system->leaves[number])))
+    const Substitute *other = uncomposed(system->leaves[number].definition);
+    bool isOutlined = other && !other->system.priority &&
+                      !(restMatters(other) && system->leaves.size() > 1 && any_of(other->system.components, hasMarks));
+    if (isOutlined)
+      outlined.emplace_back(number, other);
+    if (!withinBudget(number) || !processes.emplace_back(isOutlined ? other->outline : process(system->leaves[number])))
       return std::nullopt;
     for (LabelId label : processes.back()->alphabet().labels())
       actions.push_back({number, label});
@@ -175,7 +184,13 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
       if (operation.instance == operation.composite->name.text)
         nestedComposites.insert(operation.composite);
   }
-  std::vector<Operand> operands = operandsOf(*system, network);
+  std::vector<Operand> operands = outlined.empty() ? operandsOf(*system, network) : std::vector<Operand>();
+  // Whether a part of a server serves depends on its state, which is that of the product.
+  for (auto [number, other] : outlined)
+    if (restMatters(other) && network.components[number].rest && network.restRule().isPossible())
+      return process(system->leaves[number]) ? processNetwork(composite, arguments, std::move(whole)) : std::nullopt;
+  for (auto [number, other] : reverse(outlined))
+    splice(network, number, other->system);
   return DividedNetwork{std::move(network), std::move(operands)};
 }
 

@@ -9,7 +9,7 @@
 #ifndef TENON_LIB_LOWER_SYNCRULES_H
 #define TENON_LIB_LOWER_SYNCRULES_H
 
-#include "tenon/Lts/RestRule.h"
+#include "tenon/Lts/Network.h"
 #include "tenon/Sema/Model.h"
 #include "tenon/Support/Budget.h"
 
@@ -62,6 +62,12 @@ struct SyncRules {
 /// time is O(actions × depth) plus the size of the result. There is nothing if the budget ends.
 std::optional<SyncRules> resolveRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, LabelTable &labels,
                                       llvm::function_ref<LabelId(LabelId)> channelOf, const Budget &budget);
+
+/// Puts the components of `inner`, which has no priority, in the place of one whose state i has a loop for each rule in
+/// which rule i of `inner` takes part, or a silent loop if that is hidden. The steps are those with the product of
+/// `inner` in this place. So are the deadlocks, if there is no other component, or if nothing in `inner` is END or
+/// idle.
+void splice(Network &network, size_t place, const Network &inner);
 
 } // namespace tenon
 

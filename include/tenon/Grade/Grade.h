@@ -76,7 +76,7 @@ struct Gradebook {
 };
 
 /// Grades files, and the models below folders (docs/teaching.md). Each is a model of its own in a process of its own,
-/// whose systems are composed in full and then take the place of the references. Fails if the exercise is wrong, if
+/// whose systems take the place of the references. Fails if the exercise is wrong, if
 /// there are no submissions, or if the budget ends.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);

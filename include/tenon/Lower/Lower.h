@@ -113,8 +113,11 @@ public:
   /// Takes over the transition systems of another version of the model with the same table of labels, except those of
   /// the `changed` definitions.
   void reuse(const Lowering &other, const llvm::StringSet<> &changed);
-  /// Lets a process that has not been used yet stand for a system of another model with the same table of labels.
-  void substitute(llvm::StringRef process, const Lts &system, const Lowering &origin);
+  /// Lets a process that has not been used yet stand for the product of `system`, which `origin` has made of another
+  /// model with the same table of labels. Its alphabet also has `blocked`. Networks get the components of the system
+  /// wherever these mean the same as the product. Unless `restMatters`, they may differ in what is a deadlock.
+  void substitute(llvm::StringRef process, Network system, std::vector<LabelId> blocked, const Lowering &origin,
+                  bool restMatters);
 
   Budget::Limit limit() const { return limitReached; }
   /// A sentence about limit().
@@ -159,6 +162,14 @@ private:
   LtsRef bystander(const std::string &name) const;
   std::optional<Network> controlledNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
 
+  struct Substitute {
+    Network system;
+    LtsRef outline; ///< It has the alphabet, and state i has a loop with the visible label of rule i of the system.
+    bool restMatters = true;
+  };
+  /// The substitute of this name, if it has several components and has not been composed.
+  const Substitute *uncomposed(llvm::StringRef name) const;
+
   struct DividedNetwork {
     Network network;
     std::vector<Operand> operands;
@@ -189,6 +200,7 @@ private:
   llvm::DenseSet<const void *> deferredReported;
   llvm::DenseSet<const char *> slipsReported; ///< Places in the source.
   llvm::StringMap<LtsRef> processCache, compositeCache;
+  llvm::StringMap<Substitute> substitutes;
   llvm::DenseSet<const CompositeModel *> nestedComposites;
   llvm::DenseMap<const Lts *, std::pair<LtsRef, std::shared_ptr<const Network>>> composedOf;
   std::vector<std::shared_ptr<ControlTask>> tasks;
