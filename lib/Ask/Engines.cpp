@@ -3,7 +3,7 @@
 #include "tenon/Ask/Engines.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Check/SymbolicEngine.h"
+#include "tenon/Symbolic/SymbolicEngine.h"
 
 using namespace llvm;
 

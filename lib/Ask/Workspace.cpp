@@ -4,10 +4,10 @@
 
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/Check/ControlCheck.h"
-#include "tenon/Check/Enabling.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Symbolic/Enabling.h"
 
 using namespace llvm;
 

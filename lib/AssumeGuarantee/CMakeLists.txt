@@ -1,1 +1,1 @@
-tenon_add_library(AssumeGuarantee OPTIMIZE 2 DEPENDS Support Lts Sema Lower Logic Check Learn)
+tenon_add_library(AssumeGuarantee OPTIMIZE 2 DEPENDS Support Lts Sema Lower Logic Check Symbolic Learn)

@@ -5,9 +5,9 @@
 #include "AssumptionCheck.h"
 
 #include "tenon/AssumeGuarantee/TraceLanguage.h"
-#include "tenon/Check/MonitorConstraints.h"
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "llvm/ADT/StringExtras.h"
 

@@ -2,9 +2,9 @@
 
 #include "CertifyMayMust.h"
 
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Interface/CertifyInterface.h"
 #include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "llvm/ADT/STLExtras.h"
 

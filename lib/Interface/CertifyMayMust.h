@@ -5,7 +5,7 @@
 
 #include "EnvironmentProgram.h"
 
-#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 namespace tenon {
 

@@ -7,13 +7,13 @@
 #include "LetterAutomata.h"
 #include "MessageSource.h"
 
-#include "tenon/Check/EnvironmentView.h"
-#include "tenon/Check/MonitorConstraints.h"
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Logic/ReadableTerm.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/Printer.h"
+#include "tenon/Symbolic/EnvironmentView.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -4,7 +4,7 @@
 #define TENON_LIB_REPAIR_ERRORSEARCH_H
 
 #include "tenon/AssumeGuarantee/TraceLanguage.h"
-#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 namespace tenon {
 

@@ -5,11 +5,11 @@
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"
 
-#include "tenon/Check/MonitorConstraints.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

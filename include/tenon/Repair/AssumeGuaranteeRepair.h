@@ -10,8 +10,8 @@
 #ifndef TENON_REPAIR_ASSUMEGUARANTEEREPAIR_H
 #define TENON_REPAIR_ASSUMEGUARANTEEREPAIR_H
 
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Repair/ComponentRepair.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include <functional>
 

@@ -7,8 +7,8 @@
 
 #include "Methods.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "Lower/LoweredText.h"
 #include "RandomPrograms.h"

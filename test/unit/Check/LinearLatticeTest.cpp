@@ -1,6 +1,6 @@
 //===- LinearLatticeTest.cpp - Congruences, against trying all vectors ----===//
 
-#include "../../../lib/Check/LinearLattice.h"
+#include "../../../lib/Symbolic/LinearLattice.h"
 
 #include "RandomSystems.h"
 

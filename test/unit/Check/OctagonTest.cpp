@@ -1,6 +1,6 @@
 //===- OctagonTest.cpp - Bounds, against trying all values ----------------===//
 
-#include "../../../lib/Check/TermOctagon.h"
+#include "../../../lib/Symbolic/TermOctagon.h"
 
 #include "RandomSystems.h"
 

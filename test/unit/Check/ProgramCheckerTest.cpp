@@ -3,7 +3,7 @@
 #include "NaiveMoves.h"
 #include "RandomSystems.h"
 
-#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "ProgramSketch.h"
 #include "RandomPrograms.h"

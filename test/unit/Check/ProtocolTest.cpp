@@ -6,9 +6,9 @@
 #include "TextGrammar.h"
 
 #include "tenon/Check/Checker.h"
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lts/Relations.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 #include "tenon/Syntax/Printer.h"
 
 #include <gtest/gtest.h>

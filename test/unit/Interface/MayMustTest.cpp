@@ -7,9 +7,9 @@
 
 #include "RandomPrograms.h"
 
-#include "tenon/Check/EnvironmentView.h"
 #include "tenon/Interface/MayMust.h"
 #include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Symbolic/EnvironmentView.h"
 
 #include "llvm/ADT/STLExtras.h"
 

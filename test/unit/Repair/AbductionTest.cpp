@@ -3,9 +3,9 @@
 #include "ProgramBuilder.h"
 #include "RandomSystems.h"
 
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Logic/ReadableTerm.h"
 #include "tenon/Repair/Abduction.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "RandomPrograms.h"
 

@@ -1,4 +1,4 @@
-//===- tenon/Check/ProgramChecker.h - Systems with data -------------------===//
+//===- tenon/Symbolic/ProgramChecker.h - Systems with data ----------------===//
 //
 // This checker asks whether a composition of communicating programs can reach a violation or a deadlock, for data of
 // any size. The question is undecidable, so several engines try, and the first conclusive answer counts.
@@ -6,12 +6,12 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_PROGRAMCHECKER_H
-#define TENON_CHECK_PROGRAMCHECKER_H
+#ifndef TENON_SYMBOLIC_PROGRAMCHECKER_H
+#define TENON_SYMBOLIC_PROGRAMCHECKER_H
 
-#include "tenon/Check/ProgramCertificate.h"
 #include "tenon/Check/Verdict.h"
 #include "tenon/Program/TraceFormula.h"
+#include "tenon/Symbolic/ProgramCertificate.h"
 
 #include <array>
 
@@ -70,4 +70,4 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
 
 } // namespace tenon
 
-#endif // TENON_CHECK_PROGRAMCHECKER_H
+#endif // TENON_SYMBOLIC_PROGRAMCHECKER_H

@@ -1,7 +1,7 @@
 //===- LinearLattice.h - Linear congruences between numbers ---------------===//
 
-#ifndef TENON_LIB_CHECK_LINEARLATTICE_H
-#define TENON_LIB_CHECK_LINEARLATTICE_H
+#ifndef TENON_LIB_SYMBOLIC_LINEARLATTICE_H
+#define TENON_LIB_SYMBOLIC_LINEARLATTICE_H
 
 #include "llvm/ADT/DynamicAPInt.h"
 
@@ -70,4 +70,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_LINEARLATTICE_H
+#endif // TENON_LIB_SYMBOLIC_LINEARLATTICE_H

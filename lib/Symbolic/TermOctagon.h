@@ -1,7 +1,7 @@
 //===- TermOctagon.h - Terms in octagons ----------------------------------===//
 
-#ifndef TENON_LIB_CHECK_TERMOCTAGON_H
-#define TENON_LIB_CHECK_TERMOCTAGON_H
+#ifndef TENON_LIB_SYMBOLIC_TERMOCTAGON_H
+#define TENON_LIB_SYMBOLIC_TERMOCTAGON_H
 
 #include "Octagon.h"
 
@@ -60,4 +60,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_TERMOCTAGON_H
+#endif // TENON_LIB_SYMBOLIC_TERMOCTAGON_H

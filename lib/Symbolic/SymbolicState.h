@@ -1,7 +1,7 @@
 //===- SymbolicState.h - Sets of states of one place ----------------------===//
 
-#ifndef TENON_LIB_CHECK_SYMBOLICSTATE_H
-#define TENON_LIB_CHECK_SYMBOLICSTATE_H
+#ifndef TENON_LIB_SYMBOLIC_SYMBOLICSTATE_H
+#define TENON_LIB_SYMBOLIC_SYMBOLICSTATE_H
 
 #include "StepGraph.h"
 
@@ -58,4 +58,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_SYMBOLICSTATE_H
+#endif // TENON_LIB_SYMBOLIC_SYMBOLICSTATE_H

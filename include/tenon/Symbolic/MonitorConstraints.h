@@ -1,7 +1,7 @@
-//===- tenon/Check/MonitorConstraints.h - Gaps and overlaps ---------------===//
+//===- tenon/Symbolic/MonitorConstraints.h - Gaps and overlaps ------------===//
 
-#ifndef TENON_CHECK_MONITORCONSTRAINTS_H
-#define TENON_CHECK_MONITORCONSTRAINTS_H
+#ifndef TENON_SYMBOLIC_MONITORCONSTRAINTS_H
+#define TENON_SYMBOLIC_MONITORCONSTRAINTS_H
 
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Support/Budget.h"
@@ -20,4 +20,4 @@ bool checkMonitorConstraints(const ProgramSystem &system, DiagnosticEngine &diag
 
 } // namespace tenon
 
-#endif // TENON_CHECK_MONITORCONSTRAINTS_H
+#endif // TENON_SYMBOLIC_MONITORCONSTRAINTS_H

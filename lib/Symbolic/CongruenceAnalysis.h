@@ -1,7 +1,7 @@
 //===- CongruenceAnalysis.h - Linear congruences of all places ------------===//
 
-#ifndef TENON_LIB_CHECK_CONGRUENCEANALYSIS_H
-#define TENON_LIB_CHECK_CONGRUENCEANALYSIS_H
+#ifndef TENON_LIB_SYMBOLIC_CONGRUENCEANALYSIS_H
+#define TENON_LIB_SYMBOLIC_CONGRUENCEANALYSIS_H
 
 #include "LinearLattice.h"
 #include "StepGraph.h"
@@ -54,4 +54,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_CONGRUENCEANALYSIS_H
+#endif // TENON_LIB_SYMBOLIC_CONGRUENCEANALYSIS_H

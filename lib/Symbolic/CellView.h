@@ -1,7 +1,7 @@
 //===- CellView.h - Arrays as one variable for each element ---------------===//
 
-#ifndef TENON_LIB_CHECK_CELLVIEW_H
-#define TENON_LIB_CHECK_CELLVIEW_H
+#ifndef TENON_LIB_SYMBOLIC_CELLVIEW_H
+#define TENON_LIB_SYMBOLIC_CELLVIEW_H
 
 #include "tenon/Program/ProgramSystem.h"
 
@@ -55,4 +55,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_CELLVIEW_H
+#endif // TENON_LIB_SYMBOLIC_CELLVIEW_H

@@ -1,6 +1,6 @@
 //===- MonitorConstraints.cpp - Gaps and overlaps -------------------------===//
 
-#include "tenon/Check/MonitorConstraints.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
 
 #include "tenon/Logic/Smt.h"
 #include "tenon/Program/FiniteValues.h"

@@ -1,7 +1,7 @@
-//===- tenon/Check/ProgramCertificate.h - Invariants, checked again -------===//
+//===- tenon/Symbolic/ProgramCertificate.h - Invariants, checked again ----===//
 
-#ifndef TENON_CHECK_PROGRAMCERTIFICATE_H
-#define TENON_CHECK_PROGRAMCERTIFICATE_H
+#ifndef TENON_SYMBOLIC_PROGRAMCERTIFICATE_H
+#define TENON_SYMBOLIC_PROGRAMCERTIFICATE_H
 
 #include "tenon/Logic/Horn.h"
 #include "tenon/Program/ProgramSystem.h"
@@ -37,4 +37,4 @@ std::vector<std::string> describeInvariant(const ProgramSystem &system, const Pr
 
 } // namespace tenon
 
-#endif // TENON_CHECK_PROGRAMCERTIFICATE_H
+#endif // TENON_SYMBOLIC_PROGRAMCERTIFICATE_H

@@ -1,6 +1,6 @@
 //===- EnvironmentView.cpp - A system as others see it --------------------===//
 
-#include "tenon/Check/EnvironmentView.h"
+#include "tenon/Symbolic/EnvironmentView.h"
 
 #include "IntervalAnalysis.h"
 

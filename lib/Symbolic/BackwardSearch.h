@@ -1,7 +1,7 @@
 //===- BackwardSearch.h - What leads to a violation -----------------------===//
 
-#ifndef TENON_LIB_CHECK_BACKWARDSEARCH_H
-#define TENON_LIB_CHECK_BACKWARDSEARCH_H
+#ifndef TENON_LIB_SYMBOLIC_BACKWARDSEARCH_H
+#define TENON_LIB_SYMBOLIC_BACKWARDSEARCH_H
 
 #include "BlockGraph.h"
 #include "EngineAnswer.h"
@@ -18,4 +18,4 @@ EngineAnswer solveBackwards(const BlockGraph &blocks, const Budget &budget, size
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_BACKWARDSEARCH_H
+#endif // TENON_LIB_SYMBOLIC_BACKWARDSEARCH_H

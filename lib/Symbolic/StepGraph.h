@@ -1,13 +1,13 @@
 //===- StepGraph.h - Places of a system and steps between them ------------===//
 
-#ifndef TENON_LIB_CHECK_STEPGRAPH_H
-#define TENON_LIB_CHECK_STEPGRAPH_H
+#ifndef TENON_LIB_SYMBOLIC_STEPGRAPH_H
+#define TENON_LIB_SYMBOLIC_STEPGRAPH_H
 
 #include "CellView.h"
-#include "tenon/Check/Enabling.h"
+#include "tenon/Symbolic/Enabling.h"
 
-#include "tenon/Check/ProgramCertificate.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Symbolic/ProgramCertificate.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/StringMap.h"
@@ -93,4 +93,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_STEPGRAPH_H
+#endif // TENON_LIB_SYMBOLIC_STEPGRAPH_H

@@ -1,7 +1,7 @@
 //===- BlockGraph.h - Rows of steps as one --------------------------------===//
 
-#ifndef TENON_LIB_CHECK_BLOCKGRAPH_H
-#define TENON_LIB_CHECK_BLOCKGRAPH_H
+#ifndef TENON_LIB_SYMBOLIC_BLOCKGRAPH_H
+#define TENON_LIB_SYMBOLIC_BLOCKGRAPH_H
 
 #include "StepGraph.h"
 
@@ -58,4 +58,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_BLOCKGRAPH_H
+#endif // TENON_LIB_SYMBOLIC_BLOCKGRAPH_H

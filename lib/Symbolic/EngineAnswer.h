@@ -1,7 +1,7 @@
 //===- EngineAnswer.h - What engines say ----------------------------------===//
 
-#ifndef TENON_LIB_CHECK_ENGINEANSWER_H
-#define TENON_LIB_CHECK_ENGINEANSWER_H
+#ifndef TENON_LIB_SYMBOLIC_ENGINEANSWER_H
+#define TENON_LIB_SYMBOLIC_ENGINEANSWER_H
 
 #include "tenon/Check/Verdict.h"
 #include "tenon/Logic/Horn.h"
@@ -20,4 +20,4 @@ struct EngineAnswer {
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_ENGINEANSWER_H
+#endif // TENON_LIB_SYMBOLIC_ENGINEANSWER_H

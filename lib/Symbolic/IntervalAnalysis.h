@@ -1,7 +1,7 @@
 //===- IntervalAnalysis.h - Octagons of all places ------------------------===//
 
-#ifndef TENON_LIB_CHECK_INTERVALANALYSIS_H
-#define TENON_LIB_CHECK_INTERVALANALYSIS_H
+#ifndef TENON_LIB_SYMBOLIC_INTERVALANALYSIS_H
+#define TENON_LIB_SYMBOLIC_INTERVALANALYSIS_H
 
 #include "CongruenceAnalysis.h"
 
@@ -46,4 +46,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_INTERVALANALYSIS_H
+#endif // TENON_LIB_SYMBOLIC_INTERVALANALYSIS_H

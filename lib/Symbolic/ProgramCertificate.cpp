@@ -1,10 +1,10 @@
 //===- ProgramCertificate.cpp - Invariants, checked again -----------------===//
 
-#include "tenon/Check/ProgramCertificate.h"
+#include "tenon/Symbolic/ProgramCertificate.h"
 
 #include "tenon/Program/TraceFormula.h"
 
-#include "tenon/Check/Enabling.h"
+#include "tenon/Symbolic/Enabling.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

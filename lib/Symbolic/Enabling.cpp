@@ -1,6 +1,6 @@
 //===- Enabling.cpp - When a step is possible with some input -------------===//
 
-#include "tenon/Check/Enabling.h"
+#include "tenon/Symbolic/Enabling.h"
 
 #include "tenon/Logic/Elimination.h"
 #include "tenon/Program/FiniteValues.h"

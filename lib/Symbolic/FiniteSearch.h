@@ -1,12 +1,12 @@
 //===- FiniteSearch.h - States of finite data, one by one -------*- C++ -*-===//
 
-#ifndef TENON_LIB_CHECK_FINITESEARCH_H
-#define TENON_LIB_CHECK_FINITESEARCH_H
+#ifndef TENON_LIB_SYMBOLIC_FINITESEARCH_H
+#define TENON_LIB_SYMBOLIC_FINITESEARCH_H
 
-#include "tenon/Check/ProgramCertificate.h"
 #include "tenon/Program/FiniteStates.h"
 #include "tenon/Program/TraceFormula.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Symbolic/ProgramCertificate.h"
 
 namespace tenon {
 
@@ -67,4 +67,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_FINITESEARCH_H
+#endif // TENON_LIB_SYMBOLIC_FINITESEARCH_H

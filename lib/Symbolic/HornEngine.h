@@ -1,7 +1,7 @@
 //===- HornEngine.h - Places as Horn clauses ------------------------------===//
 
-#ifndef TENON_LIB_CHECK_HORNENGINE_H
-#define TENON_LIB_CHECK_HORNENGINE_H
+#ifndef TENON_LIB_SYMBOLIC_HORNENGINE_H
+#define TENON_LIB_SYMBOLIC_HORNENGINE_H
 
 #include "BlockGraph.h"
 #include "EngineAnswer.h"
@@ -14,4 +14,4 @@ EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, const Bud
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_HORNENGINE_H
+#endif // TENON_LIB_SYMBOLIC_HORNENGINE_H

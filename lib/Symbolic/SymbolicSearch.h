@@ -1,7 +1,7 @@
 //===- SymbolicSearch.h - Breadth-first search over sets of states --------===//
 
-#ifndef TENON_LIB_CHECK_SYMBOLICSEARCH_H
-#define TENON_LIB_CHECK_SYMBOLICSEARCH_H
+#ifndef TENON_LIB_SYMBOLIC_SYMBOLICSEARCH_H
+#define TENON_LIB_SYMBOLIC_SYMBOLICSEARCH_H
 
 #include "SymbolicState.h"
 
@@ -88,4 +88,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_SYMBOLICSEARCH_H
+#endif // TENON_LIB_SYMBOLIC_SYMBOLICSEARCH_H

@@ -7,7 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "tenon/Check/ProgramChecker.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 #include "BackwardSearch.h"
 #include "FiniteSearch.h"

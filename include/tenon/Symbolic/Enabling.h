@@ -1,7 +1,7 @@
-//===- tenon/Check/Enabling.h - When a step is possible with some input ---===//
+//===- tenon/Symbolic/Enabling.h - When a step is possible with some input ===//
 
-#ifndef TENON_CHECK_ENABLING_H
-#define TENON_CHECK_ENABLING_H
+#ifndef TENON_SYMBOLIC_ENABLING_H
+#define TENON_SYMBOLIC_ENABLING_H
 
 #include "tenon/Logic/Smt.h"
 #include "tenon/Program/ProgramSystem.h"
@@ -27,4 +27,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_CHECK_ENABLING_H
+#endif // TENON_SYMBOLIC_ENABLING_H

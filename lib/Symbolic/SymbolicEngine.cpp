@@ -1,10 +1,10 @@
 //===- SymbolicEngine.cpp - The engines for data, as one row --------------===//
 
-#include "tenon/Check/SymbolicEngine.h"
+#include "tenon/Symbolic/SymbolicEngine.h"
 
-#include "tenon/Check/MonitorConstraints.h"
-#include "tenon/Check/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 using namespace llvm;
 

@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_CHECK_OCTAGON_H
-#define TENON_LIB_CHECK_OCTAGON_H
+#ifndef TENON_LIB_SYMBOLIC_OCTAGON_H
+#define TENON_LIB_SYMBOLIC_OCTAGON_H
 
 #include "tenon/Program/Term.h"
 
@@ -135,4 +135,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_OCTAGON_H
+#endif // TENON_LIB_SYMBOLIC_OCTAGON_H

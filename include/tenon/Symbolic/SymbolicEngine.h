@@ -1,7 +1,7 @@
-//===- tenon/Check/SymbolicEngine.h - The engines for data, as one row ----===//
+//===- tenon/Symbolic/SymbolicEngine.h - The engines for data, as one row -===//
 
-#ifndef TENON_CHECK_SYMBOLICENGINE_H
-#define TENON_CHECK_SYMBOLICENGINE_H
+#ifndef TENON_SYMBOLIC_SYMBOLICENGINE_H
+#define TENON_SYMBOLIC_SYMBOLICENGINE_H
 
 #include "tenon/Check/Engine.h"
 
@@ -13,4 +13,4 @@ std::unique_ptr<Engine> symbolicEngine();
 
 } // namespace tenon
 
-#endif // TENON_CHECK_SYMBOLICENGINE_H
+#endif // TENON_SYMBOLIC_SYMBOLICENGINE_H

@@ -1,7 +1,7 @@
-//===- tenon/Check/EnvironmentView.h - A system as others see it ----------===//
+//===- tenon/Symbolic/EnvironmentView.h - A system as others see it -------===//
 
-#ifndef TENON_CHECK_ENVIRONMENTVIEW_H
-#define TENON_CHECK_ENVIRONMENTVIEW_H
+#ifndef TENON_SYMBOLIC_ENVIRONMENTVIEW_H
+#define TENON_SYMBOLIC_ENVIRONMENTVIEW_H
 
 #include "tenon/Logic/PredicateAbstraction.h"
 #include "tenon/Program/ProgramSystem.h"
@@ -20,8 +20,8 @@ struct VisibleLabel {
 };
 
 /// A system with data as a graph of guarded assignments whose actions are visible or silent, for predicate abstraction.
-/// Violating places count as ERROR. The view includes the results of the analyses of Check/ProgramChecker.h: arrays are
-/// cut into their elements, places from which ERROR cannot be reached are marked, and intervals, octagons and
+/// Violating places count as ERROR. The view includes the results of the analyses of Symbolic/ProgramChecker.h: arrays
+/// are cut into their elements, places from which ERROR cannot be reached are marked, and intervals, octagons and
 /// congruences of variables are facts.
 ///
 /// A label `ch.undefined` is added after channel `ch` where the system may write an undefined value there.
@@ -50,4 +50,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_CHECK_ENVIRONMENTVIEW_H
+#endif // TENON_SYMBOLIC_ENVIRONMENTVIEW_H

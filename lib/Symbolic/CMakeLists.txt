@@ -1,0 +1,1 @@
+tenon_add_library(Symbolic OPTIMIZE 2 DEPENDS Support Program Lower Explore Logic Check)
