@@ -3,7 +3,8 @@
 usage: options.py ROOT
 
 The paragraph that begins with `Options:` under `## tenon COMMAND` in docs/manual.md is compared with
-`tenon COMMAND --help`; the one under `### Options of all commands` counts for each. It lists `--name` or `--name=a|b`.
+`tenon COMMAND --help`; the one under `### Options of all commands` counts for each, and the one about the
+commands that answer goals for those that it names. It lists `--name` or `--name=a|b`.
 """
 
 import pathlib
@@ -12,6 +13,7 @@ import subprocess
 import sys
 
 COMMON = "Options of all commands"
+ASKING = "Options of the commands that answer goals"
 # What LLVM adds to the options of every program.
 GENERAL = ("--help", "--help-list", "--version")
 
@@ -43,10 +45,10 @@ def options_of(text):
 def sections(text):
     """(title of a heading of level 2, or COMMON, what is below it)."""
     result = {}
-    for part in re.split(r"^(?=## |### Options of all commands)", text, flags=re.MULTILINE)[1:]:
+    for part in re.split(r"^(?=## |### Options of )", text, flags=re.MULTILINE)[1:]:
         heading, _, rest = part.partition("\n")
         title = heading.lstrip("# ")
-        if title == COMMON:
+        if title in (COMMON, ASKING):
             rest = re.split(r"^###? ", rest, flags=re.MULTILINE)[0]
         result[title] = rest
     return result
@@ -71,6 +73,8 @@ def main():
     for name in [name for name in names if name in shown] + ["tenon-opt"]:
         title = name if name == "tenon-opt" else f"tenon {name}"
         listed, own = options_of(help_of(title.split())), documented_in(parts[title])
+        if f"`{name}`" in parts[ASKING]:
+            own = documented_in(parts[ASKING]) | own
         if not listed:
             problems.append(f"'{title} --help' lists no options that could be read")
         for option, values in listed.items():
