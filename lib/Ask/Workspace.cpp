@@ -36,27 +36,50 @@ StringRef Workspace::path() const {
   return front.sourceManager().getMemoryBuffer(front.sourceManager().getMainFileID())->getBufferIdentifier();
 }
 
-std::optional<CheckResult> Workspace::askAssuming(const Question &question,
-                                                  ArrayRef<const ComponentModel *> assumptions, VerifyOptions how) {
+std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<const ComponentModel *> assumptions,
+                                             VerifyOptions how) {
   how.jobs = settings.check.jobs;
   how.certify = settings.check.certify;
   return verifyWithData(question, *lowered, how, assumptions);
 }
 
-std::optional<CheckResult> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how,
-                                                const Lts *given) {
+std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given) {
   Stopwatch watch;
   how.reading = settings.check.meaning.reading;
   how.certify = settings.check.certify;
-  std::optional<CheckResult> result =
+  std::optional<Answer> result =
       given ? checkInterface(*lowered, question, *given, how) : findInterface(*lowered, question, how);
   if (result)
     result->seconds = watch.seconds();
   return result;
 }
 
-std::optional<CheckResult> Workspace::synthesize(const CompositeModel &controller) {
+std::optional<Answer> Workspace::synthesize(const CompositeModel &controller) {
   return checkControl(controller, *lowered, settings.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+static std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
+  auto enabling = std::make_shared<Enabling>(*programs.terms);
+  return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->of(step); });
+}
+
+std::unique_ptr<Animation> Workspace::animateComposedFirst(StringRef system) {
+  if (!composedFirst)
+    composedFirst.emplace(model(), diagnostics(), budget, settings.sema.language).composeLikeLtsa();
+  if (!model().findSystem(system)) {
+    std::optional<Network> network = composedFirst->networkNamed(system);
+    return network ? tenon::animate(std::move(*network), &*composedFirst) : nullptr;
+  }
+  const CompositeModel *composite = model().findComposite(system);
+  auto isPlain = [&](const CompositeModel &inner) { return !model().findSystem(inner.name.text); };
+  std::optional<SystemModel> leaves =
+      composite ? flatten(composite, {}, model(), composedFirst->theEvaluator(), {isPlain}) : std::nullopt;
+  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt;
+  return programs ? animateWithSolver(std::move(*programs)) : nullptr;
 }
 
 std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) {
@@ -69,8 +92,7 @@ std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) 
     for (auto [number, program] : enumerate(programs->components))
       for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
         location.name = local;
-    auto enabling = std::make_shared<Enabling>(*programs->terms);
-    return tenon::animate(std::move(*programs), [enabling](const SystemStep &step) { return enabling->of(step); });
+    return animateWithSolver(std::move(*programs));
   }
   std::optional<Network> network = lowered->networkNamed(system);
   // Under priority, a property has watched the composed system.
@@ -97,18 +119,18 @@ RepairSettings Workspace::repairSettings(RepairSettings how) const {
   return how;
 }
 
-Expected<CheckResult> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
+Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
   Stopwatch watch;
   RepairSettings all = repairSettings(how);
   all.method = task.method.value_or(RepairMethod::Best);
   bool isAsWritten = version.empty() || version == text();
-  Expected<CheckResult> result = repairSource(isAsWritten ? text() : version, path(), task.question, all, budget);
+  Expected<Answer> result = repairSource(isAsWritten ? text() : version, path(), task.question, all, budget);
   if (!result)
     return result;
   result->seconds = watch.seconds();
-  if (result->repair->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
+  if (result->repair()->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
     result->reason = "nothing to repair after the other changes";
-  review(task.question.kind, *result, isAsWritten && result->repair->source.empty() && !task.isDefault);
+  review(task.question.kind, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
   return result;
 }
 
@@ -117,7 +139,7 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   Expected<MutationReport> report = reportMutations(text(), path(), task.question, repairSettings(how), search, budget);
   if (!report)
     return report;
-  CheckResult asWritten;
+  Answer asWritten;
   asWritten.kind = CheckKind::Repair;
   asWritten.system = task.question.system;
   asWritten.property = task.question.property;
@@ -133,7 +155,7 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   return report;
 }
 
-void Workspace::review(Goal::Kind aim, CheckResult &result, bool isAsWritten) {
+void Workspace::review(Goal::Kind aim, Answer &result, bool isAsWritten) {
   StringRef property = result.property;
   property.consume_front("refines "); // A repair names its aim.
   bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
@@ -141,14 +163,14 @@ void Workspace::review(Goal::Kind aim, CheckResult &result, bool isAsWritten) {
     return checker->reviewer().warnAbout(result.system);
   Question asked = question(result.system, aim, property);
   if (!wantsVacuous) {
-    std::vector<CheckResult> results{result};
+    std::vector<Answer> results{result};
     checker->reviewer().run(results, asked);
     result = std::move(results.front());
     return;
   }
   // Only the checker knows what a formula or a progress test watches.
   result.expectation = Expectation::Vacuous;
-  result.vacuous = any_of(ask(asked), std::mem_fn(&CheckResult::vacuous));
+  result.vacuous = any_of(ask(asked), std::mem_fn(&Answer::vacuous));
   if (Budget::Limit limit = budget.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
     result.verdict = Verdict::Unknown;
     result.reason = budget.describe(limit);

@@ -102,7 +102,7 @@ std::string AsymmetricRule::coveredName(size_t from) const {
   return join(map_range(ArrayRef(sides).drop_front(from), [](const auto *side) { return side->name; }), " || ");
 }
 
-void AsymmetricRule::reportProof(AssumptionResult found, CheckResult &result) {
+void AsymmetricRule::reportProof(AssumptionResult found, Answer &result) {
   result.verdict = Verdict::Holds;
   std::vector<Lts> chain = std::move(found.inner);
   chain.insert(chain.begin(), std::move(*found.assumption));
@@ -115,7 +115,7 @@ void AsymmetricRule::reportProof(AssumptionResult found, CheckResult &result) {
 }
 
 /// Premise by premise.
-void AsymmetricRule::certifyProof(CheckResult &result) {
+void AsymmetricRule::certifyProof(Answer &result) {
   std::vector<std::vector<LtsRef>> premises;
   for (size_t i = 0; i <= result.assumptions.size(); ++i) {
     std::vector<LtsRef> &parts = premises.emplace_back();
@@ -187,7 +187,7 @@ std::string AsymmetricRule::explainFailure(unsigned premise, ArrayRef<Action> wo
   return start + coveredName(1) + " can do " + actions + ", which the assumption does not allow";
 }
 
-Error AsymmetricRule::checkGiven(CheckResult &result) {
+Error AsymmetricRule::checkGiven(Answer &result) {
   if (!options.assumption->isDeterministic() || options.assumption->hasError())
     return problem("the assumption '" + options.assumption->name() + "' must be deterministic and without ERROR");
   if (Error error = checkVocabulary(*options.assumption))
@@ -223,8 +223,8 @@ Error AsymmetricRule::checkGiven(CheckResult &result) {
   return Error::success();
 }
 
-Expected<CheckResult> AsymmetricRule::run() {
-  CheckResult result;
+Expected<Answer> AsymmetricRule::run() {
+  Answer result;
   if (Error error = order())
     return error;
   if (Error error = composeSides()) {

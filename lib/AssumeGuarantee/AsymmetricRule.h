@@ -14,20 +14,20 @@ public:
       : decomposition(system), options(verifyOptions), budget(limits), errors(system.whole) {}
 
   /// The result without what verify() fills in.
-  llvm::Expected<CheckResult> run();
+  llvm::Expected<Answer> run();
 
 private:
   llvm::Error order();
   void orderByOverlap();
   llvm::Error composeSides();
-  llvm::Error checkGiven(CheckResult &result);
+  llvm::Error checkGiven(Answer &result);
   llvm::Error checkVocabulary(const Lts &given) const;
   Lts forbiddingErrors(const Lts &given) const;
   std::string explainFailure(unsigned premise, llvm::ArrayRef<Action> word) const;
   SafetySearch search(std::vector<LtsRef> components);
-  void reportProof(AssumptionResult found, CheckResult &result);
+  void reportProof(AssumptionResult found, Answer &result);
   std::string coveredName(size_t from) const;
-  void certifyProof(CheckResult &result);
+  void certifyProof(Answer &result);
 
   const Decomposition &decomposition;
   const VerifyOptions &options;

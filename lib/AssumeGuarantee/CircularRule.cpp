@@ -28,7 +28,7 @@ Error CircularRule::composeSides() {
   return Error::success();
 }
 
-void CircularRule::reportProof(const CircularResult &found, CheckResult &result) {
+void CircularRule::reportProof(const CircularResult &found, Answer &result) {
   const std::vector<std::optional<Lts>> &assumptions = *found.assumptions;
   result.verdict = Verdict::Holds;
   if (none_of(assumptions, [](const auto &assumption) { return assumption.has_value(); }))
@@ -57,8 +57,8 @@ static std::optional<SafetySearch::Finding> findNearViolation(const Network &who
   return searchSafety(whole, safety, budget).error;
 }
 
-Expected<CheckResult> CircularRule::run() {
-  CheckResult result;
+Expected<Answer> CircularRule::run() {
+  Answer result;
   if (decomposition.sides.size() < 2)
     return indivisible(decomposition);
   if (options.rule == Rule::Circular && decomposition.sides.size() > 2)

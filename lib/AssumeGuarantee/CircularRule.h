@@ -14,11 +14,11 @@ public:
       : decomposition(system), options(verifyOptions), budget(limits), errors(system.whole) {}
 
   /// The result without what verify() fills in.
-  llvm::Expected<CheckResult> run();
+  llvm::Expected<Answer> run();
 
 private:
   llvm::Error composeSides();
-  void reportProof(const CircularResult &found, CheckResult &result);
+  void reportProof(const CircularResult &found, Answer &result);
 
   const Decomposition &decomposition;
   const VerifyOptions &options;

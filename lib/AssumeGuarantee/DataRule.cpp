@@ -47,7 +47,7 @@ public:
   }
 
   /// The first conjecture that has all traces of the component, and is enough for the proof or has no others.
-  Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, CheckResult &result) {
+  Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, Answer &result) {
     // Traces do not tell of failures where nothing is accepted any more, nor that a crash ends the operations.
     if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) ||
         (any_of(part.transitions, isOfferedOperation) && any_of(part.locations, std::mem_fn(&ProgramLocation::end))))
@@ -109,7 +109,7 @@ public:
         budget(lowering.theBudget()), system(*model.findSystem(question.system)) {}
 
   /// Without assumptions, they are learned.
-  std::optional<CheckResult> run(ArrayRef<const ComponentModel *> given) {
+  std::optional<Answer> run(ArrayRef<const ComponentModel *> given) {
     result.kind = CheckKind::Safety;
     result.system = question.system;
     result.property = question.property;
@@ -361,13 +361,13 @@ private:
   std::vector<size_t> all = leavesWith([](const SystemLeaf &) { return true; });
   SystemParts parts, assumed; ///< As they are written, and with assumptions in the place of some.
   ProgramSystem whole;
-  CheckResult result;
+  Answer result;
 };
 
 } // namespace
 
-std::optional<CheckResult> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                          ArrayRef<const ComponentModel *> given) {
+std::optional<Answer> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
+                                     ArrayRef<const ComponentModel *> given) {
   return DataRule(question, lowering, options).run(given);
 }
 

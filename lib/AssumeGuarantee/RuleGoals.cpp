@@ -117,7 +117,7 @@ static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lo
   return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 
-static void nameAssumptions(CheckResult &result, const Network &network) {
+static void nameAssumptions(Answer &result, const Network &network) {
   for (AssumptionReport &report : result.assumptions)
     if (report.lts && !network.seenAs.empty()) {
       AssumptionReport named = describe(withNames(*report.lts, network), report.about);
@@ -157,7 +157,7 @@ public:
     own.jobs = task.jobs;
     own.certify = task.certify;
     if (takesData(task)) {
-      std::optional<CheckResult> result = verifyWithData(question, lowering, own);
+      std::optional<Answer> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
     std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, own);
@@ -167,7 +167,7 @@ public:
       own.assumption = withRules(*question.assumption, system->network);
     if (task.method.engine != this) // The direct search has had its own turn.
       own.shortestTraceStates = 1;
-    Expected<CheckResult> result =
+    Expected<Answer> result =
         verify(system->network, system->operands, question.property, system->monitor, own, budget);
     if (!result && !task.method.isBinding)
       return result.takeError();

@@ -66,14 +66,14 @@ Error indivisible(const Decomposition &decomposition) {
                                : "'" + decomposition.system + "' cannot be divided: it has a single component");
 }
 
-void reportUncertified(const Budget &budget, CheckResult &result) {
+void reportUncertified(const Budget &budget, Answer &result) {
   result.verdict = Verdict::Unknown;
   result.certified.reset();
   result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
 }
 
 void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::vector<LtsRef>> premises,
-                     const Budget &budget, CheckResult &result) {
+                     const Budget &budget, Answer &result) {
   result.certified = true;
   for (std::vector<LtsRef> &parts : premises) {
     std::optional<bool> holds =
@@ -137,7 +137,7 @@ static SafetySearch searchAlong(const Network &whole, const Alphabet &interface,
 }
 
 void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
-                 CheckResult &result) {
+                 Answer &result) {
   result.verdict = Verdict::Violated;
   result.counterexample = runOf(decomposition.whole, finding.trace.steps);
   if (result.counterexample->culprit != decomposition.propertyName)
@@ -147,7 +147,7 @@ void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding
 }
 
 void reportViolation(const Decomposition &decomposition, const Alphabet &interface, ArrayRef<Action> word,
-                     const VerifyOptions &options, const Budget &budget, CheckResult &result) {
+                     const VerifyOptions &options, const Budget &budget, Answer &result) {
   const Network &whole = decomposition.whole;
   SafetyOptions safety;
   safety.wantDeadlock = false;

@@ -39,23 +39,23 @@ LabelId unusedLabel(const Network &network, llvm::StringRef stem, size_t number)
 llvm::Error indivisible(const Decomposition &decomposition);
 
 /// It holds, but the certificate does not fit the budget.
-void reportUncertified(const Budget &budget, CheckResult &result);
+void reportUncertified(const Budget &budget, Answer &result);
 
 /// With `certify`: whether no composition in the list can come to ERROR, by the interpreter that knows nothing of
 /// learners and searches. What could not be certified within the budget is unknown.
 void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::vector<LtsRef>> premises,
-                     const Budget &budget, CheckResult &result);
+                     const Budget &budget, Answer &result);
 
 /// An assumption, with its source.
 AssumptionReport describe(Lts assumption, std::string about);
 /// Reports a run of the system into ERROR.
 void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
-                 CheckResult &result);
+                 Answer &result);
 
 /// Reports a violation: some run of the system into ERROR does this word, of actions of the interface; those that the
 /// system does not have are passed over. The trace is a shortest one if the system is small enough to be searched.
 void reportViolation(const Decomposition &decomposition, const Alphabet &interface, llvm::ArrayRef<Action> word,
-                     const VerifyOptions &options, const Budget &budget, CheckResult &result);
+                     const VerifyOptions &options, const Budget &budget, Answer &result);
 
 } // namespace tenon
 

@@ -126,7 +126,7 @@ static std::string tables(const TreeDfa &automaton, ArrayRef<std::string> letter
   return text;
 }
 
-void SimulationRule::reportProof(const TreeAssumption &found, CheckResult &result) {
+void SimulationRule::reportProof(const TreeAssumption &found, Answer &result) {
   result.verdict = Verdict::Holds;
   AssumptionReport &report = result.assumptions.emplace_back();
   const TreeDfa &automaton = *found.assumption;
@@ -162,7 +162,7 @@ bool SimulationRule::replays(const LtsRef &lts, const SpelledTree &tree) const {
   return canDoTree(*lts, tree, replay);
 }
 
-void SimulationRule::reportTreeViolation(const TreeAssumption &found, CheckResult &result) {
+void SimulationRule::reportTreeViolation(const TreeAssumption &found, Answer &result) {
   result.verdict = Verdict::Violated;
   SpelledTree tree{found.trees, *found.violation, {}};
   for (LabelId label : letters)
@@ -176,8 +176,8 @@ void SimulationRule::reportTreeViolation(const TreeAssumption &found, CheckResul
   reportTree(tree, result);
 }
 
-Expected<CheckResult> SimulationRule::run() {
-  CheckResult result;
+Expected<Answer> SimulationRule::run() {
+  Answer result;
   if (Error error = composeSides()) {
     if (budget.exceeded() == Budget::Limit::None)
       return error;

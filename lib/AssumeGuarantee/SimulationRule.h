@@ -22,14 +22,14 @@ public:
       : decomposition(system), options(verifyOptions), budget(limits) {}
 
   /// The result without what verify() fills in.
-  llvm::Expected<CheckResult> run();
+  llvm::Expected<Answer> run();
 
 private:
   llvm::Error composeSides();
   void chooseLetters();
   TreeSide sideOf(const LtsRef &lts) const;
-  void reportProof(const TreeAssumption &found, CheckResult &result);
-  void reportTreeViolation(const TreeAssumption &found, CheckResult &result);
+  void reportProof(const TreeAssumption &found, Answer &result);
+  void reportTreeViolation(const TreeAssumption &found, Answer &result);
   bool replays(const LtsRef &lts, const SpelledTree &tree) const;
 
   const Decomposition &decomposition;

@@ -48,7 +48,7 @@ Error SymmetricRule::composeSides() {
 }
 
 /// Premise by premise, with the interpreter that knows nothing of learners and searches.
-void SymmetricRule::certifyProof(CheckResult &result) const {
+void SymmetricRule::certifyProof(Answer &result) const {
   std::vector<std::vector<LtsRef>> premises;
   std::vector<LtsRef> last{std::make_shared<const Lts>(complement(*problem.property, problem.done))};
   for (size_t i = 0; i < sides.size(); ++i) {
@@ -60,8 +60,8 @@ void SymmetricRule::certifyProof(CheckResult &result) const {
   certifyPremises(decomposition.whole.table, std::move(premises), budget, result);
 }
 
-Expected<CheckResult> SymmetricRule::run() {
-  CheckResult result;
+Expected<Answer> SymmetricRule::run() {
+  Answer result;
   if (decomposition.sides.size() < 2)
     return indivisible(decomposition);
   if (Error error = composeSides()) {

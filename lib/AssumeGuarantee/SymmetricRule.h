@@ -15,11 +15,11 @@ public:
       : decomposition(system), options(verifyOptions), budget(limits) {}
 
   /// The result without what verify() fills in.
-  llvm::Expected<CheckResult> run();
+  llvm::Expected<Answer> run();
 
 private:
   llvm::Error composeSides();
-  void certifyProof(CheckResult &result) const;
+  void certifyProof(Answer &result) const;
 
   const Decomposition &decomposition;
   const VerifyOptions &options;

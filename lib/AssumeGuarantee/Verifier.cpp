@@ -33,8 +33,7 @@ StringRef ruleSummary(Rule rule) {
   return RuleWords[static_cast<size_t>(rule)].second;
 }
 
-static Expected<CheckResult> apply(const Decomposition &decomposition, const VerifyOptions &options,
-                                   const Budget &budget) {
+static Expected<Answer> apply(const Decomposition &decomposition, const VerifyOptions &options, const Budget &budget) {
   switch (options.rule) {
   case Rule::AsymLearn:
   case Rule::AsymSat:
@@ -50,8 +49,8 @@ static Expected<CheckResult> apply(const Decomposition &decomposition, const Ver
   llvm_unreachable("all rules are covered");
 }
 
-Expected<CheckResult> verify(const Network &network, ArrayRef<Operand> operands, StringRef property,
-                             const LtsRef &monitor, const VerifyOptions &options, const Budget &budget) {
+Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, StringRef property, const LtsRef &monitor,
+                        const VerifyOptions &options, const Budget &budget) {
   auto start = std::chrono::steady_clock::now();
   Split split = options.split;
   split.leaves |= options.rule == Rule::NWay;
@@ -61,7 +60,7 @@ Expected<CheckResult> verify(const Network &network, ArrayRef<Operand> operands,
   Expected<Decomposition> decomposition = decompose(network, operands, property, monitor, split);
   if (!decomposition)
     return decomposition.takeError();
-  Expected<CheckResult> result = apply(*decomposition, options, budget);
+  Expected<Answer> result = apply(*decomposition, options, budget);
   if (!result)
     return result.takeError();
   result->kind = options.rule == Rule::Simulation ? CheckKind::Simulation : CheckKind::Safety;

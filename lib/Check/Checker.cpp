@@ -155,7 +155,7 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
   return finding.limit == Budget::Limit::Cancelled || task.method.mayDivide ? reason : reason + hint;
 }
 
-void Checker::setCertified(CheckResult &result, std::optional<bool> certified) const {
+void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
   result.certified = certified;
   if (certified)
     return;
@@ -171,8 +171,8 @@ void Checker::setCertified(CheckResult &result, std::optional<bool> certified) c
   }
 }
 
-CheckResult Checker::safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const {
-  CheckResult result;
+Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const {
+  Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
     const Network &network = *task.network;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
@@ -192,7 +192,7 @@ CheckResult Checker::safetyResult(const Task &task, const Finding &finding, bool
         setCertified(result, certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
     }
   } else {
-    result = std::get<CheckResult>(finding.found);
+    result = std::get<Answer>(finding.found);
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   result.answeredBy = finding.engine;
@@ -210,7 +210,7 @@ CheckResult Checker::safetyResult(const Task &task, const Finding &finding, bool
   return result;
 }
 
-void Checker::add(const Question &question, CheckResult result) {
+void Checker::add(const Question &question, Answer result) {
   result.system = question.system;
   if (result.property.empty())
     result.property = question.property;
@@ -218,12 +218,12 @@ void Checker::add(const Question &question, CheckResult result) {
     result.kind = CheckKind::Repair;
   result.expectation = question.expectation;
   result.seconds = std::exchange(watch, {}).seconds();
-  locate(result, lowering);
+  locate(result.runs(), lowering);
   results.push_back(std::move(result));
 }
 
 void Checker::addUnknown(const Question &question, CheckKind kind, StringRef property, std::string reason) {
-  CheckResult result;
+  Answer result;
   result.kind = kind;
   result.property = property;
   result.reason = std::move(reason);
@@ -258,9 +258,9 @@ void Checker::diagnose() {
       review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
 }
 
-std::vector<CheckResult> Checker::run(StringRef system) {
+std::vector<Answer> Checker::run(StringRef system) {
   const Model &model = lowering.theModel();
-  std::vector<CheckResult> all;
+  std::vector<Answer> all;
   bool useGoals = !model.goals.empty() && system.empty() && !options.each;
   std::vector<std::optional<DefinitionRef>> chosen;
   if (!useGoals)
@@ -274,7 +274,7 @@ std::vector<CheckResult> Checker::run(StringRef system) {
   for (std::optional<DefinitionRef> target : chosen)
     llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
   if (options.review) {
-    std::vector<CheckResult> controllers = checkControllers(!useGoals && system.empty(), system);
+    std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
@@ -283,14 +283,14 @@ std::vector<CheckResult> Checker::run(StringRef system) {
   return all;
 }
 
-std::vector<CheckResult> Checker::ask(const Question &question) {
+std::vector<Answer> Checker::ask(const Question &question) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
   return answer(question, lowering.theModel().findDefinition(question.system));
 }
 
-std::vector<CheckResult> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
+std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
   if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
     return {};
   // The warnings come first, because the slip that they name may be why the search uses up the budget.
@@ -338,8 +338,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     return checkRefines(question);
   if (kind == CheckKind::Simulation) {
     // Silent steps, and actions that the system does not have, are not its concern, as in `refines`.
-    if (std::optional<CheckResult> result = checkSimulation({lowering, question.property}, {lowering, question.system},
-                                                            {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
+    if (std::optional<Answer> result = checkSimulation({lowering, question.property}, {lowering, question.system},
+                                                       {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
       result->property = question.property;
       add(question, std::move(*result));
     }
@@ -355,7 +355,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
       return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
     if (!finding)
       return fallBack(question, definition, engine->refusal(finding.takeError()));
-    auto *result = std::get_if<CheckResult>(&finding->found);
+    auto *result = std::get_if<Answer>(&finding->found);
     if (!result)
       return addLimit(question);
     result->answeredBy = finding->engine;
@@ -433,7 +433,7 @@ void Checker::checkRefines(const Question &question) {
     lowering.outOfBudget(comparison.takeError());
     return addLimit(question);
   }
-  CheckResult result;
+  Answer result;
   result.kind = CheckKind::Refinement;
   result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
   if (!comparison->equivalent) {
@@ -477,7 +477,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
   Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
   Finding finding = decide(task);
   for (bool isDeadlock : {true, false}) {
-    CheckResult result = safetyResult(task, finding, isDeadlock);
+    Answer result = safetyResult(task, finding, isDeadlock);
     if (stopsAtFirst && result.verdict == Verdict::Holds && finding.verdict() == Verdict::Violated) {
       result.verdict = Verdict::Unknown;
       result.certified.reset();

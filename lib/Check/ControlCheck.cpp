@@ -37,7 +37,7 @@ static auto localsOfPlant(const Network &plant, Lowering &lowering) {
 }
 
 static void reportController(const ControlTask &task, Lowering &lowering, uint64_t maxWrittenStates,
-                             ControlReport &report, CheckResult &result) {
+                             ControlReport &report, Answer &result) {
   constexpr size_t MaxNameLength = 32;
   const Synthesis &solution = *task.solution;
   const Lts &lts = *solution.controller;
@@ -117,7 +117,7 @@ private:
 
 } // namespace
 
-static void reportPlay(const ControlTask &task, Lowering &lowering, ControlReport &report, CheckResult &result) {
+static void reportPlay(const ControlTask &task, Lowering &lowering, ControlReport &report, Answer &result) {
   constexpr size_t MaxPositions = 10'000;
   static constexpr const char *Turns[] = {"environment", "controller", "blocked", "error"};
   const ControlProblem &problem = task.problem;
@@ -146,8 +146,8 @@ static void reportPlay(const ControlTask &task, Lowering &lowering, ControlRepor
   report.actionsToControl = std::move(actions.names);
 }
 
-static CheckResult openControlQuestion(const CompositeModel &composite) {
-  CheckResult result;
+static Answer openControlQuestion(const CompositeModel &composite) {
+  Answer result;
   result.kind = composite.isController() ? CheckKind::Controller : CheckKind::Compatibility;
   result.system = composite.name.text;
   result.property = composite.spec.text;
@@ -169,10 +169,10 @@ static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budg
                                (isRight ? "the independent check disagrees" : budget.describe(budget.causeOfFailure()));
 }
 
-CheckResult checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates) {
+Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates) {
   Stopwatch watch;
   const Budget &budget = lowering.theBudget();
-  CheckResult result = openControlQuestion(task.composite);
+  Answer result = openControlQuestion(task.composite);
   result.system = task.problem.plant.name;
   if (!task.composite.isController()) {
     std::optional<bool> isCompatible = hasCompatibleAssumptions(task.problem, budget);
@@ -185,38 +185,37 @@ CheckResult checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, u
     result.verdict = solution.controller ? Verdict::Holds : Verdict::Violated;
     result.statistics = solution.statistics;
     result.certified = result.searched = true;
-    auto report = std::make_shared<ControlReport>();
+    auto &report = result.evidence.emplace<ControlReport>();
     if (solution.controller)
-      reportController(task, lowering, maxWrittenStates, *report, result);
+      reportController(task, lowering, maxWrittenStates, report, result);
     else
-      reportPlay(task, lowering, *report, result);
-    result.control = std::move(report);
+      reportPlay(task, lowering, report, result);
   }
   result.seconds = watch.seconds();
   return result;
 }
 
-std::optional<CheckResult> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
-                                        uint64_t maxWrittenStates) {
+std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
+                                   uint64_t maxWrittenStates) {
   lowering.setLimit(Budget::Limit::None);
   if (ControlTask *task = lowering.controlTask(composite))
     return checkControl(*task, lowering, jobs, maxWrittenStates);
   if (lowering.limit() == Budget::Limit::None)
     return std::nullopt;
-  CheckResult result = openControlQuestion(composite);
+  Answer result = openControlQuestion(composite);
   result.reason = lowering.describeLimit();
   return result;
 }
 
-std::vector<CheckResult> Checker::checkControllers(bool wantsAll, StringRef wanted) {
+std::vector<Answer> Checker::checkControllers(bool wantsAll, StringRef wanted) {
   constexpr uint64_t MaxWrittenStates = 2000;
-  std::vector<CheckResult> found;
+  std::vector<Answer> found;
   for (const CompositeModel &composite : lowering.theModel().composites)
     if (composite.hasVerdict() && (wantsAll || composite.name.text == wanted))
-      if (std::optional<CheckResult> result = checkControl(composite, lowering, options.jobs, MaxWrittenStates))
+      if (std::optional<Answer> result = checkControl(composite, lowering, options.jobs, MaxWrittenStates))
         found.push_back(std::move(*result));
   for (const std::shared_ptr<ControlTask> &task : lowering.controlTasks())
-    if (task->solution && none_of(found, [&](const CheckResult &r) { return r.system == task->problem.plant.name; }))
+    if (task->solution && none_of(found, [&](const Answer &r) { return r.system == task->problem.plant.name; }))
       found.push_back(checkControl(*task, lowering, options.jobs, MaxWrittenStates));
   return found;
 }

@@ -56,7 +56,7 @@ static bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
   return !monitor || labelsDoneBy(*monitor, /*isProperty=*/true).empty();
 }
 
-void Checker::markIfVacuous(CheckResult &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
+void Checker::markIfVacuous(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
                             const FormulaQuestion *formula) {
   std::vector<LabelId> present;
   copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
@@ -160,7 +160,7 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
   for (size_t i = 0; i < requirements.size(); ++i) {
     if (onlyViolated && search.violations[i].count == 0)
       continue;
-    CheckResult result = progressResult(network, requirements[i], search, i);
+    Answer result = progressResult(network, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
     result.answeredBy = finding.engine;
@@ -182,9 +182,9 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
   }
 }
 
-CheckResult Checker::progressResult(const Network &network, const ProgressRequirement &requirement,
-                                    const ProgressSearch &search, size_t number) const {
-  CheckResult result;
+Answer Checker::progressResult(const Network &network, const ProgressRequirement &requirement,
+                               const ProgressSearch &search, size_t number) const {
+  Answer result;
   result.kind = CheckKind::Progress;
   result.statistics = search.statistics;
   result.searched = true;
@@ -201,11 +201,12 @@ CheckResult Checker::progressResult(const Network &network, const ProgressRequir
     return result;
   }
   result.verdict = Verdict::Violated;
-  result.terminalSetCount = violations.count;
+  auto &sets = result.evidence.emplace<TerminalSets>();
+  sets.count = violations.count;
   auto shared = std::make_shared<const Network>(network);
   for (uint32_t index : violations.sets) {
     const TerminalSet &set = search.sets[index];
-    TerminalSetReport &report = result.terminalSets.emplace_back();
+    TerminalSetReport &report = sets.listed.emplace_back();
     report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
     report.states = set.states;
     report.actions = texts(*network.table, set.actions);
@@ -215,7 +216,7 @@ CheckResult Checker::progressResult(const Network &network, const ProgressRequir
         missing.push_back(label);
     report.missing = texts(*network.table, set.states == 0 ? set.missing : missing);
   }
-  result.counterexample = result.terminalSets.front().run;
+  result.counterexample = sets.listed.front().run;
   return result;
 }
 
@@ -270,8 +271,7 @@ void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, con
   }
 }
 
-void Checker::explain(CheckResult &result, const Network &network, const FormulaQuestion &question,
-                      const Lasso &run) const {
+void Checker::explain(Answer &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
   Run &counterexample = result.counterexample.emplace(runOf(network, run.prefix.steps, run.cycle));
@@ -340,7 +340,7 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   Finding finding = decideFormula(network, question, lowering.theBudget(),
                                   [&](FormulaAim aim) { return decide(taskFor(asked, std::move(aim), &network)); });
   const auto &search = std::get<AcceptanceSearch>(finding.found);
-  CheckResult result;
+  Answer result;
   if ((result.answeredBy = finding.engine))
     result.method = finding.engine->name;
   result.notes = finding.notes;

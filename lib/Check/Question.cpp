@@ -1,4 +1,4 @@
-//===- Question.cpp - What is asked, and the words for answers ------------===//
+//===- Question.cpp - What is asked ---------------------------------------===//
 
 #include "tenon/Check/Question.h"
 
@@ -28,13 +28,6 @@ bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
   return any_of(model.goalsAbout(system, property.split('.').first), [&](const Goal *goal) {
     return goal->expectation == Goal::Expectation::Vacuous && systemOf(*goal) == system;
   });
-}
-
-StringRef checkKindName(CheckKind kind) {
-  static constexpr const char *Names[] = {"deadlock",    "safety",     "progress",     "ltl",
-                                          "refinement",  "simulation", "interface",    "repair",
-                                          "equivalence", "controller", "compatibility"};
-  return Names[static_cast<size_t>(kind)];
 }
 
 } // namespace tenon

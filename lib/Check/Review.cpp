@@ -72,7 +72,7 @@ Review::Subject &Review::subjectOf(StringRef system) {
   return *subject;
 }
 
-void Review::warnOfUnasked(const Question &question, CheckResult *result) {
+void Review::warnOfUnasked(const Question &question, Answer *result) {
   StringRef system = question.system;
   Subject &subject = subjectOf(system);
   // A property by itself reaches ERROR by design.
@@ -156,7 +156,7 @@ static LtsRef withoutErrors(const Lts &lts) {
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResult *result) {
+bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
   constexpr uint64_t FewStates = 10'000, FewSets = 100;
   const Model &model = lowering.theModel();
   if (any_of(labels, [&](LabelId label) { return model.labels->text(label).contains('#'); }))
@@ -214,7 +214,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const CheckResu
   return finding.verdict() == Verdict::Holds;
 }
 
-void Review::markIfVacuous(CheckResult &result, const Watcher &watcher, const SystemActions &actions) {
+void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions) {
   if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData)
     return;
   std::vector<LabelId> done;
@@ -228,7 +228,7 @@ void Review::markIfVacuous(CheckResult &result, const Watcher &watcher, const Sy
 //===----------------------------------------------------------------------===//
 
 /// A property hides a deadlock by steps of its own, or by ending the run in ERROR before it gets there.
-std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
+std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
   if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
@@ -240,7 +240,7 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
   Lowering unwatched = lowering.withoutProperties(unheard, budget);
   CheckOptions unreviewed = options;
   unreviewed.review = false;
-  std::vector<CheckResult> found =
+  std::vector<Answer> found =
       Checker(unwatched, unreviewed).ask({options, subject.actions.system, Goal::Kind::DeadlockFree});
   if (found.empty() || found.front().verdict == Verdict::Holds)
     return std::nullopt;
@@ -254,7 +254,7 @@ std::optional<CheckResult> Review::hiddenDeadlock(const Subject &subject, bool m
 // Results
 //===----------------------------------------------------------------------===//
 
-void Review::annotate(CheckResult &result, Subject &subject) {
+void Review::annotate(Answer &result, Subject &subject) {
   if (!result.counterexample)
     return;
   // The engines for data call components as properties do, which is short already.
@@ -266,9 +266,7 @@ void Review::annotate(CheckResult &result, Subject &subject) {
         names.emplace_back(component.name);
       subject.shortNames = shortNames(names);
     }
-  std::vector<Run *> runs{&*result.counterexample};
-  for (TerminalSetReport &set : result.terminalSets)
-    runs.push_back(&set.run);
+  std::vector<Run *> runs = result.runs();
   for (Run *run : runs)
     for (const Run::Leaf &leaf : run->leaves)
       if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
@@ -283,7 +281,7 @@ void Review::annotate(CheckResult &result, Subject &subject) {
     }
 }
 
-void Review::run(std::vector<CheckResult> &results, const Question &question) {
+void Review::run(std::vector<Answer> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
   if (question.aim == Goal::Kind::Simulates)
@@ -303,14 +301,14 @@ void Review::run(std::vector<CheckResult> &results, const Question &question) {
       warnOfAbsentActions(*watcher, subject.actions);
   }
   bool mayReachError = true;
-  for (CheckResult &result : results)
+  for (Answer &result : results)
     if (result.kind == CheckKind::Safety) {
       mayReachError = result.verdict != Verdict::Holds;
       for (const Watcher &watcher : subject.watchers)
         markIfVacuous(result, watcher, subject.actions);
     }
-  if (CheckResult &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
-    if (std::optional<CheckResult> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
+  if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
+    if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
       std::string names = join(hidden->without, ", ");
       if (hidden->verdict == Verdict::Unknown) {
         first.reason = "a short search did not decide whether it also holds without " + names;
@@ -323,7 +321,7 @@ void Review::run(std::vector<CheckResult> &results, const Question &question) {
       }
     }
   warnOfUnasked(question, &results.front());
-  for (CheckResult &result : results) {
+  for (Answer &result : results) {
     annotate(result, subject);
     if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)
       continue;

@@ -17,7 +17,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 Verdict Finding::verdict() const {
-  if (const auto *answer = std::get_if<CheckResult>(&found))
+  if (const auto *answer = std::get_if<Answer>(&found))
     return answer->verdict;
   const auto *safety = std::get_if<SafetySearch>(&found);
   const auto *progress = std::get_if<ProgressSearch>(&found);
@@ -109,7 +109,7 @@ private:
   };
 
   static Outcome outcomeOf(const std::optional<Finding> &finding) {
-    const auto *answer = finding ? std::get_if<CheckResult>(&finding->found) : nullptr;
+    const auto *answer = finding ? std::get_if<Answer>(&finding->found) : nullptr;
     return finding ? Outcome{finding->verdict(), finding->limit, answer ? answer->certified : std::nullopt,
                              answer != nullptr}
                    : Outcome();
@@ -222,10 +222,10 @@ private:
     Finding result{SafetySearch()};
     result.engine = engine;
     if (outcome.isAnswer) {
-      auto &answer = result.found.emplace<CheckResult>();
+      auto &answer = result.found.emplace<Answer>();
       answer.verdict = outcome.verdict;
       answer.certified = outcome.certified;
-      if (auto *whole = finding ? std::get_if<CheckResult>(&finding->found) : nullptr; whole && whole->counterexample) {
+      if (auto *whole = finding ? std::get_if<Answer>(&finding->found) : nullptr; whole && whole->counterexample) {
         answer.counterexample = std::move(whole->counterexample);
         answer.reason = whole->reason;
       }

@@ -51,7 +51,7 @@ static std::vector<ActionTree> unfolded(const SpelledTree &tree, TreeId root, bo
   return result;
 }
 
-void reportTree(const SpelledTree &tree, CheckResult &result) {
+void reportTree(const SpelledTree &tree, Answer &result) {
   size_t left = MostLetters;
   bool isWhole = tree.store.letterCount(tree.root) <= MostLetters;
   result.tree = unfolded(tree, tree.root, isWhole, left);
@@ -72,7 +72,7 @@ static std::optional<Network> networkOf(const SimulationSide &side) {
 }
 
 static void certifyResult(const SimulationSide &left, const Lts &right, const SimulationOptions &options,
-                          const SimulationSearch &search, CheckResult &result) {
+                          const SimulationSearch &search, Answer &result) {
   const Budget &budget = left.lowering.theBudget();
   LtsRef composed = left.lowering.ltsNamed(left.name);
   if (composed && !search.simulated) {
@@ -87,11 +87,11 @@ static void certifyResult(const SimulationSide &left, const Lts &right, const Si
   result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
 }
 
-std::optional<CheckResult> checkSimulation(const SimulationSide &left, const SimulationSide &right,
-                                           const SimulationOptions &options, bool certify) {
+std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
+                                      const SimulationOptions &options, bool certify) {
   Stopwatch watch;
   const Budget &budget = left.lowering.theBudget();
-  CheckResult result;
+  Answer result;
   result.kind = CheckKind::Simulation;
   result.system = left.title;
   result.property = right.title;

@@ -19,7 +19,7 @@ namespace tenon {
 
 static constexpr uint64_t UnaskedStates = 20'000;
 
-static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, const CheckResult *checked,
+static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, const Answer *checked,
                                   const Budget &budget) {
   constexpr uint64_t Share = 8;
   SafetyOptions safety;
@@ -64,7 +64,7 @@ static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) 
 }
 
 /// The part may rely on its arguments and neighbors, so all that stands under the priority is searched.
-static void warnIfMasked(const CompositeModel &whole, StringRef part, const CheckResult *checked, Lowering &lowering) {
+static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answer *checked, Lowering &lowering) {
   std::optional<Network> network = lowering.compositeNetwork(whole, {});
   if (!network || network->components.empty())
     return;
@@ -85,7 +85,7 @@ static void warnIfMasked(const CompositeModel &whole, StringRef part, const Chec
       .note(traceNote(run));
 }
 
-void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &lowering, const CheckOptions &options) {
+void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
   const Model &model = lowering.theModel();
   std::optional<DefinitionRef> definition = model.findDefinition(system);
   if (!definition || definition->kind != DefinitionKind::Composite || options.each || !model.specs.empty())
@@ -109,7 +109,7 @@ void warnOfMaskedFaults(StringRef system, const CheckResult *checked, Lowering &
 // Beside goals
 //===----------------------------------------------------------------------===//
 
-static std::optional<Run> dataRunToError(const SystemModel &data, const CheckResult *checked, Lowering &lowering,
+static std::optional<Run> dataRunToError(const SystemModel &data, const Answer *checked, Lowering &lowering,
                                          const EngineTable &engines) {
   constexpr size_t FewSets = 100;
   // If the check has gone through all states, it knows whether there is something to find.
@@ -121,16 +121,16 @@ static std::optional<Run> dataRunToError(const SystemModel &data, const CheckRes
     return std::nullopt;
   auto look = [&](uint64_t maxStates, uint64_t maxSets) {
     Task task{.aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets};
-    return std::get<CheckResult>(decide(task, engines, lowering.theBudget()).found);
+    return std::get<Answer>(decide(task, engines, lowering.theBudget()).found);
   };
-  CheckResult answer = look(known ? UINT64_MAX : UnaskedStates, 0);
+  Answer answer = look(known ? UINT64_MAX : UnaskedStates, 0);
   // Single states give up early where a value has too many choices.
   if (answer.verdict == Verdict::Unknown && answer.statistics.states < UnaskedStates)
     answer = look(0, FewSets);
   return answer.counterexample;
 }
 
-static std::optional<Run> runToError(StringRef name, const CheckResult *checked, Lowering &lowering,
+static std::optional<Run> runToError(StringRef name, const Answer *checked, Lowering &lowering,
                                      const CheckOptions &options) {
   if (takesPrograms({options, name}, lowering))
     return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering, *options.engines);
@@ -149,8 +149,7 @@ static bool asksForSafety(const Goal &goal, const Model &model) {
          (formula ? formula->property : model.findDefinition(property) || model.findObserver(property));
 }
 
-bool warnOfUncheckedError(StringRef system, const CheckResult *checked, Lowering &lowering,
-                          const CheckOptions &options) {
+bool warnOfUncheckedError(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
   const Model &model = lowering.theModel();
   auto goals = make_filter_range(make_pointee_range(model.goalsAbout(system)),
                                  [&](const Goal &goal) { return systemOf(goal) == system; });

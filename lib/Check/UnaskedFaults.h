@@ -9,11 +9,10 @@ namespace tenon {
 
 /// Warns if a composite within `system` is used only under priorities, and reaches ERROR or a deadlock without them.
 /// `checked` is a result about the system, or null.
-void warnOfMaskedFaults(llvm::StringRef system, const CheckResult *checked, Lowering &lowering,
-                        const CheckOptions &options);
+void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options);
 
 /// Warns, and returns true, if `system` has goals, none of which asks for safety, and can reach ERROR.
-bool warnOfUncheckedError(llvm::StringRef system, const CheckResult *checked, Lowering &lowering,
+bool warnOfUncheckedError(llvm::StringRef system, const Answer *checked, Lowering &lowering,
                           const CheckOptions &options);
 
 } // namespace tenon

@@ -36,7 +36,7 @@ public:
         check(label, [&] { return test->range; });
     if (question.observer())
       checkObserver(*question.observer());
-    else if (goal && model.findDefinition(question.property))
+    else if (question.aim && model.findDefinition(question.property))
       checkProperties(question.property);
     if (any_of(system.leaves, isWatcher))
       checkProperties(system.name);

@@ -150,10 +150,10 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
     });
 }
 
-static void writeTerminalSets(json::OStream &json, const CheckResult &result) {
-  json.attribute("terminal_set_count", static_cast<int64_t>(result.terminalSetCount));
+static void writeTerminalSets(json::OStream &json, const Answer &result) {
+  json.attribute("terminal_set_count", static_cast<int64_t>(std::get<TerminalSets>(result.evidence).count));
   json.attributeArray("terminal_sets", [&] {
-    for (const TerminalSetReport &set : result.terminalSets)
+    for (const TerminalSetReport &set : result.terminalSets())
       json.object([&] {
         json.attribute("states", static_cast<int64_t>(set.states));
         json.attributeArray("actions", [&] { writeNames(json, set.actions); });
@@ -296,7 +296,7 @@ static void writeBranches(json::OStream &json, ArrayRef<ActionTree> branches) {
     });
 }
 
-static void writeResult(json::OStream &json, const CheckResult &result, StringRef file) {
+static void writeResult(json::OStream &json, const Answer &result, StringRef file) {
   json.object([&] {
     if (!file.empty())
       json.attribute("file", utf8(file));
@@ -325,16 +325,16 @@ static void writeResult(json::OStream &json, const CheckResult &result, StringRe
       writeCounterexample(json, *result.counterexample, result.kind == CheckKind::Ltl);
     if (result.tree)
       json.attributeArray("tree", [&] { writeBranches(json, *result.tree); });
-    if (!result.terminalSets.empty())
+    if (!result.terminalSets().empty())
       writeTerminalSets(json, result);
-    if (result.control)
-      writeControl(json, *result.control);
-    if (result.interface)
-      writeInterface(json, *result.interface);
+    if (result.control())
+      writeControl(json, *result.control());
+    if (result.interface())
+      writeInterface(json, *result.interface());
     if (result.kind == CheckKind::Equivalence && !result.notes.empty())
       writeNames(json, "costs", result.notes);
-    if (result.repair)
-      writeRepair(json, *result.repair);
+    if (result.repair())
+      writeRepair(json, *result.repair());
     if (!result.assumptions.empty())
       writeAssumptions(json, result.assumptions);
     if (result.iterations)
@@ -352,7 +352,7 @@ static void writeResult(json::OStream &json, const CheckResult &result, StringRe
   });
 }
 
-void writeJson(const CheckResult &result, json::OStream &json) {
+void writeJson(const Answer &result, json::OStream &json) {
   writeResult(json, result, "");
 }
 
@@ -411,7 +411,7 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
       });
     json.attributeArray("results", [&] {
       for (const FileReport &report : reports)
-        for (const CheckResult &result : report.results)
+        for (const Answer &result : report.results)
           writeResult(json, result, reports.size() == 1 ? "" : report.file);
     });
     writeDiagnostics(diagnostics, json);
@@ -420,7 +420,7 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
       json.attribute("memory_bytes", static_cast<int64_t>(Budget::peakResidentBytes()));
       json.attributeArray("results", [&] {
         for (const FileReport &report : reports)
-          for (const CheckResult &result : report.results)
+          for (const Answer &result : report.results)
             json.object([&] {
               if (!result.engine.empty())
                 json.attribute("engine", result.engine);
@@ -430,8 +430,8 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
               json.attribute("table_load", result.statistics.tableLoad);
               json.attributeArray("notes", [&] { writeNames(json, result.notes); });
-              if (!result.invariant.empty())
-                json.attributeArray("invariant", [&] { writeNames(json, result.invariant); });
+              if (result.invariant() && !result.invariant()->lines.empty())
+                json.attributeArray("invariant", [&] { writeNames(json, result.invariant()->lines); });
             });
       });
     });

@@ -19,7 +19,7 @@ static std::string plural(uint64_t count, StringRef noun, StringRef one = "", St
 }
 
 /// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
-static std::string question(const CheckResult &result) {
+static std::string question(const Answer &result) {
   std::string text = checkKindName(result.kind).str();
   switch (result.kind) {
   case CheckKind::Deadlock:
@@ -33,7 +33,7 @@ static std::string question(const CheckResult &result) {
   case CheckKind::Simulation:
     return (result.method == "direct" ? "simulates " : "simulated by ") + result.property;
   case CheckKind::Repair:
-    return text + " " + (result.repair ? result.repair->component + " for " : "") + result.property;
+    return text + " " + (result.repair() ? result.repair()->component + " for " : "") + result.property;
   default:
     return result.property.empty() ? text : text + " " + result.property;
   }
@@ -55,8 +55,8 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
          std::to_string(all) + " in all";
 }
 
-static std::string remark(const CheckResult &result, const ReportOptions &options) {
-  if (result.repair && !options.verbose && result.certified != false)
+static std::string remark(const Answer &result, const ReportOptions &options) {
+  if (result.repair() && !options.verbose && result.certified != false)
     return result.reason + (result.certified ? "; certified" : "");
   std::vector<std::string> parts;
   if (result.expectation == Expectation::Violated && !result.vacuous)
@@ -93,7 +93,7 @@ static std::string remark(const CheckResult &result, const ReportOptions &option
 }
 
 /// How the search went; on results that share a search, only with the first.
-static void writeSearch(const CheckResult &result, raw_ostream &os) {
+static void writeSearch(const Answer &result, raw_ostream &os) {
   const SearchStatistics &s = result.statistics;
   if (!result.searched || result.seconds <= 0 || s.storageBytes == 0)
     return;
@@ -107,16 +107,17 @@ static void writeSearch(const CheckResult &result, raw_ostream &os) {
 }
 
 /// What is true where.
-static void writeInvariant(const CheckResult &result, raw_ostream &os) {
+static void writeInvariant(const Answer &result, raw_ostream &os) {
   constexpr size_t ListedPlaces = 50;
-  for (const std::string &line : ArrayRef(result.invariant).take_front(ListedPlaces))
+  ArrayRef<std::string> lines = result.invariant() ? ArrayRef(result.invariant()->lines) : std::nullopt;
+  for (const std::string &line : lines.take_front(ListedPlaces))
     os << "  at " << line << '\n';
-  if (result.invariant.size() > ListedPlaces)
-    os << "  and at " << plural(result.invariant.size() - ListedPlaces, "more place") << '\n';
+  if (lines.size() > ListedPlaces)
+    os << "  and at " << plural(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
 /// What a rule found, where that does not fit the first line, and what it did.
-static void writeEffort(const CheckResult &result, raw_ostream &os) {
+static void writeEffort(const Answer &result, raw_ostream &os) {
   if (result.assumptions.size() > ListedAssumptions)
     for (const AssumptionReport &assumption : result.assumptions)
       os << "  " << plural(assumption.automaton.states, "state") << " about " << assumption.about << '\n';
@@ -182,10 +183,10 @@ class PrintedRuns {
 public:
   /// The earlier result with this run, or null, after which the run counts as printed. Systems that are made of each
   /// other share their deadlocks; other runs are compared within one system.
-  const CheckResult *find(const Run &run, const CheckResult &result) {
+  const Answer *find(const Run &run, const Answer &result) {
     bool rests = run.rests();
-    bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets.empty() && run.cycle.empty());
-    if (ends ? run.trace.empty() : result.terminalSets.empty())
+    bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
+    if (ends ? run.trace.empty() : result.terminalSets().empty())
       return nullptr;
     std::string key = ends && run.trace.size() > 1 ? "" : result.system;
     for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
@@ -193,18 +194,18 @@ public:
       for (const Run::Step &step : steps)
         key += step.shown() + " " + step.hiddenAction + " " + valuationText(step.values, /*withInner=*/true) + ";";
     }
-    const CheckResult *owner = owners.try_emplace(key, &result).first->second;
+    const Answer *owner = owners.try_emplace(key, &result).first->second;
     return owner == &result ? nullptr : owner;
   }
 
 private:
-  StringMap<const CheckResult *> owners;
+  StringMap<const Answer *> owners;
 };
 
 } // namespace
 
 /// A run that breaks a formula may happen to be stuck as well. That is told only if the question `isAboutEnd`.
-static void writeRun(const Run &run, const Twine &title, const CheckResult *earlier, bool isAboutEnd,
+static void writeRun(const Run &run, const Twine &title, const Answer *earlier, bool isAboutEnd,
                      const ReportOptions &options, raw_ostream &os) {
   if (earlier && !options.verbose) {
     os << "  " << title << ": see `" << earlier->system << ' ' << question(*earlier) << "` above\n";
@@ -230,12 +231,13 @@ static void writeRun(const Run &run, const Twine &title, const CheckResult *earl
     os << "  starving: " << compactSet(run.starving) << '\n';
 }
 
-static void writeTerminalSets(const CheckResult &result, PrintedRuns &printed, const ReportOptions &options,
+static void writeTerminalSets(const Answer &result, PrintedRuns &printed, const ReportOptions &options,
                               raw_ostream &os) {
-  for (auto [number, set] : enumerate(result.terminalSets)) {
+  uint64_t count = std::get<TerminalSets>(result.evidence).count;
+  for (auto [number, set] : enumerate(result.terminalSets())) {
     std::string title = "trace to terminal set";
-    if (result.terminalSetCount > 1)
-      title += formatv(" {0} of {1}", number + 1, result.terminalSetCount).str();
+    if (count > 1)
+      title += formatv(" {0} of {1}", number + 1, count).str();
     if (set.states == 0)
       title = "trace to a part that is never left";
     else if (set.actions.empty())
@@ -246,9 +248,8 @@ static void writeTerminalSets(const CheckResult &result, PrintedRuns &printed, c
       title += ", without " + compactSet(set.missing);
     writeRun(set.run, title, printed.find(set.run, result), /*isAboutEnd=*/true, options, os);
     // The first is the easiest to read; the others are most often like it.
-    if (!options.verbose && number + 1 == ListedSets && result.terminalSetCount > ListedSets) {
-      os << "  " << plural(result.terminalSetCount - ListedSets, "more terminal set")
-         << " (--verbose and --format=json show more)\n";
+    if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
+      os << "  " << plural(count - ListedSets, "more terminal set") << " (--verbose and --format=json show more)\n";
       break;
     }
   }
@@ -280,9 +281,9 @@ static void writeInterface(const InterfaceReport &report, raw_ostream &os) {
   writeWord("allowed by the permissive one only", report.difference);
 }
 
-static void writeCounterexample(const CheckResult &result, PrintedRuns &printed, const ReportOptions &options,
+static void writeCounterexample(const Answer &result, PrintedRuns &printed, const ReportOptions &options,
                                 raw_ostream &os) {
-  if (!result.terminalSets.empty())
+  if (!result.terminalSets().empty())
     return writeTerminalSets(result, printed, options, os);
   const Run &counterexample = *result.counterexample;
   std::string title = result.kind == CheckKind::Deadlock ? "trace to deadlock"
@@ -333,14 +334,14 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
 
 static void writeFile(const FileReport &report, const ReportOptions &options, raw_ostream &os) {
   size_t systemWidth = 0, questionWidth = 0;
-  for (const CheckResult &result : report.results) {
+  for (const Answer &result : report.results) {
     systemWidth = std::max(systemWidth, result.system.size());
     questionWidth = std::max(questionWidth, question(result).size());
   }
   systemWidth = std::min<size_t>(systemWidth, 32);
   questionWidth = std::min<size_t>(questionWidth, 40);
   PrintedRuns printed;
-  for (const CheckResult &result : report.results) {
+  for (const Answer &result : report.results) {
     if (options.quiet && result.asWanted())
       continue;
     auto pad = [&](StringRef text, size_t width) {
@@ -356,14 +357,14 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       pad(result.word(), 8);
       os << rest << '\n';
     }
-    if (result.interface)
-      writeInterface(*result.interface, os);
+    if (result.interface())
+      writeInterface(*result.interface(), os);
     for (const std::string &note : result.notes)
       os << "  " << note << '\n';
-    if (result.repair && result.repair->alternatives.size() > 1)
-      writeAlternatives(result.repair->alternatives, os);
-    if (result.repair && options.verbose)
-      for (const std::string &detail : result.repair->details)
+    if (result.repair() && result.repair()->alternatives.size() > 1)
+      writeAlternatives(result.repair()->alternatives, os);
+    if (result.repair() && options.verbose)
+      for (const std::string &detail : result.repair()->details)
         os << "  " << detail << '\n';
     if (options.verbose) {
       writeSearch(result, os);
@@ -372,7 +373,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     }
     if (result.counterexample)
       writeCounterexample(result, printed, options, os);
-    if (result.tree && result.control) {
+    if (result.tree && result.control()) {
       os << "  how the environment wins (`!` marks what cannot be forbidden):\n";
       writeBranches(*result.tree, "    ", true, os);
     } else if (result.tree) {
@@ -403,12 +404,12 @@ static void writeAsSource(ArrayRef<FileReport> reports, const ReportOptions &opt
       os << "// " << line << '\n';
   }
   for (const FileReport &file : reports)
-    for (const CheckResult &result : file.results) {
-      if (result.control && result.control->automaton)
-        os << (options.quiet ? "" : "\n") << result.control->automaton->source;
-      if (!result.interface)
+    for (const Answer &result : file.results) {
+      if (result.control() && result.control()->automaton)
+        os << (options.quiet ? "" : "\n") << result.control()->automaton->source;
+      if (!result.interface())
         continue;
-      const InterfaceReport &interface = *result.interface;
+      const InterfaceReport &interface = *result.interface();
       auto writeSource = [&](StringRef remark, const std::optional<AutomatonReport> &automaton) {
         if (!automaton)
           return;
@@ -428,7 +429,7 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
     if (reports.size() > 1)
       os << report.file << ":\n";
     writeFile(report, options, os);
-    for (const CheckResult &result : report.results) {
+    for (const Answer &result : report.results) {
       (result.verdict == Verdict::Holds      ? (result.vacuous ? vacuous : holds)
        : result.verdict == Verdict::Violated ? violated
                                              : unknown)++;

@@ -259,7 +259,7 @@ Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowerin
   if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
     return undecidedReference(lowering.theBudget().describe(limit));
   for (const Goal &goal : goals)
-    if (std::optional<CheckResult> answer = answerOf(questionFor(goal), written->lowering(), settings);
+    if (std::optional<Answer> answer = answerOf(questionFor(goal), written->lowering(), settings);
         answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
       lowering.theDiagnostics().error(goal.range, answer->reason);
   if (lowering.theDiagnostics().hasErrors())
@@ -411,13 +411,13 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
 
 /// A short direct search comes first, because its runs are shortest. Then comes the method that the goal names. It is
 /// not binding, because a rule may be unable to divide the submission.
-std::vector<CheckResult> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
+std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
   CheckOptions check = options.check;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
   Method named = {question.method.engine, question.method.mayDivide};
   question.goal = nullptr; // Its place is in the exercise, and a slip in its method is not the student's.
-  std::vector<CheckResult> results;
+  std::vector<Answer> results;
   auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
     question.method = method;
     budget.setMaxStates(maxStates);
@@ -425,7 +425,7 @@ std::vector<CheckResult> Exercise::ask(const Goal &goal, bool errs, Lowering &lo
     budget.setMaxStates(std::nullopt);
     lowering.setLimit(Budget::Limit::None);
     lowering.theDiagnostics().takeSince(0);
-    return !results.empty() && !is_contained(map_range(results, std::mem_fn(&CheckResult::verdict)), Verdict::Unknown);
+    return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
   };
   // A review takes a search that has reached a limit for one that has found an action.
   if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
@@ -450,10 +450,10 @@ Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lower
     if (!version->error.holds() && system.reference.error.holds())
       erring = &version->error;
   }
-  std::vector<CheckResult> results = ask(goal, erring != nullptr, lowering, budget);
+  std::vector<Answer> results = ask(goal, erring != nullptr, lowering, budget);
   if (results.empty())
     return {"unknown"};
-  auto result = find_if_not(results, std::mem_fn(&CheckResult::asWanted));
+  auto result = find_if_not(results, std::mem_fn(&Answer::asWanted));
   // An ERROR violates every property, so it does not show that what is expected can happen.
   if (erring && (goal.expectation == Goal::Expectation::Violated ||
                  (result != results.end() && result->verdict == Verdict::Unknown)))

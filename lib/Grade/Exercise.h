@@ -74,7 +74,7 @@ private:
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
   llvm::Error checkReference(const SystemVersions &versions, Lowering &lowering);
-  std::vector<CheckResult> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
+  std::vector<Answer> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
   Mark checkGoal(const Goal &goal, const SystemVersions &versions, Lowering &lowering, Budget &budget) const;
 
   std::string path;

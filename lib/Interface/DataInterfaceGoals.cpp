@@ -36,7 +36,7 @@ public:
     result.property = question.property ? model.definitionName(*question.property).str() : question.observer;
   }
 
-  std::optional<CheckResult> find();
+  std::optional<Answer> find();
 
 private:
   // The system and what is seen of it.
@@ -60,14 +60,14 @@ private:
   std::vector<std::string> lettersOf(const LetterAutomaton &automaton, const EnvironmentView &view) const;
   AutomatonReport write(const LetterAutomaton &automaton, const EnvironmentView &view, const std::string &name);
   std::string writeComponent(const LetterAutomaton &automaton, const std::string &name);
-  std::optional<CheckResult> unknown(std::string reason);
+  std::optional<Answer> unknown(std::string reason);
 
   Lowering &lowering;
   const Model &model;
   const Budget &budget;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  CheckResult result;
+  Answer result;
   std::optional<ProgramSystem> system;
   std::vector<VisibleLabel> visible;
   std::vector<LabelUse> uses; ///< By label of the view.
@@ -75,7 +75,7 @@ private:
 
 } // namespace
 
-std::optional<CheckResult> DataInterfaceTask::unknown(std::string reason) {
+std::optional<Answer> DataInterfaceTask::unknown(std::string reason) {
   result.verdict = Verdict::Unknown;
   result.reason = std::move(reason);
   return std::move(result);
@@ -306,7 +306,7 @@ bool DataInterfaceTask::chooseLabels() {
       lowering.theDiagnostics().error(SMRange(), "no action of '" + Twine(result.system) + "' is '" + prefix +
                                                      "' or begins with '" + prefix + ".'");
   }
-  InterfaceReport &report = result.interface.emplace();
+  InterfaceReport &report = result.evidence.emplace<InterfaceReport>();
   for (LabelId label : all) {
     bool isVisible = is_contained(chosen, label);
     (isVisible ? report.alphabet : report.internal).push_back(system->labels->text(label).str());
@@ -450,7 +450,7 @@ void DataInterfaceTask::certify(const MayMustInterface &found, const OpenProgram
 }
 
 void DataInterfaceTask::describe(const MayMustInterface &found, const EnvironmentView &view) {
-  InterfaceReport &report = *result.interface;
+  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
   for (const PredicateAbstraction::Predicate &predicate : found.predicates)
     report.predicates.push_back({view.program().places[predicate.place].name, view.text(predicate.condition)});
   result.membershipQueries = found.statistics.membershipQueries;
@@ -518,7 +518,7 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
   return true;
 }
 
-std::optional<CheckResult> DataInterfaceTask::find() {
+std::optional<Answer> DataInterfaceTask::find() {
   if (!lower() || !chooseLabels()) {
     if (lowering.limit() != Budget::Limit::None)
       return unknown(lowering.describeLimit());
@@ -553,8 +553,8 @@ std::optional<CheckResult> DataInterfaceTask::find() {
   return std::move(result);
 }
 
-std::optional<CheckResult> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                             const InterfaceOptions &options) {
+std::optional<Answer> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                        const InterfaceOptions &options) {
   return DataInterfaceTask(lowering, question, options).find();
 }
 

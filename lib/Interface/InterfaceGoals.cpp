@@ -31,8 +31,8 @@ public:
       result.property = model.definitionName(*question.property).str();
   }
 
-  std::optional<CheckResult> find();
-  std::optional<CheckResult> check(const Lts &given);
+  std::optional<Answer> find();
+  std::optional<Answer> check(const Lts &given);
 
 private:
   /// False if there is nothing to go on with; answer() then.
@@ -41,7 +41,7 @@ private:
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
   /// The result, or nullopt if there are diagnostics instead.
-  std::optional<CheckResult> unknown(Budget::Limit limit);
+  std::optional<Answer> unknown(Budget::Limit limit);
 
   void describe(const FoundInterface &found);
   void write(const Lts &interface);
@@ -57,7 +57,7 @@ private:
   const Budget &budget;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  CheckResult result;
+  Answer result;
   LtsRef component, property;
   LtsRef system; ///< Both composed.
   Alphabet alphabet;
@@ -69,12 +69,12 @@ static std::string plural(uint64_t count, StringRef noun) {
   return (Twine(count) + " " + noun + (count == 1 ? "" : "s")).str();
 }
 
-std::optional<CheckResult> InterfaceTask::unknown(Budget::Limit limit) {
+std::optional<Answer> InterfaceTask::unknown(Budget::Limit limit) {
   if (limit == Budget::Limit::None)
     return std::nullopt;
   result.verdict = Verdict::Unknown;
   result.reason = limit == lowering.limit() ? lowering.describeLimit() : budget.describe(limit);
-  result.interface.reset();
+  result.evidence = {};
   return std::move(result);
 }
 
@@ -117,7 +117,7 @@ void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *give
   for (Action action = 1; given && options.alphabet.empty() && action <= given->alphabet().size(); ++action)
     visible.push_back(model.labels->intern(given->alphabet().text(action)));
   alphabet = Alphabet(model.labels, std::move(visible));
-  InterfaceReport &report = result.interface.emplace();
+  InterfaceReport &report = result.evidence.emplace<InterfaceReport>();
   for (Action letter = 1; letter <= alphabet.size(); ++letter)
     report.alphabet.push_back(alphabet.text(letter).str());
   for (Action action = 1; action <= system->alphabet().size(); ++action)
@@ -164,13 +164,13 @@ void InterfaceTask::write(const Lts &interface) {
   automaton.name = freshInterfaceName(model, result.system);
   automaton.states = interface.stateCount();
   automaton.transitions = interface.transitionCount();
-  automaton.alphabet = result.interface->alphabet;
+  automaton.alphabet = std::get<InterfaceReport>(result.evidence).alphabet;
   raw_string_ostream os(automaton.source);
   FspOptions fsp;
   fsp.property = fsp.readableNames = true;
   if (Error problem = writeFsp(interface, automaton.name, os, fsp))
     result.notes.push_back("the interface has no source: " + toString(std::move(problem)));
-  result.interface->automaton = std::move(automaton);
+  std::get<InterfaceReport>(result.evidence).automaton = std::move(automaton);
 }
 
 std::vector<std::string> InterfaceTask::texts(ArrayRef<Action> word) const {
@@ -189,7 +189,7 @@ void InterfaceTask::setRun(ArrayRef<Action> run) {
 
 /// The verdict and a sentence.
 void InterfaceTask::describe(const FoundInterface &found) {
-  InterfaceReport &report = *result.interface;
+  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
   report.safe = true;
   report.permissive = found.isProvedPermissive ? "proved" : "not refuted";
   result.verdict = Verdict::Holds;
@@ -236,7 +236,7 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
   result.reason += "; it was not certified: " + budget.describe(budget.exceeded());
 }
 
-std::optional<CheckResult> InterfaceTask::find() {
+std::optional<Answer> InterfaceTask::find() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
   result.method = learns ? "learn" : "construct";
   if (!prepare(nullptr))
@@ -262,7 +262,7 @@ std::optional<CheckResult> InterfaceTask::find() {
 // Interfaces that are given
 //===----------------------------------------------------------------------===//
 
-std::optional<CheckResult> InterfaceTask::check(const Lts &given) {
+std::optional<Answer> InterfaceTask::check(const Lts &given) {
   result.method = "given";
   if (!prepare(&given))
     return unknown(lowering.limit());
@@ -274,7 +274,7 @@ std::optional<CheckResult> InterfaceTask::check(const Lts &given) {
     lowering.theDiagnostics().error(SMRange(), message);
     return std::nullopt;
   }
-  InterfaceReport &report = *result.interface;
+  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
   report.verdict = "given";
   WordSearch allowed = findWronglyAllowed(*system, *interface, budget);
   if (allowed.limit != Budget::Limit::None)
@@ -313,15 +313,15 @@ static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &questio
   return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
 }
 
-std::optional<CheckResult> findInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                         const InterfaceOptions &options) {
+std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                    const InterfaceOptions &options) {
   if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
     return findDataInterface(lowering, question, options);
   return InterfaceTask(lowering, question, options).find();
 }
 
-std::optional<CheckResult> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
-                                          const InterfaceOptions &options) {
+std::optional<Answer> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
+                                     const InterfaceOptions &options) {
   if (isOpenComposite(lowering, question)) {
     lowering.theDiagnostics().error(
         SMRange(), "--given cannot be used for a composite that shares operations with its environment");
@@ -352,7 +352,7 @@ public:
       chosen.method = InterfaceOptions::Method::MayMust;
       question.observer = question.property ? "" : asked.property;
     }
-    std::optional<CheckResult> found;
+    std::optional<Answer> found;
     if (question.property || !question.observer.empty()) {
       found = findInterface(*task.lowering, question, chosen);
     } else {

@@ -19,7 +19,7 @@ static void limit(Budget &budget, const ServerOptions &options) {
   budget.setMaxStates(options.searchStates);
 }
 
-static std::string reportOf(const Snapshot &snapshot, const CheckResult &result) {
+static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
   std::string text;
   raw_string_ostream os(text);
   writeText(FileReport{snapshot.document.path, {result}}, {}, 0, os);
@@ -32,7 +32,7 @@ static std::string reportOf(const Snapshot &snapshot, const CheckResult &result)
 // Checks
 //===----------------------------------------------------------------------===//
 
-static std::string titleOf(const CheckResult &result) {
+static std::string titleOf(const Answer &result) {
   std::string title = (result.verdict == Verdict::Unknown ? "? " : result.asWanted() ? "✓ " : "✗ ");
   title += result.word();
   if (result.vacuous)
@@ -71,7 +71,7 @@ static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange 
 }
 
 /// The definition of the system that a default check is about.
-static GoalPlace placeOf(const ParsedText &parsed, const CheckResult &result) {
+static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   for (bool wantsComposite : {true, false})
     for (size_t i = 0; i < definitions.size(); ++i)
@@ -80,7 +80,7 @@ static GoalPlace placeOf(const ParsedText &parsed, const CheckResult &result) {
   return {std::nullopt, definitions.empty() ? SMRange() : definitions.front()->range};
 }
 
-static json::Object resultJson(const Snapshot &snapshot, const CheckResult &result, const GoalPlace &place) {
+static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {
   std::string text = reportOf(snapshot, result), title = titleOf(result);
   json::Object where = snapshot.locator.range(place.range);
   json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
@@ -120,7 +120,7 @@ static json::Value checkProgram(const Snapshot &snapshot) {
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
-    CheckResult result = checkBounded(*program, frontend.sourceManager(), seq::BoundedOptions(), budget);
+    Answer result = checkBounded(*program, frontend.sourceManager(), seq::BoundedOptions(), budget);
     std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main");
     SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
     results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
@@ -137,11 +137,11 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
   if (std::unique_ptr<Workspace> workspace = snapshot.open(budget)) {
     for (const Goal &goal : workspace->model().goals)
       if (std::optional<GoalNumber> number = definitionAt(snapshot.parsed, goal.range); !wanted || number == wanted)
-        for (const CheckResult &result : workspace->ask(workspace->question(goal)))
+        for (const Answer &result : workspace->ask(workspace->question(goal)))
           results.push_back(resultJson(snapshot, result, {number, goal.range}));
     ArrayRef<const ast::Definition *> definitions = snapshot.parsed.definitions();
     if (workspace->model().goals.empty())
-      for (const CheckResult &result :
+      for (const Answer &result :
            workspace->check(wanted && *wanted < definitions.size() ? definitions[*wanted]->name.name : ""))
         results.push_back(resultJson(snapshot, result, placeOf(snapshot.parsed, result)));
   }
@@ -229,11 +229,11 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
     return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
   }
   settings.alternatives = ShownAlternatives;
-  Expected<CheckResult> result = workspace->repair(task, settings);
+  Expected<Answer> result = workspace->repair(task, settings);
   if (!result)
     return failed(toString(result.takeError()));
   json::Array fixes;
-  const RepairReport &repair = *result->repair;
+  const RepairReport &repair = *result->repair();
   for (const RepairReport::Alternative &one : repair.alternatives)
     fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")),
                         one.source, one.costs));

@@ -26,7 +26,7 @@ using Outcome = AgrResult::Outcome;
 /// What the search, or the paper's loop on one component, has come to.
 struct RepairAttempt {
   Outcome outcome = Outcome::Unknown;
-  CheckResult result;
+  Answer result;
   RepairReport report;
   std::vector<FoundRepair> repairs;
 
@@ -46,7 +46,7 @@ public:
       : text(text), file(file), question(question), settings(settings), budget(budget),
         original(text, file, settings, budget) {}
 
-  Expected<CheckResult> run() {
+  Expected<Answer> run() {
     if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
       return error;
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
@@ -88,7 +88,7 @@ private:
 
   /// Returns the steps of a counterexample in which the copy of a definition that moves last takes part. If no copy
   /// moves under its own name, as inside a composite that is built first, it returns all steps.
-  static std::string partOfRun(const CheckResult &violation, StringRef definition) {
+  static std::string partOfRun(const Answer &violation, StringRef definition) {
     if (!violation.counterexample)
       return "";
     std::vector<Run::Step> steps = violation.counterexample->trace;
@@ -298,7 +298,7 @@ private:
 
   /// The check says whether there is anything to repair, so that the two commands cannot disagree.
   Expected<RepairAttempt> loopAsNamed() {
-    std::optional<CheckResult> answer = answerOf(question, original.lowering(), settings);
+    std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
     if (!answer)
       return original.failure();
     if (answer->verdict == Verdict::Unknown)
@@ -329,8 +329,8 @@ private:
     return result;
   }
 
-  CheckResult report(RepairAttempt attempt) const {
-    CheckResult &result = attempt.result;
+  Answer report(RepairAttempt attempt) const {
+    Answer &result = attempt.result;
     // Conditions on data are computed and certified by the solver.
     bool lacksSolver = !hasSolver() && original.theModel().findSystem(question.system);
     if (lacksSolver && !holds(attempt))
@@ -354,7 +354,7 @@ private:
     else if (attempt.outcome == Outcome::Trivial)
       result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
 
-    RepairReport &repair = result.repair.emplace(std::move(attempt.report));
+    RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
     repair.outcome = outcomeName(attempt.outcome);
     if (repair.component.empty())
       repair.component = question.component.empty() ? question.system : question.component;
@@ -396,8 +396,8 @@ private:
 
 } // namespace
 
-Expected<CheckResult> repairSource(StringRef text, StringRef file, const RepairQuestion &question,
-                                   const RepairSettings &settings, const Budget &budget) {
+Expected<Answer> repairSource(StringRef text, StringRef file, const RepairQuestion &question,
+                              const RepairSettings &settings, const Budget &budget) {
   return SourceRepairer(text, file, question, settings, budget).run();
 }
 

@@ -22,7 +22,7 @@ static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews 
   return options;
 }
 
-static RepairQuestion questionOf(const CheckResult &result) {
+static RepairQuestion questionOf(const Answer &result) {
   bool isDefault = result.kind == CheckKind::Progress && result.property.empty();
   return {result.system, "",
           isDefault                          ? DefaultProgress.str()
@@ -47,8 +47,8 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
   return questions;
 }
 
-static std::optional<CheckResult> worstResultOf(const RepairQuestion &question, Lowering &lowering,
-                                                const RepairSettings &settings, bool reviews, bool certifies) {
+static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering,
+                                           const RepairSettings &settings, bool reviews, bool certifies) {
   CheckOptions options = checkOptionsOf(settings, reviews, certifies);
   Question asked(options, question.system, question.kind, question.property);
   const Model &model = lowering.theModel();
@@ -62,23 +62,23 @@ static std::optional<CheckResult> worstResultOf(const RepairQuestion &question, 
                        : question.kind == Goal::Kind::Satisfies &&
                              (question.property.empty() || question.property == DefaultProgress);
   Checker checker(lowering, options);
-  std::vector<CheckResult> results = isDefault ? checker.run(question.system) : checker.ask(asked);
-  erase_if(results, [&](const CheckResult &result) { return isDefault && !asksTheSame(questionOf(result), question); });
+  std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
+  erase_if(results, [&](const Answer &result) { return isDefault && !asksTheSame(questionOf(result), question); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
   if (reviews && expectsVacuous(model, question.system, question.property))
-    for (CheckResult &result : results)
+    for (Answer &result : results)
       result.vacuous = result.verdict == Verdict::Holds && !result.vacuous;
-  auto badness = [](const CheckResult &r) {
+  auto badness = [](const Answer &r) {
     return std::tuple(r.verdict == Verdict::Violated, r.verdict == Verdict::Unknown, r.vacuous, r.certified != true);
   };
-  return results.empty() ? CheckResult() : std::move(*std::ranges::max_element(results, {}, badness));
+  return results.empty() ? Answer() : std::move(*std::ranges::max_element(results, {}, badness));
 }
 
-std::optional<CheckResult> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
-                                    bool isFinal) {
-  std::optional<CheckResult> answer = worstResultOf(question, lowering, settings, /*reviews=*/true, isFinal);
+std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
+                               bool isFinal) {
+  std::optional<Answer> answer = worstResultOf(question, lowering, settings, /*reviews=*/true, isFinal);
   if (answer && answer->vacuous)
     answer->verdict = Verdict::Violated;
   return answer;
@@ -162,7 +162,7 @@ public:
     for (const RepairQuestion &one : all) {
       if (any_of(aims, [&](const Aim &aim) { return asksTheSame(aim.question, one); }))
         continue;
-      std::optional<CheckResult> answer = answerOf(one, original.lowering(), settings);
+      std::optional<Answer> answer = answerOf(one, original.lowering(), settings);
       if (!answer)
         return original.failure();
       if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
@@ -304,7 +304,7 @@ private:
   }
 
   /// Keeps the counterexample of a proof, and its values as samples.
-  void learn(Aim &aim, const CheckResult &answer) {
+  void learn(Aim &aim, const Answer &answer) {
     constexpr size_t MaxNumbers = 12;
     if (!answer.counterexample || !isTraceAim(aim.question))
       return;
@@ -460,7 +460,7 @@ private:
   std::optional<size_t> refute(Aim &aim, Lowering &lowering, const BadRun *first = nullptr) {
     constexpr size_t MaxKnown = 16;
     if (!isTraceAim(aim.question)) {
-      std::optional<CheckResult> answer = worstResultOf(aim.question, lowering, settings, false, false);
+      std::optional<Answer> answer = worstResultOf(aim.question, lowering, settings, false, false);
       work += ShortWork / 20 + (answer ? answer->statistics.transitions : 0);
       return answer && answer->verdict != Verdict::Violated
                  ? std::nullopt
@@ -509,9 +509,8 @@ private:
       if (!candidate.changed.empty() && !candidate.changed.contains(aim.question.system) &&
           !candidate.changed.contains(aim.question.property))
         continue;
-      std::optional<CheckResult> answer =
-          worstResultOf(aim.question, loaded.lowering(), settings,
-                        /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
+      std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), settings,
+                                                   /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
       candidate.verdict = answer ? answer->verdict : Verdict::Violated;
       if (!answer)
         return;
@@ -554,9 +553,9 @@ private:
   /// Whether the text that is handed out passes the independent check, where there is one.
   bool certify(FoundRepair &repair) {
     LoadedModel loaded(repair.text, file, settings, budget);
-    std::optional<CheckResult> answer =
-        loaded.isGood() ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
-                        : std::nullopt;
+    std::optional<Answer> answer = loaded.isGood()
+                                       ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
+                                       : std::nullopt;
     repair.certified = answer ? answer->certified : false;
     return repair.certified.value_or(budget.exceeded() == Budget::Limit::None);
   }

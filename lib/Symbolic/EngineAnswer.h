@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SYMBOLIC_ENGINEANSWER_H
 #define TENON_LIB_SYMBOLIC_ENGINEANSWER_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Logic/Horn.h"
 
 namespace tenon {

@@ -26,8 +26,8 @@ static bool isSafeByParts(const ProgramSystem &system, StringRef name, Lowering 
   return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
 }
 
-static void certify(CheckResult &result, const ProgramSystem &system, ReachabilityGoal asked,
-                    const ProgramAnswer &answer, const Budget &budget) {
+static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer,
+                    const Budget &budget) {
   if (answer.run)
     result.certified =
         !answer.run->replay.problem && (asked == ReachabilityGoal::Deadlock || answer.run->replay.isViolation);
@@ -79,7 +79,7 @@ public:
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ReachabilityGoal asked = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
     ProgramAnswer answer = search(task, asked, budget);
-    CheckResult result;
+    Answer result;
     result.verdict = answer.verdict;
     result.reason = answer.reason;
     result.statistics.states = answer.states;
@@ -94,7 +94,7 @@ public:
     if (isDeadlock && answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
       result.reachesError = answer.reachesError;
     if (answer.invariant)
-      result.invariant = describeInvariant(system, *answer.invariant);
+      result.evidence = InvariantReport{describeInvariant(system, *answer.invariant)};
     if (answer.engine)
       result.engine = programEngineName(*answer.engine);
     if (answer.run)

@@ -23,11 +23,11 @@ public:
       : workspace(workspace), frontend(workspace.frontend()), lowering(workspace.lowering()), file(fileName),
         options(wanted), automata(lowering, wanted.maxTransitions), systems(lowering, automata, wanted) {}
 
-  std::string data(ArrayRef<CheckResult> results);
+  std::string data(ArrayRef<Answer> results);
 
 private:
-  void writeAssumptions(ArrayRef<CheckResult> results, json::OStream &json);
-  void writeInterfaces(ArrayRef<CheckResult> results, json::OStream &json);
+  void writeAssumptions(ArrayRef<Answer> results, json::OStream &json);
+  void writeInterfaces(ArrayRef<Answer> results, json::OStream &json);
   std::optional<size_t> automatonOf(StringRef source);
   void writeRepairs(json::OStream &json) const;
   void writeRepair(const Goal &goal, json::OStream &json) const;
@@ -47,7 +47,7 @@ private:
 // Assumptions and interfaces
 //===----------------------------------------------------------------------===//
 
-void ModelPageWriter::writeAssumptions(ArrayRef<CheckResult> results, json::OStream &json) {
+void ModelPageWriter::writeAssumptions(ArrayRef<Answer> results, json::OStream &json) {
   json.attributeArray("assumptions", [&] {
     for (auto [number, result] : enumerate(results))
       for (auto [index, assumption] : enumerate(result.assumptions))
@@ -79,12 +79,12 @@ std::optional<size_t> ModelPageWriter::automatonOf(StringRef source) {
   return lts ? automata.add(*lts) : std::nullopt;
 }
 
-void ModelPageWriter::writeInterfaces(ArrayRef<CheckResult> results, json::OStream &json) {
+void ModelPageWriter::writeInterfaces(ArrayRef<Answer> results, json::OStream &json) {
   json.attributeArray("interfaces", [&] {
     for (auto [number, result] : enumerate(results)) {
-      if (!result.interface || !result.interface->automaton)
+      if (!result.interface() || !result.interface()->automaton)
         continue;
-      if (std::optional<size_t> automaton = automatonOf(result.interface->automaton->source))
+      if (std::optional<size_t> automaton = automatonOf(result.interface()->automaton->source))
         json.object([&, number = number] {
           json.attribute("result", static_cast<int64_t>(number));
           json.attribute("automaton", static_cast<int64_t>(*automaton));
@@ -97,8 +97,8 @@ void ModelPageWriter::writeInterfaces(ArrayRef<CheckResult> results, json::OStre
 // Repairs
 //===----------------------------------------------------------------------===//
 
-static CheckResult failedRepair(const RepairQuestion &question, Error error) {
-  CheckResult result;
+static Answer failedRepair(const RepairQuestion &question, Error error) {
+  Answer result;
   result.kind = CheckKind::Repair;
   result.system = question.system;
   result.property = question.property;
@@ -114,7 +114,7 @@ void ModelPageWriter::writeRepair(const Goal &goal, json::OStream &json) const {
     Expected<MutationReport> report = workspace.mutate(task, options.repair, options.mutation);
     return report ? writeJson(*report, json) : writeJson(failedRepair(task.question, report.takeError()), json);
   }
-  Expected<CheckResult> result = workspace.repair(task, options.repair);
+  Expected<Answer> result = workspace.repair(task, options.repair);
   writeJson(result ? *result : failedRepair(task.question, result.takeError()), json);
 }
 
@@ -131,14 +131,14 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 // The page
 //===----------------------------------------------------------------------===//
 
-std::string ModelPageWriter::data(ArrayRef<CheckResult> results) {
+std::string ModelPageWriter::data(ArrayRef<Answer> results) {
   std::vector<unsigned> buffers;
   for (const ast::SourceFile &source : frontend.files())
     buffers.push_back(source.bufferId);
   return pageData(file, frontend.sourceManager(), buffers, [&](json::OStream &json) {
     systems.write(results, json);
     json.attributeArray("results", [&] {
-      for (const CheckResult &result : results)
+      for (const Answer &result : results)
         writeJson(result, json);
     });
     Runs runs(systems);
@@ -154,7 +154,7 @@ std::string ModelPageWriter::data(ArrayRef<CheckResult> results) {
 }
 
 std::optional<Page> modelPage(Workspace &workspace, StringRef file, const ModelPageOptions &options) {
-  std::vector<CheckResult> results = workspace.check(options.system);
+  std::vector<Answer> results = workspace.check(options.system);
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
   std::string data = ModelPageWriter(workspace, file, options).data(results);

@@ -22,7 +22,7 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
   std::string name = join(files, " ");
-  CheckResult result = checkBounded(frontend.program(), sources, options.check, budget);
+  Answer result = checkBounded(frontend.program(), sources, options.check, budget);
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");
   return {title, pageData(name, sources, buffers, [&](json::OStream &json) {
             json.attributeArray("results", [&] { writeJson(result, json); });

@@ -83,7 +83,7 @@ static json::Object componentOf(StringRef name, std::optional<size_t> automaton,
   return component;
 }
 
-void Runs::writeOnPrograms(const CheckResult &result, const Run &run, json::OStream &json) {
+void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
   Place place = initialPlace(system);
   json::Array components, states;
@@ -140,10 +140,10 @@ void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &
   json.attribute("states", std::move(states));
 }
 
-void Runs::write(const CheckResult &result, size_t number, json::OStream &json) {
+void Runs::write(const Answer &result, size_t number, json::OStream &json) {
   constexpr size_t MaxSets = 10;
   std::vector<const Run *> runs;
-  for (const TerminalSetReport &set : ArrayRef(result.terminalSets).take_front(MaxSets))
+  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
     runs.push_back(&set.run);
   if (runs.empty() && result.counterexample)
     runs.push_back(&*result.counterexample);

@@ -5,7 +5,7 @@
 
 #include "Systems.h"
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 
 namespace tenon {
 
@@ -15,12 +15,12 @@ public:
   explicit Runs(Systems &systems) : systems(systems) {}
 
   /// The runs of a result, each an object with the number of the result.
-  void write(const CheckResult &result, size_t number, llvm::json::OStream &json);
+  void write(const Answer &result, size_t number, llvm::json::OStream &json);
   /// A run without components.
   static void writePlain(const Run &run, size_t number, llvm::json::OStream &json);
 
 private:
-  void writeOnPrograms(const CheckResult &result, const Run &run, llvm::json::OStream &json);
+  void writeOnPrograms(const Answer &result, const Run &run, llvm::json::OStream &json);
   void writeOnNetwork(const Run &run, const Network &system, llvm::json::OStream &json);
 
   Systems &systems;

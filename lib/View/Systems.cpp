@@ -33,7 +33,7 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
   std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())
     return system;
-  system->reading = options.repair.check.meaning.reading;
+
   bool isProperty = model().findObserver(property) || model().findProcess(property) || model().findComposite(property);
   if (!isProperty)
     return std::nullopt;
@@ -276,8 +276,8 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
   });
 }
 
-void Systems::write(ArrayRef<CheckResult> results, json::OStream &json) {
-  for (const CheckResult &result : results)
+void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
+  for (const Answer &result : results)
     asked.insert(result.system);
   bool hasComposite = false;
   json.attributeArray("systems", [&] {

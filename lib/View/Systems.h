@@ -18,7 +18,7 @@ public:
       : lowering(lowering), automata(automata), options(options) {}
 
   /// `definitions` and `systems`. The systems that the results are about are written whatever they cost.
-  void write(llvm::ArrayRef<CheckResult> results, llvm::json::OStream &json);
+  void write(llvm::ArrayRef<Answer> results, llvm::json::OStream &json);
 
   /// A composite, DEFAULT or any definition as a network; nothing if it has data of any size, or at a limit.
   std::optional<Network> network(llvm::StringRef name);

@@ -65,7 +65,7 @@ property ANY = (s[i:0..N-1].enter -> s[i].leave -> ANY).
 enum Figure { Assumptions, FirstStates, OtherStates, Variables, Clauses };
 
 /// The states of the largest premise, from the note about them.
-uint64_t largestPremise(const CheckResult &result) {
+uint64_t largestPremise(const Answer &result) {
   uint64_t states = 0;
   for (llvm::StringRef note : result.notes)
     if (note.consume_front("largest premise: "))
@@ -93,10 +93,10 @@ Measurement verifyModel(const std::string &path, const char *property, unsigned 
   CheckOptions check = test::optionsFor(method.rule ? ruleName(*method.rule) : "direct", {.rules = options});
   check.method.isBinding = true;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
-  std::vector<CheckResult> results = Checker(lowering, check).ask({check, "SYS", Goal::Kind::Satisfies, property});
+  std::vector<Answer> results = Checker(lowering, check).ask({check, "SYS", Goal::Kind::Satisfies, property});
   if (results.size() != 1 || results.front().verdict != Verdict::Holds)
     _Exit(1);
-  const CheckResult &result = results.front();
+  const Answer &result = results.front();
   Measurement m;
   m.states = method.rule ? largestPremise(result) : result.statistics.states;
   m.transitions = result.membershipQueries ? *result.membershipQueries : result.iterations.value_or(0);

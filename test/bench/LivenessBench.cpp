@@ -27,7 +27,7 @@ static Measurement measureGoal(const std::string &text, StringRef method) {
         Budget budget;
         Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
 
-        CheckResult result = Checker(lowering, test::optionsFor(method)).run().at(0);
+        Answer result = Checker(lowering, test::optionsFor(method)).run().at(0);
         return Measurement{.states = result.statistics.states,
                            .figures = {static_cast<uint64_t>(result.verdict), result.method == method}};
       },

@@ -82,7 +82,6 @@ private:
   Workspace &workspace;
   Lowering &lowering = workspace.lowering();
   std::string system;
-  std::optional<Lowering> composedFirst; ///< It is there once a saved run has asked for it.
   std::unique_ptr<Animation> animation;
   llvm::raw_fd_ostream &os;
   const Menu *menu = nullptr;
@@ -528,13 +527,11 @@ Expected<size_t> parseCount(StringRef text, size_t otherwise) {
 }
 
 /// Those of the goals of the file; if there are none, of the default checks.
-static std::vector<CheckResult> violationsOf(Workspace &workspace, StringRef system) {
+static std::vector<Answer> violationsOf(Workspace &workspace, StringRef system) {
   for (StringRef target : {StringRef(), system}) {
 
-    std::vector<CheckResult> results = workspace.check(target);
-    erase_if(results, [&](const CheckResult &result) {
-      return result.system != system || (!result.counterexample && result.terminalSets.empty());
-    });
+    std::vector<Answer> results = workspace.check(target);
+    erase_if(results, [&](const Answer &result) { return result.system != system || !result.counterexample; });
     if (!results.empty())
       return results;
   }
@@ -569,25 +566,25 @@ Error Console::loadViolation(StringRef text) {
   Expected<size_t> number = parseCount(text, 1);
   if (!number)
     return number.takeError();
-  std::vector<CheckResult> results = violationsOf(workspace, system);
+  std::vector<Answer> results = violationsOf(workspace, system);
   if (*number == 0 || *number > results.size())
     return problem(results.empty()
                        ? Twine("no violation of ") + system + " was found"
                        : "there " + (results.size() == 1
                                          ? Twine("is 1 violation")
                                          : "are " + Twine(static_cast<uint64_t>(results.size())) + " violations"));
-  const CheckResult &result = results[*number - 1];
+  const Answer &result = results[*number - 1];
   os << checkKindName(result.kind) << (result.property.empty() ? "" : " " + result.property) << ", "
      << static_cast<uint64_t>(*number) << " of " << static_cast<uint64_t>(results.size()) << '\n';
-  const Run &run = result.counterexample ? *result.counterexample : result.terminalSets.front().run;
+  const Run &run = *result.counterexample;
   if (Error error = follow(run))
     return error;
   if (result.kind == CheckKind::Ltl && (run.cycle.empty() || !run.starving.empty())) {
     violated = result.property;
     howViolated = run.cycle.empty() ? "however the run goes on" : compactSet(run.starving) + " starves";
-  } else if (!result.terminalSets.empty() && !result.terminalSets.front().missing.empty() && !run.cycle.empty()) {
+  } else if (!result.terminalSets().empty() && !result.terminalSets().front().missing.empty() && !run.cycle.empty()) {
     violated = result.property.empty() ? "progress" : result.property;
-    howViolated = compactSet(result.terminalSets.front().missing) + " starves";
+    howViolated = compactSet(result.terminalSets().front().missing) + " starves";
   } else if (!watcher.empty() && watcher == run.culprit) {
     violated = run.culprit;
     howViolated = "it is in ERROR";
@@ -621,18 +618,7 @@ std::string Console::commandOf(size_t step) const {
 /// Runs that the first two releases saved have a nested composition of processes as one component. If the steps so far
 /// and the wanted one fit the system in that form, the animation goes on with it.
 bool Console::composeAsSaved(size_t number, StringRef wanted) {
-  const Model &model = lowering.theModel();
-  if (!composedFirst)
-    composedFirst.emplace(model, lowering.theDiagnostics(), session.budget(), lowering.language()).composeLikeLtsa();
-  std::unique_ptr<Animation> other;
-  if (!model.findSystem(system)) {
-    other = animationOf(*composedFirst, system);
-  } else if (const CompositeModel *composite = model.findComposite(system)) {
-    auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
-    std::optional<SystemModel> leaves = flatten(composite, {}, model, composedFirst->theEvaluator(), {isPlain});
-    if (std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt)
-      other = animateWithSolver(std::move(*programs));
-  }
+  std::unique_ptr<Animation> other = workspace.animateComposedFirst(system);
   auto offers = [&](size_t move, StringRef text) {
     std::vector<Animation::Move> moves = other->moves();
     return move < moves.size() && describeWithMovers(moves[move]) == text;

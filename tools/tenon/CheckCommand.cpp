@@ -25,7 +25,7 @@ static ExitCode exitCodeOf(ArrayRef<FileReport> reports) {
 
 /// A goal that asks for a repair says how to get it.
 static void nameRepairs(const Model &model, FileReport &report) {
-  for (CheckResult &result : report.results)
+  for (Answer &result : report.results)
     for (const Goal &goal : model.goals)
       if (result.kind == CheckKind::Repair && result.verdict == Verdict::Violated && !result.asWanted() &&
           goal.kind == Goal::Kind::Repair && goal.system.text == result.system && goal.property.text == result.property)

@@ -116,9 +116,8 @@ static bool printDiagnostics(const Session &session, std::deque<LoadedFile> &fil
   return isBad;
 }
 
-static CheckResult describe(const ComparisonResult &comparison, Equivalence relation, const Side &left,
-                            const Side &right) {
-  CheckResult result;
+static Answer describe(const ComparisonResult &comparison, Equivalence relation, const Side &left, const Side &right) {
+  Answer result;
   result.kind = CheckKind::Equivalence;
   result.system = left.title;
   result.property = right.title;
@@ -162,17 +161,17 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
 }
 
 /// The report, and the exit code.
-static ExitCode write(const Session &session, ArrayRef<std::string> paths, CheckResult result) {
+static ExitCode write(const Session &session, ArrayRef<std::string> paths, Answer result) {
   FileReport report{join(paths, " "), {std::move(result)}};
   Error failure = writeReport(session, report);
   return failure ? session.fail(std::move(failure)) : exitCodeOf(report.results);
 }
 
 /// The left is not composed where it need not be. Null: what is wrong was printed.
-static std::optional<CheckResult> simulate(const Session &session, std::deque<LoadedFile> &files, const Side &left,
-                                           const Side &right) {
+static std::optional<Answer> simulate(const Session &session, std::deque<LoadedFile> &files, const Side &left,
+                                      const Side &right) {
   const SimulationOptions &simulation = *session.options().simulation;
-  std::optional<CheckResult> result =
+  std::optional<Answer> result =
       checkSimulation({left.file->workspace->lowering(), left.name, left.title},
                       {right.file->workspace->lowering(), right.name, right.title}, simulation, /*certify=*/false);
   if (printDiagnostics(session, files) || !result)
@@ -193,7 +192,7 @@ ExitCode runCompare(Session &session) {
   for (const Side *side : {&left, &right})
     warnOfDroppedAcceptance(side->file->workspace->lowering(), side->name);
   if (options.simulation) {
-    std::optional<CheckResult> result = simulate(session, files, left, right);
+    std::optional<Answer> result = simulate(session, files, left, right);
     return result ? write(session, paths, std::move(*result)) : ExitCode::BadInput;
   }
   session.outcome().ask(CheckKind::Equivalence, left.title, right.title, equivalenceName(options.relation));
@@ -215,7 +214,7 @@ ExitCode runCompare(Session &session) {
           : compareLts(*systems[0], *systems[1], options.relation, session.budget());
   if (!comparison)
     return session.fail(comparison.takeError(), ExitCode::Undecided);
-  CheckResult result = describe(*comparison, options.relation, left, right);
+  Answer result = describe(*comparison, options.relation, left, right);
   // Systems with the same traces may still differ in their deadlocks.
   if (!comparison->equivalent || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());

@@ -37,7 +37,7 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
 // The command
 //===----------------------------------------------------------------------===//
 
-static ExitCode report(Session &session, CheckResult result) {
+static ExitCode report(Session &session, Answer result) {
   const Options &options = session.options();
   FileReport file{options.arguments[0], {std::move(result)}};
   Error problem = writeReport(session, file, /*asSource=*/options.given.empty());
@@ -63,7 +63,7 @@ ExitCode runInterface(Session &session) {
   if (ExitCode problem = ExitCode::BadInput; !options.given.empty())
     if (given = loadGiven(session, options.given, options.component + "Interface", problem); !given)
       return problem;
-  std::optional<CheckResult> result = workspace->interface(*question, how, given.get());
+  std::optional<Answer> result = workspace->interface(*question, how, given.get());
   if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
 

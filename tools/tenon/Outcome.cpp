@@ -52,7 +52,7 @@ void Outcome::keep(const FileReport &report) {
 
 void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRef method) {
   std::scoped_lock lock(mutex);
-  CheckResult &result = question.emplace();
+  Answer &result = question.emplace();
   result.kind = kind;
   result.system = system;
   result.property = property;

@@ -52,7 +52,7 @@ private:
   std::vector<Input> inputs;
   std::vector<PlacedDiagnostic> failures;
   std::vector<FileReport> reports;
-  std::optional<CheckResult> question;
+  std::optional<Answer> question;
   bool isWritten = false, isOutputRead = false;
 };
 

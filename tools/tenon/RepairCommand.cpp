@@ -26,26 +26,26 @@ static std::string shellQuoted(StringRef word) {
   return isPlain ? word.str() : "'" + word.str() + "'";
 }
 
-static Error writeAssumptions(ArrayRef<CheckResult> results, const Options &options) {
+static Error writeAssumptions(ArrayRef<Answer> results, const Options &options) {
   StringRef file = options.emitAssumption;
   std::string model = shellQuoted(options.arguments[0]);
   if (!options.emitSource.empty() && options.emitSource != "-")
     model = shellQuoted(options.emitSource);
   else if (options.output != "-" && !options.diff && !options.json)
     model = shellQuoted(options.output);
-  for (const CheckResult &result : results)
+  for (const Answer &result : results)
     for (const AssumptionReport &assumption : result.assumptions)
       if (assumption.automaton.source.empty())
         return problem("the assumption about " + assumption.about + " has no words in the language");
-  bool isProved = all_of(results, [](const CheckResult &result) { return result.verdict == Verdict::Holds; });
-  bool isEmpty = all_of(results, [](const CheckResult &result) { return result.assumptions.empty(); });
+  bool isProved = all_of(results, [](const Answer &result) { return result.verdict == Verdict::Holds; });
+  bool isEmpty = all_of(results, [](const Answer &result) { return result.assumptions.empty(); });
   if (isEmpty && !isProved)
     return Error::success();
   if (isEmpty)
     return problem("--emit-assumption: nothing was proved with an assumption");
   return writeOutput(file, [&](raw_ostream &os) {
     StringRef separator = "";
-    for (const CheckResult &result : results)
+    for (const Answer &result : results)
       for (const AssumptionReport &assumption : result.assumptions) {
         os << separator << "// What " << result.system << " needs of " << assumption.about << " to satisfy "
            << result.property << ".\n// Another version is checked by: tenon verify " << model << " --system "
@@ -65,8 +65,8 @@ static Error writeAll(const Session &session, const FileReport &report, StringRe
   if (options.json)
     return writeReport(session, report);
   bool isRepaired =
-      any_of(report.results, [](const CheckResult &result) { return result.repair && !result.repair->source.empty(); });
-  bool isFine = all_of(report.results, [](const CheckResult &result) { return result.verdict == Verdict::Holds; });
+      any_of(report.results, [](const Answer &result) { return result.repair() && !result.repair()->source.empty(); });
+  bool isFine = all_of(report.results, [](const Answer &result) { return result.verdict == Verdict::Holds; });
   bool isAsked = options.diff || options.output != "-";
   if (isAsked || !options.emitSource.empty() || !isRepaired)
     writeText(report, style, session.seconds(), outs());
@@ -170,17 +170,17 @@ ExitCode runRepair(Session &session) {
   std::string text = workspace->text().str();
   auto repair = [&](const RepairTask &task) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
-    Expected<CheckResult> result = workspace->repair(task, settingsOf(options), text);
-    if (result && !result->repair->source.empty())
-      text = result->repair->source;
+    Expected<Answer> result = workspace->repair(task, settingsOf(options), text);
+    if (result && !result->repair()->source.empty())
+      text = result->repair()->source;
     return result;
   };
   size_t lastRepaired = 0;
   for (const RepairTask &task : *tasks) {
-    Expected<CheckResult> result = repair(task);
+    Expected<Answer> result = repair(task);
     if (!result)
       return session.fail(result.takeError());
-    if (!result->repair->source.empty())
+    if (!result->repair()->source.empty())
       lastRepaired = report.results.size();
     session.outcome().keep(FileReport{report.file, {*result}});
     report.results.push_back(std::move(*result));

@@ -209,7 +209,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Option
   auto isOpen = [&](const RepairTask &task) {
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
       return !hasRepairGoals;
-    std::optional<CheckResult> answer = answerOf(task.question, lowering, settings);
+    std::optional<Answer> answer = answerOf(task.question, lowering, settings);
     return answer && answer->verdict != Verdict::Holds;
   };
   copy_if(checks, std::back_inserter(tasks),

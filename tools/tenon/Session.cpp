@@ -273,9 +273,9 @@ Error writeSource(const Options &options, StringRef path, StringRef text) {
   return path.empty() ? Error::success() : writeNewVersion(path, source, withSavedLineEnds(source, text));
 }
 
-ExitCode exitCodeOf(ArrayRef<CheckResult> results) {
+ExitCode exitCodeOf(ArrayRef<Answer> results) {
   bool undecided = false;
-  for (const CheckResult &result : results) {
+  for (const Answer &result : results) {
     if (result.certified == false || (result.vacuous && result.expectation != Expectation::Vacuous))
       return ExitCode::Failure;
     if (result.verdict == Verdict::Unknown)

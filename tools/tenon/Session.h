@@ -93,7 +93,7 @@ seq::MutationRepairOptions mutationOptions(const Options &options);
 ExitCode writeMutations(const Session &session, llvm::ArrayRef<MutationReport> reports);
 
 /// 0 if every result is as wanted, 1 if one is not or was not certified, 3 if one is unknown.
-ExitCode exitCodeOf(llvm::ArrayRef<CheckResult> results);
+ExitCode exitCodeOf(llvm::ArrayRef<Answer> results);
 
 /// In the format that was asked for, to where the output goes.
 llvm::Error writeReport(const Session &session, llvm::ArrayRef<FileReport> reports, bool asSource = false);

@@ -48,8 +48,8 @@ ExitCode runSynthesize(Session &session) {
   for (const CompositeModel *composite : *wanted) {
     session.outcome().ask(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
                           composite->name.text, composite->spec.text, "direct");
-    if (std::optional<CheckResult> result = workspace->synthesize(*composite)) {
-      hasSource |= result->control && result->control->automaton;
+    if (std::optional<Answer> result = workspace->synthesize(*composite)) {
+      hasSource |= result->control() && result->control()->automaton;
       session.outcome().keep(FileReport{file.file, {*result}});
       file.results.push_back(std::move(*result));
     }

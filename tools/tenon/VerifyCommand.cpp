@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-static Error writeAssumptions(const CheckResult &result, StringRef file) {
+static Error writeAssumptions(const Answer &result, StringRef file) {
   return writeOutput(file, [&](raw_ostream &os) -> Error {
     bool isFirst = true;
     for (const AssumptionReport &assumption : result.assumptions) {
@@ -64,7 +64,7 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
   Workspace both(workspace.options(), session.budget());
   Frontend &frontend = both.frontend();
-  std::optional<CheckResult> result;
+  std::optional<Answer> result;
   if (frontend.parseText(workspace.text(), options.arguments[0]) &&
       frontend.parseText((*given)->getBuffer(), options.assumptionFile) && both.analyze()) {
     std::vector<const ComponentModel *> assumptions;

@@ -23,12 +23,12 @@ static ExitCode write(const Session &session, Page page) {
   return problem ? session.fail(std::move(problem)) : ExitCode::Success;
 }
 
-static ModelPageOptions optionsOf(const Options &options, const Workspace &workspace) {
+static ModelPageOptions optionsOf(const Options &options) {
   ModelPageOptions page;
   if (options.searchStates)
     page.maxStates = *options.searchStates;
   page.system = options.system;
-  page.repair = workspace.repairSettings();
+
   page.repair.alternatives = options.alternatives.value_or(3);
   page.mutation = mutationOptions(options);
   return page;
@@ -55,7 +55,7 @@ ExitCode runView(Session &session) {
   if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
     return session.fail(std::move(unknown));
 
-  std::optional<Page> page = modelPage(*workspace, options.arguments[0], optionsOf(options, *workspace));
+  std::optional<Page> page = modelPage(*workspace, options.arguments[0], optionsOf(options));
   if (session.printDiagnostics(*workspace) || !page)
     return ExitCode::BadInput;
   return write(session, std::move(*page));

@@ -5,7 +5,7 @@
 //   Budget budget;
 //   Workspace workspace({}, budget);
 //   if (workspace.load("room.fsp"))
-//     for (const CheckResult &result : workspace.check())
+//     for (const Answer &result : workspace.check())
 //       llvm::outs() << result.system << ' ' << result.word() << '\n';
 //
 //===----------------------------------------------------------------------===//
@@ -63,32 +63,34 @@ public:
   /// A question with the method and the meaning of the options. The arguments are those of its constructors.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
   /// These three are Checker's.
-  std::vector<CheckResult> ask(const Question &question) { return checker->ask(question); }
-  std::vector<CheckResult> check(llvm::StringRef system = "") { return checker->run(system); }
+  std::vector<Answer> ask(const Question &question) { return checker->ask(question); }
+  std::vector<Answer> check(llvm::StringRef system = "") { return checker->run(system); }
   void diagnose() { checker->diagnose(); }
 
   /// Answers by assumptions that are components of the model, as verifyWithData() does.
-  std::optional<CheckResult> askAssuming(const Question &question, llvm::ArrayRef<const ComponentModel *> assumptions,
-                                         VerifyOptions how);
+  std::optional<Answer> askAssuming(const Question &question, llvm::ArrayRef<const ComponentModel *> assumptions,
+                                    VerifyOptions how);
   /// Computes an interface, or checks a given one. Returns nullopt after an error.
-  std::optional<CheckResult> interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given);
+  std::optional<Answer> interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given);
   /// Builds a controller of any size, or shows that there is none. Returns nullopt after an error.
-  std::optional<CheckResult> synthesize(const CompositeModel &controller);
+  std::optional<Answer> synthesize(const CompositeModel &controller);
 
   /// Begins to step through a system. With `run`, which is one of that system, the animation can follow() it. Returns
   /// null after an error, or at a limit of the lowering.
   std::unique_ptr<Animation> animate(llvm::StringRef system, const Run *run = nullptr);
+  /// The same with each nested composition of processes as one component, as in runs that early releases saved.
+  std::unique_ptr<Animation> animateComposedFirst(llvm::StringRef system);
 
   /// Gives the settings of a repair those of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;
   /// Repairs the text, or a version of it that earlier repairs have made. It fails as repairSource() does.
-  llvm::Expected<CheckResult> repair(const RepairTask &task, const RepairSettings &how, llvm::StringRef version = "");
+  llvm::Expected<Answer> repair(const RepairTask &task, const RepairSettings &how, llvm::StringRef version = "");
   /// Lists the smallest repairs by mutation. It fails as searchMutations() does.
   llvm::Expected<MutationReport> mutate(const RepairTask &task, const RepairSettings &how,
                                         const MutationSearchOptions &search);
   /// Reviews a result that ask() has not given (Check/Review.h). Unless it is about the model as written, there are
   /// only warnings.
-  void review(Goal::Kind aim, CheckResult &result, bool isAsWritten);
+  void review(Goal::Kind aim, Answer &result, bool isAsWritten);
 
 private:
   llvm::StringRef path() const;
@@ -97,7 +99,7 @@ private:
   const Budget &budget;
   std::unique_ptr<Frontend> ownFront;
   Frontend &front;
-  std::optional<Lowering> lowered;
+  std::optional<Lowering> lowered, composedFirst;
   std::optional<Checker> checker;
 };
 

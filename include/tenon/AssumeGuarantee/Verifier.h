@@ -7,7 +7,7 @@
 #include "tenon/AssumeGuarantee/CircularAssumptions.h"
 #include "tenon/AssumeGuarantee/Decomposition.h"
 #include "tenon/AssumeGuarantee/LearnedAssumption.h"
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 
 #include "llvm/Support/Error.h"
 
@@ -56,8 +56,8 @@ struct VerifyOptions {
 /// small enough to be searched for a shortest one. Fails if the rule does not apply to the system; a budget that ends
 /// gives the verdict Unknown. Rule::Simulation asks whether the property simulates the system: the result has that
 /// kind, and a tree instead of a trace.
-llvm::Expected<CheckResult> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
-                                   const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
+llvm::Expected<Answer> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
+                              const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
 
 } // namespace tenon
 

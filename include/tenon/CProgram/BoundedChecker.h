@@ -10,7 +10,7 @@
 
 #include "tenon/CProgram/SequentialInterpreter.h"
 #include "tenon/CProgram/UnwoundFormula.h"
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/Support/SourceMgr.h"
@@ -32,8 +32,8 @@ struct BoundedOptions {
 /// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
 /// interpreter replays every counterexample. Unknown means that no execution within the bound fails but there are
 /// longer ones, or that the budget ran out.
-CheckResult checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
-                         const Budget &budget);
+Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
+                    const Budget &budget);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
 /// their values.

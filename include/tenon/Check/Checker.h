@@ -24,11 +24,11 @@ public:
   ~Checker();
 
   /// Answers one question. The default checks and a family of progress tests have several results.
-  std::vector<CheckResult> ask(const Question &question);
+  std::vector<Answer> ask(const Question &question);
   /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
   /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
   /// composite. If `system` names a definition, that one gets the default checks instead.
-  std::vector<CheckResult> run(llvm::StringRef system = "");
+  std::vector<Answer> run(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Review &reviewer() { return *review; }
@@ -39,10 +39,10 @@ private:
   std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
   /// The verdicts on the controllers that other checks have needed, and on all or on the wanted one.
-  std::vector<CheckResult> checkControllers(bool wantsAll, llvm::StringRef wanted);
+  std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
   /// `definition` is that of the question's system. A name alone may stand for two.
-  std::vector<CheckResult> answer(const Question &question, std::optional<DefinitionRef> definition);
+  std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
   /// Leaves a question to `auto`, and tells why.
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
@@ -62,15 +62,15 @@ private:
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
   Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
-  CheckResult safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
+  Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
 
   /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
   /// because the budget ended. In the latter case, Holds becomes Unknown.
-  void setCertified(CheckResult &result, std::optional<bool> certified) const;
+  void setCertified(Answer &result, std::optional<bool> certified) const;
   /// Gives a result the names and the expectation of its question, and the time since the result before.
-  void add(const Question &question, CheckResult result);
+  void add(const Question &question, Answer result);
   void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
   void addLimit(const Question &question);
@@ -80,21 +80,21 @@ private:
   void checkProgress(const Question &question, const Network &network, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);
   void checkFormula(const Question &question, const Network &network, const AssertionModel &assertion);
-  void explain(CheckResult &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const;
-  void markIfVacuous(CheckResult &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
+  void explain(Answer &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const;
+  void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
   void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,
                           const Alphabet &occurring);
   void warnOfAbsentLabels(const ProgressTest &test, llvm::StringRef system, const Alphabet &occurring);
-  CheckResult progressResult(const Network &network, const ProgressRequirement &requirement,
-                             const ProgressSearch &search, size_t number) const;
+  Answer progressResult(const Network &network, const ProgressRequirement &requirement, const ProgressSearch &search,
+                        size_t number) const;
 
   Lowering &lowering;
   const CheckOptions options;
   std::unique_ptr<Review> review;
-  std::optional<bool> compiles;     ///< What compileEverything() has found.
-  bool isOnlyTarget = false;        ///< The default checks of the file are about one system.
-  std::vector<CheckResult> results; ///< Of the question at hand.
+  std::optional<bool> compiles; ///< What compileEverything() has found.
+  bool isOnlyTarget = false;    ///< The default checks of the file are about one system.
+  std::vector<Answer> results;  ///< Of the question at hand.
   Stopwatch watch;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };

@@ -3,17 +3,17 @@
 #ifndef TENON_CHECK_CONTROLCHECK_H
 #define TENON_CHECK_CONTROLCHECK_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Lower/ControlTask.h"
 
 namespace tenon {
 
 /// Whether a controller exists, or the assumptions are compatible. A controller or losing play whose certificate fails
 /// gives *unknown*. The controller is written as source if it has at most `maxWrittenStates`.
-CheckResult checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates);
+Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates);
 /// The same for a composite that hasVerdict(), with default parameters. Returns nullopt after an error.
-std::optional<CheckResult> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
-                                        uint64_t maxWrittenStates);
+std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
+                                   uint64_t maxWrittenStates);
 
 /// Checks a controller together with its plant by the ordinary searches, which share nothing with the solver of games:
 /// no ERROR, no deadlock, no uncontrollable action blocked, and the goal on every infinite run, or a marked state

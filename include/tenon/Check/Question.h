@@ -3,7 +3,7 @@
 #ifndef TENON_CHECK_QUESTION_H
 #define TENON_CHECK_QUESTION_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Sema/Model.h"
 

@@ -27,18 +27,18 @@ public:
   /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
   /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
   /// `result` is the first answer to the question, or null.
-  void warnOfUnasked(const Question &question, CheckResult *result);
+  void warnOfUnasked(const Question &question, Answer *result);
 
   /// Reviews the results of one question:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
   ///   the alphabets leave that open, a search looks for the first such action.
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
-  void run(std::vector<CheckResult> &results, const Question &question);
+  void run(std::vector<Answer> &results, const Question &question);
 
   /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
   /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
-  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const CheckResult *result);
+  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
 
 private:
   struct Subject;
@@ -46,9 +46,9 @@ private:
   Subject &subjectOf(llvm::StringRef system);
   std::optional<Watcher> watcherOf(const Question &question);
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
-  void markIfVacuous(CheckResult &result, const Watcher &watcher, const SystemActions &actions);
-  std::optional<CheckResult> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
-  void annotate(CheckResult &result, Subject &subject);
+  void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
+  std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
+  void annotate(Answer &result, Subject &subject);
 
   Lowering &lowering;
   const CheckOptions &options;

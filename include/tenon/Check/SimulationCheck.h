@@ -3,7 +3,7 @@
 #ifndef TENON_CHECK_SIMULATIONCHECK_H
 #define TENON_CHECK_SIMULATIONCHECK_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Search/SimulationSearch.h"
 
@@ -23,11 +23,11 @@ struct SimulationSide {
 /// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
 /// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
 /// why.
-std::optional<CheckResult> checkSimulation(const SimulationSide &left, const SimulationSide &right,
-                                           const SimulationOptions &options, bool certify);
+std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
+                                      const SimulationOptions &options, bool certify);
 
 /// Puts a tree into a result, written out.
-void reportTree(const SpelledTree &tree, CheckResult &result);
+void reportTree(const SpelledTree &tree, Answer &result);
 
 } // namespace tenon
 

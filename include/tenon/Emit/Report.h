@@ -3,7 +3,7 @@
 #ifndef TENON_EMIT_REPORT_H
 #define TENON_EMIT_REPORT_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/ArrayRef.h"
@@ -18,7 +18,7 @@ namespace tenon {
 /// The results for one input file.
 struct FileReport {
   std::string file;
-  std::vector<CheckResult> results;
+  std::vector<Answer> results;
 };
 
 /// One row of `tenon lts --stats`.
@@ -56,7 +56,7 @@ void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnost
                llvm::raw_ostream &os);
 
 /// Writes a single result of that object, for embedding in other JSON.
-void writeJson(const CheckResult &result, llvm::json::OStream &json);
+void writeJson(const Answer &result, llvm::json::OStream &json);
 /// Writes variables and their values, as the results have them.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
 /// Writes the member `diagnostics` of the object that is being written.

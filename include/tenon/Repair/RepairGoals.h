@@ -60,8 +60,8 @@ struct RepairSettings {
 /// if nothing could be repaired; Unknown at a limit. It fails if the question or the text is wrong. A goal that is not
 /// a safety property (deadlock, progress, formulas, refinement, simulation) is repaired by the search, whatever the
 /// settings say.
-llvm::Expected<CheckResult> repairSource(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &question,
-                                         const RepairSettings &settings, const Budget &budget);
+llvm::Expected<Answer> repairSource(llvm::StringRef text, llvm::StringRef file, const RepairQuestion &question,
+                                    const RepairSettings &settings, const Budget &budget);
 
 } // namespace tenon
 

@@ -44,7 +44,7 @@ struct RepairSearchOptions {
 };
 
 struct RepairSearchResult {
-  CheckResult asWritten;             ///< The result for the unchanged model. The search runs only if it is violated.
+  Answer asWritten;                  ///< The result for the unchanged model. The search runs only if it is violated.
   std::vector<std::string> why;      ///< Sentences about the violation.
   std::vector<std::string> editable; ///< The definitions that were tried.
   /// The best repair comes first. If no repair counts, this holds at most the best of those that do not.
@@ -71,8 +71,8 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
 
 /// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated, and under
 /// `expect vacuous` every other one does. Returns nullopt after an error.
-std::optional<CheckResult> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
-                                    bool isFinal = false);
+std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
+                               bool isFinal = false);
 
 } // namespace tenon
 

@@ -9,7 +9,7 @@
 #ifndef TENON_SYMBOLIC_PROGRAMCHECKER_H
 #define TENON_SYMBOLIC_PROGRAMCHECKER_H
 
-#include "tenon/Check/Verdict.h"
+#include "tenon/Check/Answer.h"
 #include "tenon/Program/TraceFormula.h"
 #include "tenon/Symbolic/ProgramCertificate.h"
 

@@ -238,10 +238,10 @@ std::unique_ptr<CFrontend> readProgram(ArrayRef<SourceFile> files, ArrayRef<std:
 }
 
 /// The verdict on what was read; nullopt if it is not the repair.
-static std::optional<CheckResult> readAgain(const Program &program, ArrayRef<Mutation> mutations,
-                                            const ProgramRepair &repair, ArrayRef<SourceFile> files,
-                                            ArrayRef<std::string> texts, const ReadingOptions &options,
-                                            const Budget &budget) {
+static std::optional<Answer> readAgain(const Program &program, ArrayRef<Mutation> mutations,
+                                       const ProgramRepair &repair, ArrayRef<SourceFile> files,
+                                       ArrayRef<std::string> texts, const ReadingOptions &options,
+                                       const Budget &budget) {
   std::unique_ptr<CFrontend> read = readProgram(files, texts, options, program.isMath);
   if (!read || !isRepaired(program, mutations, repair, read->program()))
     return std::nullopt;
@@ -260,7 +260,7 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
     if (style == TextStyle::WhereTyped && !hasArguments)
       continue;
     WrittenRepair result{applyRepair(program, mutations, repair, files, style), ""};
-    std::optional<CheckResult> again = readAgain(program, mutations, repair, files, result.texts, options, budget);
+    std::optional<Answer> again = readAgain(program, mutations, repair, files, result.texts, options, budget);
     if (!again)
       continue;
     if (again->verdict == Verdict::Violated)

@@ -68,7 +68,7 @@ public:
       : program(sequential), sources(sourceManager), options(checkOptions), budget(runBudget), smt(terms),
         solver(smt, ~uint64_t(0), program.isMath ? SmtTheory::General : SmtTheory::Bits) {}
 
-  CheckResult run() {
+  Answer run() {
     Budget::Clock::time_point start = Budget::Clock::now();
     result.kind = CheckKind::Safety;
     result.method = "bounded";
@@ -268,7 +268,7 @@ private:
   TermContext terms;
   SmtContext smt;
   SmtSolver solver;
-  CheckResult result;
+  Answer result;
   bool hasInputs = false; ///< Some are taken within the bound.
   bool isCut = false;     ///< Nothing fails within the bound, but some execution goes beyond it.
 };
@@ -299,8 +299,8 @@ InputValues inputsOf(const Program &program, const UnwoundFormula &formula, cons
   return values;
 }
 
-CheckResult checkBounded(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                         const Budget &budget) {
+Answer checkBounded(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                    const Budget &budget) {
   return BoundedCheck(program, sources, options, budget).run();
 }
 

@@ -40,7 +40,7 @@ property Exclusion = (c[i:C].grant -> c[i].cancel -> Exclusion).
     property = lowering->lts(*model->findDefinition("Exclusion"));
   }
 
-  CheckResult verify(const VerifyOptions &options, const Budget &budget) const {
+  Answer verify(const VerifyOptions &options, const Budget &budget) const {
     return llvm::cantFail(tenon::verify(*network, *operands, "Exclusion", property, options, budget));
   }
 
@@ -65,7 +65,7 @@ VerifyOptions optionsFor(unsigned way) {
 }
 
 /// The right verdict, or unknown for this reason.
-void expectRightOrUnknown(const CheckResult &result, Verdict right, llvm::StringRef reason) {
+void expectRightOrUnknown(const Answer &result, Verdict right, llvm::StringRef reason) {
   if (result.verdict == right)
     return;
   ASSERT_EQ(result.verdict, Verdict::Unknown);
@@ -100,7 +100,7 @@ TEST(RuleBudget, EndsAtAnyConjecture) {
           if (++count == end)
             budget.cancel();
         };
-        CheckResult result = system.verify(optionsFor(way), budget);
+        Answer result = system.verify(optionsFor(way), budget);
         expectRightOrUnknown(result, right, "interrupted");
         unknown += result.verdict == Verdict::Unknown;
       }
@@ -127,7 +127,7 @@ TEST(RuleBudget, EndsAtAnyMoment) {
       SCOPED_TRACE(way);
       Budget budget;
       budget.setTimeout(seconds);
-      CheckResult result = system.verify(optionsFor(way), budget);
+      Answer result = system.verify(optionsFor(way), budget);
       expectRightOrUnknown(result, Verdict::Holds, "time limit");
       (result.verdict == Verdict::Unknown ? unknown : holds)++;
     }

@@ -92,7 +92,7 @@ SimulationSystem randomSystem(uint64_t seed) {
   return system;
 }
 
-CheckResult verified(const SimulationSystem &system, llvm::StringRef assume = "") {
+Answer verified(const SimulationSystem &system, llvm::StringRef assume = "") {
   Budget budget;
   VerifyOptions options;
   options.rule = Rule::Simulation;
@@ -108,7 +108,7 @@ TEST(SimulationRule, agreesWithTheDirectCheck) {
     SimulationSystem system = randomSystem(seed);
     Budget budget;
     SimulationSearch direct = searchSimulation(system.network, *system.specification, {true, true}, budget);
-    CheckResult result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
+    Answer result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
     ASSERT_EQ(result.verdict, direct.simulated ? Verdict::Holds : Verdict::Violated) << "seed " << seed;
     ASSERT_EQ(result.certified, true) << "seed " << seed;
     ASSERT_EQ(result.kind, CheckKind::Simulation);
@@ -187,8 +187,7 @@ TEST(SimulationRule, refusesErrors) {
   Budget budget;
   VerifyOptions options;
   options.rule = Rule::Simulation;
-  llvm::Expected<CheckResult> result =
-      verify(system.network, system.operands, "S", system.specification, options, budget);
+  llvm::Expected<Answer> result = verify(system.network, system.operands, "S", system.specification, options, budget);
   ASSERT_FALSE(bool(result));
   EXPECT_NE(llvm::toString(result.takeError()).find("ERROR"), std::string::npos);
 }
@@ -200,8 +199,7 @@ TEST(SimulationRule, endsWithTheBudget) {
     budget.cancel();
     VerifyOptions options;
     options.rule = Rule::Simulation;
-    CheckResult result =
-        llvm::cantFail(verify(system.network, system.operands, "S", system.specification, options, budget));
+    Answer result = llvm::cantFail(verify(system.network, system.operands, "S", system.specification, options, budget));
     EXPECT_TRUE(result.verdict != Verdict::Unknown || !result.reason.empty());
   }
 }

@@ -67,8 +67,7 @@ void expectCovered(const std::vector<AssumptionReport> &assumptions, const Lts &
   }
 }
 
-void expectRight(const RuleSystem &system, const CheckResult &result, const std::optional<size_t> &direct,
-                 bool isShortest) {
+void expectRight(const RuleSystem &system, const Answer &result, const std::optional<size_t> &direct, bool isShortest) {
   SCOPED_TRACE(result.reason + "\n" + shown(system));
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds);
   EXPECT_EQ(result.certified, true);
@@ -104,7 +103,7 @@ TEST(SymmetricRule, AgreesWithTheComposition) {
       // Every way in turn; all of them on some.
       if (seed % 10 != 0 && way != seed % 4)
         continue;
-      CheckResult result = verified(system, optionsFor(way), budget);
+      Answer result = verified(system, optionsFor(way), budget);
       expectRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
@@ -131,7 +130,7 @@ TEST(SymmetricRule, AnyNumberOfSides) {
     holds[system.operands.size()] += !direct;
     Budget budget;
     VerifyOptions options = optionsFor(seed);
-    CheckResult result = verified(system, options, budget);
+    Answer result = verified(system, options, budget);
     expectRight(system, result, direct, true);
     if (HasFatalFailure())
       return;
@@ -152,7 +151,7 @@ TEST(SymmetricRule, TheLastPremiseHoldsByDefinition) {
     SCOPED_TRACE(seed);
     RuleSystem system = randomRuleSystem(seed + 7000000, shape);
     Budget budget;
-    CheckResult result = verified(system, optionsFor(seed), budget);
+    Answer result = verified(system, optionsFor(seed), budget);
     if (result.verdict != Verdict::Holds)
       continue;
     bool isOwn = llvm::all_of(system.property->alphabet().labels(), [&](LabelId label) {
@@ -191,8 +190,8 @@ TEST(SymmetricRule, GuidedTracesAreRuns) {
 TEST(SymmetricRule, SameProblemSameAnswer) {
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    CheckResult results[2];
-    for (CheckResult &result : results)
+    Answer results[2];
+    for (Answer &result : results)
       result = verified(randomRuleSystem(seed), optionsFor(seed), budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);

@@ -30,7 +30,7 @@ void followAll(StringRef source, StringRef method, Tally &tally, const std::stri
   LoweredText text(source);
   ASSERT_TRUE(text.ok()) << context << text.diagnostics();
 
-  for (const CheckResult &result : Checker(*text.lowering, optionsFor(method)).run("System")) {
+  for (const Answer &result : Checker(*text.lowering, optionsFor(method)).run("System")) {
     if (!result.counterexample)
       continue;
     const SystemModel *data = text.model().findSystem("System");

@@ -36,7 +36,7 @@ void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
   options.bound = 1 + seed % 4;
   options.checkUndefined = false;
   Budget budget;
-  CheckResult result = checkBounded(*program, frontend.sourceManager(), options, budget);
+  Answer result = checkBounded(*program, frontend.sourceManager(), options, budget);
   Interpreter interpreter(*program);
   std::mt19937 random(seed);
   bool isCut = false;

@@ -121,7 +121,7 @@ TEST(Certify, AgreesWithTheCheckerOnRandomSystemsAndNotWithTheOppositeVerdict) {
       options.meaning.fair = fair;
       std::optional<Network> network = text.network("S");
       ASSERT_TRUE(network) << source;
-      for (const CheckResult &result : Checker(*text.lowering, options).run("S")) {
+      for (const Answer &result : Checker(*text.lowering, options).run("S")) {
         if (result.verdict == Verdict::Unknown || result.kind == CheckKind::Deadlock ||
             result.kind == CheckKind::Safety || (result.kind == CheckKind::Progress && !fair))
           continue;

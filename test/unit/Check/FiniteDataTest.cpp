@@ -145,7 +145,7 @@ std::vector<Verdict> verdictsOf(StringRef source, StringRef method, const std::s
     CheckOptions options = optionsFor(method);
     options.certify = true;
 
-    for (const CheckResult &result : Checker(*text.lowering, options).run(isTarget ? "System" : "")) {
+    for (const Answer &result : Checker(*text.lowering, options).run(isTarget ? "System" : "")) {
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified.value_or(true)) << context;
       verdicts.push_back(result.verdict);
     }

@@ -169,7 +169,7 @@ TEST(Protocols, AllEnginesAgree) {
       CheckOptions options = optionsFor(method);
       options.review = false;
       std::vector<Verdict> found;
-      for (const CheckResult &result : Checker(*again.lowering, options).run())
+      for (const Answer &result : Checker(*again.lowering, options).run())
         ++seen[found.emplace_back(result.verdict)];
       EXPECT_EQ(found, expected) << method;
     }

@@ -29,7 +29,7 @@ CheckOptions smallTurns(uint64_t composedStates) {
   return {.engines = table, .certify = true, .review = false};
 }
 
-std::vector<std::string> actionsOf(const CheckResult &result) {
+std::vector<std::string> actionsOf(const Answer &result) {
   std::vector<std::string> actions;
   for (const Run::Step &step : result.counterexample ? llvm::ArrayRef(result.counterexample->trace) : std::nullopt)
     actions.push_back(step.action);
@@ -52,7 +52,7 @@ void forRandomModels(uint64_t count, llvm::function_ref<void(LoweredText &, uint
   }
 }
 
-CheckResult ask(LoweredText &text, const CheckOptions &options, llvm::StringRef property) {
+Answer ask(LoweredText &text, const CheckOptions &options, llvm::StringRef property) {
   Goal::Kind aim = property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies;
   return Checker(*text.lowering, options).ask({options, "S", aim, property}).at(0);
 }
@@ -61,7 +61,7 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   std::set<std::string> winners;
   forRandomModels(100, [&](LoweredText &text, uint64_t seed) {
     for (const char *property : {"", "P", "Safe", "Live"}) {
-      CheckResult result = ask(text, smallTurns(seed % 2 == 0 ? 4 : 1000), property);
+      Answer result = ask(text, smallTurns(seed % 2 == 0 ? 4 : 1000), property);
       EXPECT_EQ(result.verdict, ask(text, optionsFor("direct"), property).verdict) << property << result.reason;
       EXPECT_NE(result.certified, false) << property;
       if (result.answeredBy)
@@ -77,7 +77,7 @@ TEST(Schedule, RacesDoNotDependOnTheJobs) {
   forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
     CheckOptions options = smallTurns(seed % 2 == 0 ? 1 : 1000);
     options.method.mayDivide = true;
-    CheckResult alone = ask(text, options, "P");
+    Answer alone = ask(text, options, "P");
     EXPECT_EQ(alone.verdict, ask(text, optionsFor("direct"), "P").verdict) << alone.reason;
     EXPECT_EQ(alone.certified, true);
     EXPECT_TRUE(alone.assumptions.empty());
@@ -85,7 +85,7 @@ TEST(Schedule, RacesDoNotDependOnTheJobs) {
     violated += alone.verdict == Verdict::Violated;
     for (unsigned jobs : {2, 5}) {
       options.jobs = jobs;
-      CheckResult together = ask(text, options, "P");
+      Answer together = ask(text, options, "P");
       EXPECT_EQ(std::tie(together.verdict, together.certified, together.searched, together.reason),
                 std::tie(alone.verdict, alone.certified, alone.searched, alone.reason));
       EXPECT_EQ(actionsOf(together), actionsOf(alone));
@@ -104,7 +104,7 @@ TEST(Schedule, KeepsTheBudget) {
   for (unsigned jobs : {1, 2}) {
     options.method.mayDivide = true;
     options.jobs = jobs;
-    CheckResult result = ask(text, options, "P");
+    Answer result = ask(text, options, "P");
     EXPECT_EQ(result.verdict, Verdict::Unknown);
     EXPECT_EQ(result.reason, "it was interrupted");
   }
@@ -133,7 +133,7 @@ TEST(Schedule, ANewEngineIsOneRow) {
   LoweredText text(
       "A = (a -> b -> c -> A). property Any = (a -> Any). property Order = (a -> b -> Order).\n"
       "check A satisfies Any using glancer; check A satisfies Any; check A satisfies Order using glancer;");
-  std::vector<CheckResult> results = Checker(*text.lowering, {table}).run();
+  std::vector<Answer> results = Checker(*text.lowering, {table}).run();
   ASSERT_EQ(results.size(), 3U);
   EXPECT_EQ(results[0].method, "glancer");
   EXPECT_EQ(results[1].method, "glancer");

@@ -66,7 +66,7 @@ private:
           (input == Engine::Input::Source && (property != "P" || sides < 2)) || (name == "circular" && sides > 2))
         continue;
       SCOPED_TRACE(property + " by " + name.str());
-      CheckResult result = Checker(*text.lowering, options).ask(question).at(0);
+      Answer result = Checker(*text.lowering, options).ask(question).at(0);
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified == true);
       EXPECT_TRUE(input == Engine::Input::Network || result.answeredBy == engine);
       first = first.value_or(result.verdict);
@@ -78,7 +78,7 @@ private:
   }
 
   /// A run has the very transitions, both of the network and of the programs, so it is repeated without any search.
-  void replay(const CheckResult &result) {
+  void replay(const Answer &result) {
     if (!result.counterexample)
       return;
     const Run &run = *result.counterexample;

@@ -82,26 +82,26 @@ std::optional<std::string> repair(const std::string &source, const RepairQuestio
   ++tally.flawed;
   Budget budget;
   budget.setTimeout(10);
-  Expected<CheckResult> result = repairSource(source, "m.fsp", question, settingsFor(seed), budget);
+  Expected<Answer> result = repairSource(source, "m.fsp", question, settingsFor(seed), budget);
   if (!result) {
     // Labels that its definition does not have, for one.
     ADD_FAILURE() << toString(result.takeError());
     return std::nullopt;
   }
-  EXPECT_NE(result->repair->outcome, "verified");
+  EXPECT_NE(result->repair()->outcome, "verified");
   if (result->verdict == Verdict::Holds) {
     EXPECT_EQ(result->certified, true);
-    EXPECT_NE(result->repair->source, source);
-    EXPECT_EQ(patched(source, result->repair->diff), result->repair->source);
+    EXPECT_NE(result->repair()->source, source);
+    EXPECT_EQ(patched(source, result->repair()->diff), result->repair()->source);
     ++tally.repaired;
-    return result->repair->source;
+    return result->repair()->source;
   }
-  ++(result->verdict == Verdict::Unknown    ? tally.unknown
-     : result->repair->outcome == "trivial" ? tally.trivial
-                                            : tally.unrepairable);
+  ++(result->verdict == Verdict::Unknown      ? tally.unknown
+     : result->repair()->outcome == "trivial" ? tally.trivial
+                                              : tally.unrepairable);
   if (result->verdict == Verdict::Unknown && isLongRun())
     outs() << "seed " << seed << ": " << result->reason << '\n';
-  EXPECT_TRUE(result->repair->source.empty());
+  EXPECT_TRUE(result->repair()->source.empty());
   return std::nullopt;
 }
 
@@ -140,7 +140,7 @@ std::optional<ProgramSystem> systemOf(LoweredText &text) {
 /// Of the file's goal, by composing everything; nullopt if it cannot be asked.
 std::optional<Verdict> directVerdict(LoweredText &text) {
 
-  std::vector<CheckResult> results = Checker(*text.lowering, optionsFor("direct")).run();
+  std::vector<Answer> results = Checker(*text.lowering, optionsFor("direct")).run();
   if (results.empty() || text.frontend.diagnosticEngine().hasErrors())
     return std::nullopt;
   return results.front().verdict;

@@ -1,16 +1,17 @@
-//===- tenon/Check/Verdict.h - The answer to a goal -----------------------===//
+//===- tenon/Check/Answer.h - The answer to a goal ------------------------===//
 //
 // One type for every check: holds, violated with a counterexample, or unknown with the reason.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_VERDICT_H
-#define TENON_CHECK_VERDICT_H
+#ifndef TENON_CHECK_ANSWER_H
+#define TENON_CHECK_ANSWER_H
 
 #include "tenon/Explore/Run.h"
 
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace tenon {
@@ -138,8 +139,19 @@ struct ControlReport {
   std::vector<std::string> goalsToDrop, actionsToControl; ///< Either would give a controller.
 };
 
-/// The answer to one goal.
-struct CheckResult {
+/// The terminal sets that violate a progress test.
+struct TerminalSets {
+  std::vector<TerminalSetReport> listed; ///< The shortest trace comes first, and is the counterexample.
+  uint64_t count = 0;                    ///< How many there are, also those that are not listed.
+};
+
+/// For a proof with data, this says what is true at each place. It may change from run to run.
+struct InvariantReport {
+  std::vector<std::string> lines;
+};
+
+/// The answer to one question.
+struct Answer {
   CheckKind kind = CheckKind::Deadlock;
   std::string system;
   std::string property; ///< Empty where the kind says it all.
@@ -151,20 +163,15 @@ struct CheckResult {
   std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
   std::optional<Run> counterexample;
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
-  std::vector<TerminalSetReport> terminalSets; ///< Progress: shortest trace first; the first is the counterexample.
-  uint64_t terminalSetCount = 0;               ///< How many there are, also those that are not listed.
-  std::optional<InterfaceReport> interface;
-  std::optional<RepairReport> repair;
-  std::shared_ptr<const ControlReport> control;
+  /// What only one kind of answer has. A run, a tree and assumptions can come with several.
+  std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;
   std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
   std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
   std::optional<uint64_t> membershipQueries;  ///< Learning.
   std::optional<uint64_t> equivalenceQueries; ///< Learning.
   std::optional<uint64_t> satVariables;       ///< Rules that use SAT.
   std::optional<uint64_t> satClauses;         ///< Likewise.
-  /// For a proof with data, this says what is true at each place. It may change from run to run.
-  std::vector<std::string> invariant;
-  std::vector<std::string> notes; ///< What the method made use of, or why it did not apply.
+  std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
   bool searched = false;         ///< Whether `statistics` is meaningful.
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
@@ -174,6 +181,18 @@ struct CheckResult {
 
   /// Deadlock: whether runs end in ERROR, if the search has found that out.
   std::optional<bool> reachesError;
+
+  /// These give the evidence if it is of their kind, and else null or nothing.
+  const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }
+  const InterfaceReport *interface() const { return std::get_if<InterfaceReport>(&evidence); }
+  const RepairReport *repair() const { return std::get_if<RepairReport>(&evidence); }
+  const ControlReport *control() const { return std::get_if<ControlReport>(&evidence); }
+  llvm::ArrayRef<TerminalSetReport> terminalSets() const {
+    const auto *sets = std::get_if<TerminalSets>(&evidence);
+    return sets ? llvm::ArrayRef(sets->listed) : std::nullopt;
+  }
+  /// The counterexample, and the run into each terminal set.
+  std::vector<Run *> runs();
 
   /// `why` becomes part of the reason. A vacuous result has no certificate.
   void setVacuous(const std::string &why);
@@ -188,12 +207,9 @@ struct CheckResult {
 /// The remark on a system that is free of deadlock and can reach ERROR.
 constexpr const char *EndsInError = "but some runs end in ERROR";
 
-/// Gives the runs of a result their places in the source, as locate() in Explore/Run.h does.
-void locate(CheckResult &result, Lowering &lowering);
-
 llvm::StringRef verdictName(Verdict verdict);
 llvm::StringRef checkKindName(CheckKind kind);
 
 } // namespace tenon
 
-#endif // TENON_CHECK_VERDICT_H
+#endif // TENON_CHECK_ANSWER_H
