@@ -37,6 +37,9 @@ static const TextGrammar Constructs = {
     {'w', {"", "", "when ($q)"}},
     {'M', {"", "", "", "a;", "while (true) idle b;"}},
     {'B', {"1", "2", "2", "1 lossy", "1 duplicating", "2 reordering"}},
+    {'b', {"0", "1"}},
+    {'J', {"jobs"}},
+    {'T', {"$J?x;", "$J?x; $J?x;", "select { $J?x; or quit; }"}},
     // Processes
     {'P', {"($l -> $e)", "($l -> $e)", "($l -> $l -> $e)", "($l -> $l -> $e)", "($l -> $e | $l -> $l -> $e)"}},
     {'e', {"Top", "Top", "Top", "Top", "Top", "END", "END", "END", "END", "STOP", "Once;Top", "$f"}},
@@ -52,11 +55,31 @@ static const TextGrammar Constructs = {
     {'K', {"F", "F", "G", "G", "H$r"}},
     {'Y',
      {"$N || $N", "$N || $N || $N", "$N || $N || $N", "Inner$r || $N", "Inner$r || $N", "Inner$r", "Outer$r || $N",
-      "Plain$r || $N", "Plain$r || Inner$r", "Ranked$r || $N", "$N || $N || Watch", "(u[0..1]:Inner)/{a/u[0..1].a}"}},
+      "Plain$r || $N", "Plain$r || Inner$r", "Ranked$r || $N", "$N || $N || Watch", "(u[0..1]:Inner)/{a/u[0..1].a}",
+      "Inner$m", "Inner$m || $N"}},
+    {'m', {"/{a/b}", "/{e/a, e/b}", "/{a/b, c/d}"}},
     {'o',
      {"||Ranked = (F || H) >> {a}", "||Ranked = (F || H) << {b}", "minimal ||Ranked = (G || H)\\{b}",
       "deterministic ||Ranked = (F || G)/{a/b}", "property ||Ranked = (F || H)", "||Ranked = (F || Lazy)"}},
 };
+
+/// Who may rest matters only where all else has ended properly, which arbitrary parts seldom do. So these parts hand
+/// a few values over one channel and end, and others serve them or wait for more.
+static void addTeam(TextGrammar &grammar, bool hasBuffer) {
+  grammar['J'] = {hasBuffer ? "jobs" : "c"};
+  grammar['s'] = {"$J!$n", "$J?x", "a"};
+  grammar['l'] = grammar['H'] = {"$J", "$J", "a"};
+  grammar['r'] = {"", "", "", "", "/{b/a}"};
+  grammar['e'] = {"Top"};
+  grammar['C'] = {"{ $V $s; }", "{ $V $s; $s; }", "{ $V select { $s; or a; } }"};
+  grammar['L'] = {"Giver", "Taker", "F", "F", "G", "A", hasBuffer ? "Worker" : "B", hasBuffer ? "Worker" : "B"};
+  grammar['Y'] = {"Giver || Taker || $L",
+                  "Giver || Taker || $L || $N",
+                  "Giver || Giver || Taker || $L",
+                  "Giver || Taker || Inner$r",
+                  "Giver || Giver || Taker || Gate || Keeper",
+                  "Giver || Taker || Gate || Keeper || $L"};
+}
 
 /// Each model uses only some kinds of steps, because parts that have nothing in common show little.
 static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
@@ -66,6 +89,10 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add(letter, {"a", "b"});
   add('r', {"", "", "", "/{a/b}", "/{e/a, e/b}", "/{{a, b}/a}", "/{b/a, a/b}"});
   add('L', {"F", "G"});
+  if (random.chance(0.25)) {
+    addTeam(grammar, random.chance(0.7));
+    return grammar;
+  }
   if (random.chance(0.2)) {
     add('l', {"e"});
     add('L', {"H"});
@@ -131,11 +158,15 @@ component Store { $V
   operation 0..1 get() $w { return $n; }
   operation void take() $w { $a }
   $M }
+component Giver { $J!$b; }
+component Taker { 0..1 x = 0; $T }
+component Keeper { a; }
 component Worker { 0..1 x = 0; while (true) jobs?x; }
 component Mortal { 0..1 x = 0; bool lives = true; while (lives) jobs?x; }
 F = Top, $i Top = $P$x.
 G = Top, Top = $P$x.
 H = Top, Top = $P$x.
+Gate = ($J -> a -> Gate).
 Once = (b -> END).
 constraint Lazy = [](a -> X !a)
 Banner = (hello -> END).
