@@ -125,7 +125,7 @@ void SystemChannels::followValues(Program &program, TermContext &terms) const {
   erase_if(program.events, [&](LabelId label) { return picks.contains(label); });
   picks.insert(others.begin(), others.end());
   for (ProgramTransition &transition : program.transitions)
-    if (auto pick = picks.find(transition.action.label); pick != picks.end()) {
+    if (auto pick = picks.find(transition.action.label); pick != picks.end() && !transition.action.communicates()) {
       transition.text = nameOfRule(labels.text(transition.action.label));
       transition.action.label = pick->second.label;
       transition.action.guardAfter = pick->second.guardAfter;
