@@ -68,14 +68,17 @@ static std::string describeFailure(const Run::Failure &failure) {
 }
 
 static std::string describeLeaf(const Run::Leaf &leaf) {
-  constexpr size_t MaxWidth = 60;
+  constexpr size_t MaxWidth = 60, FewOffers = 3;
   if (!leaf.statement.empty())
     return "waits" + atPlace(leaf.source) + " in `" + leaf.statement + "` for " + leaf.obstacle;
   std::string where = atPlace(leaf.source) +
                       (leaf.state.empty() || leaf.state == "STOP" || leaf.state == "Stop" ? "" : " in " + leaf.state);
   if (leaf.standing == Run::Leaf::Standing::Stopped)
     return "has stopped" + where;
-  std::string offers = compactSet(leaf.offers);
+  // A few actions are spelled as the steps are.
+  std::string offers = leaf.offers.size() > FewOffers ? compactSet(leaf.offers)
+                       : leaf.offers.size() == 1      ? leaf.offers.front()
+                                                      : "{" + join(leaf.offers, ", ") + "}";
   if (size_t cut = offers.rfind(", ", MaxWidth); offers.size() > MaxWidth && cut != std::string::npos)
     offers = offers.substr(0, cut) + ", ...}";
   return "waits" + where + " for " + offers;
