@@ -26,6 +26,10 @@ if(CCACHE_PROGRAM)
 endif()
 
 llvm_map_components_to_libnames(TENON_LLVM_LIBRARIES support)
+# LLVM's Support has a client of Z3 that Tenon does not use, and would make every program link the solver.
+get_target_property(llvm_dependencies LLVMSupport INTERFACE_LINK_LIBRARIES)
+list(FILTER llvm_dependencies EXCLUDE REGEX "z3")
+set_target_properties(LLVMSupport PROPERTIES INTERFACE_LINK_LIBRARIES "${llvm_dependencies}")
 
 configure_file(include/tenon/Config/Version.h.in include/tenon/Config/Version.h @ONLY)
 
