@@ -52,9 +52,9 @@ static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lower
   CheckOptions options = checkOptionsOf(settings, reviews, certifies);
   Question asked(options, question.system, question.kind, question.property);
   const Model &model = lowering.theModel();
-  for (const Goal &goal : model.goals)
-    if (goal.kind == question.kind && goal.subject.text == question.system && goal.property.text == question.property)
-      asked.method = Question(options, goal).method;
+  for (const Goal *goal : model.goalsAbout(question.system, question.property))
+    if (goal->kind == question.kind)
+      asked.method = Question(options, *goal).method;
   asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
   // The default checks know when an ERROR makes it pointless to search on for a deadlock.
   bool isDefault = question.kind == Goal::Kind::DeadlockFree
