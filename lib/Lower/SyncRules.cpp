@@ -138,15 +138,19 @@ private:
 
 } // namespace
 
-static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way,
-                               size_t hiddenAt) {
+static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
+                               const LabelTable &labels) {
   NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
   bool isRelabelled = false;
   for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
     const LabelOperation *operation = leaf.operations[i].get();
     isRelabelled |= operation->kind == LabelOperation::Kind::Relabel;
-    if (operation->kind == LabelOperation::Kind::Enclose && std::exchange(isRelabelled, false))
-      named.borders.emplace_back(operation, way[i]);
+    if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
+      continue;
+    // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.
+    if (leaf.component && leaf.component->isBuffer && labels.text(way[i]).ends_with(".clear"))
+      break;
+    named.borders.emplace_back(operation, way[i]);
   }
   return named;
 }
@@ -161,7 +165,7 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
       return std::nullopt;
     const SystemLeaf &leaf = system.leaves[action.leaf];
     followLabel(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt));
+      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, labels));
     });
   }
   SyncRules rules;

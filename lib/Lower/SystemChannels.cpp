@@ -348,9 +348,8 @@ std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering
     processes.push_back(leaf.component ? nullptr : lowering.process(leaf));
     if (!namedValues.empty())
       splitEvents(number, program);
-    bool isBuffer = leaf.component && leaf.component->isBuffer;
     for (LabelId event : program.events)
-      connected.push_back({number, event, isBuffer ? LeafAction::Role::ByName : LeafAction::Role::Joins});
+      connected.push_back({number, event});
     for (LabelId channel : program.channels)
       if (!used.contains({number, channel})) // Only an extension of the alphabet has it.
         connected.push_back({number, channel, LeafAction::Role::Reads});
