@@ -426,7 +426,8 @@ private:
     ConcreteMove move = wanted.inPrograms;
     erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
     for (auto [number, step] : enumerate(possibleSteps()))
-      if (step.movers == move.movers && !errorToBool(takeWith(number, step, move.inputs)))
+      if (step.movers == move.movers &&
+          !errorToBool(takeWith(number, step, ArrayRef(move.inputs).take_front(step.inputs.size()))))
         return true;
     return move.movers.empty();
   }
