@@ -29,11 +29,14 @@ public:
     } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
       checkFormula(*assertion);
     }
-    auto all = make_pointer_range(model.progressTests);
-    auto tests = question.aim ? model.findProgressTests(question.property) : std::vector(all.begin(), all.end());
-    for (const ProgressTest *test : tests)
-      for (LabelId label : concat<const LabelId>(test->condition, test->labels))
-        check(label, [&] { return test->range; });
+    auto checkTest = [&](const ProgressTest &test) {
+      for (LabelId label : concat<const LabelId>(test.condition, test.labels))
+        check(label, [&] { return test.range; });
+    };
+    if (question.aim)
+      for_each(make_pointee_range(model.findProgressTests(question.property)), checkTest);
+    else
+      for_each(model.progressTests, checkTest);
     if (question.observer())
       checkObserver(*question.observer());
     else if (question.aim && model.findDefinition(question.property))

@@ -207,7 +207,7 @@ const Model *Frontend::analyze(SemaOptions options) {
 }
 
 bool Frontend::expandLabels(StringRef list, StringRef origin, std::vector<std::string> &labels) {
-  auto files = to_vector_of<const ast::SourceFile *>(make_pointer_range(parsed));
+  auto files = to_vector(map_range(parsed, [](const ast::SourceFile &file) { return &file; }));
   StringSet<> sets;
   for (const ast::SourceFile *file : files)
     for (const ast::Definition *definition : make_filter_range(file->definitions, IsaPred<ast::SetDefinition>))
