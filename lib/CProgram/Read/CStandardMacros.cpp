@@ -104,8 +104,8 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   }
   llvm::append_range(formats, limits);
   llvm::StringMap<std::vector<std::string>> headers;
-  for (const char *name : {"assert.h", "ctype.h", "string.h", "strings.h", "stddef.h", "stdarg.h", "time.h", "float.h",
-                           "locale.h", "malloc.h", "memory.h", "unistd.h", "sys/types.h"})
+  for (const char *name : {"assert.h", "ctype.h", "string.h", "strings.h", "stddef.h", "stdarg.h", "time.h", "locale.h",
+                           "malloc.h", "memory.h", "unistd.h", "sys/types.h"})
     headers.try_emplace(name);
   headers[""] = {"NULL 0L",  "__int64 long long", "__STDC__ 1", "__STDC_HOSTED__ 1", "__STDC_VERSION__ 201112L",
                  "__LINE__", "__FILE__"};
@@ -116,6 +116,28 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   headers["stdlib.h"] = {"EXIT_SUCCESS 0", "EXIT_FAILURE 1", "RAND_MAX 2147483647"};
   headers["errno.h"] = {"ENOMEM 12", "EINVAL 22", "EDOM 33", "ERANGE 34", "EOVERFLOW 75", "EILSEQ 84"};
   headers["math.h"] = {"M_PI 3.14159265358979323846", "M_E 2.7182818284590452354"};
+  // Floating point is refused, but `#if` can ask for these integers.
+  headers["float.h"] = {"FLT_RADIX 2",
+                        "FLT_EVAL_METHOD 0",
+                        "DECIMAL_DIG 21",
+                        "FLT_DIG 6",
+                        "DBL_DIG 15",
+                        "LDBL_DIG 18",
+                        "FLT_MANT_DIG 24",
+                        "DBL_MANT_DIG 53",
+                        "LDBL_MANT_DIG 64",
+                        "FLT_MAX_EXP 128",
+                        "DBL_MAX_EXP 1024",
+                        "LDBL_MAX_EXP 16384",
+                        "FLT_MIN_EXP (-125)",
+                        "DBL_MIN_EXP (-1021)",
+                        "LDBL_MIN_EXP (-16381)",
+                        "FLT_MAX_10_EXP 38",
+                        "DBL_MAX_10_EXP 308",
+                        "LDBL_MAX_10_EXP 4932",
+                        "FLT_MIN_10_EXP (-37)",
+                        "DBL_MIN_10_EXP (-307)",
+                        "LDBL_MIN_10_EXP (-4931)"};
   headers["iso646.h"] = {"and &&", "or ||",   "not !",     "not_eq !=", "bitand &", "bitor |",
                          "xor ^",  "compl ~", "and_eq &=", "or_eq |=",  "xor_eq ^="};
   llvm::append_range(headers[""], targetMacros());

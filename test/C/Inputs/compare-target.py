@@ -29,8 +29,11 @@ def compare_values() -> None:
     values = [f"({name})-1" if name.endswith("_TYPE__") else name for name in macros]
     probes = [form % value for value in values for form in ("%s", "sizeof(%s)", "%s * 0 - 1 < 0")]
     probes += [f"is{name}({c})" for name in CLASSES.split() for c in (-1, 0, 9, 31, 32, 33, 48, 65, 122, 126, 127, 128)]
+    probes += [f"{kind}_{name}" for kind in ("FLT", "DBL", "LDBL")
+               for name in ("DIG", "MANT_DIG", "MIN_EXP", "MAX_EXP", "MIN_10_EXP", "MAX_10_EXP")]
     probes += ["toascii(-3)", "toascii(200)", "imaxabs(-4)", '*strpbrk("abc", "cb")', '!strpbrk("abc", "x")']
-    start = "".join(f"#include <{name}.h>\n" for name in ("ctype", "inttypes", "stdio", "string")) + "int main(void) {\n"
+    start = "".join(f"#include <{name}.h>\n" for name in ("ctype", "float", "inttypes", "stdio", "string"))
+    start += "int main(void) {\n"
     gcc("-o compiled", start + "".join(f'printf("%lu ", (unsigned long)({probe}));' for probe in probes) + "}")
     wanted = subprocess.check_output("./compiled", text=True).split()
     run = check(start + "".join(f"assert(({probe}) == {value}ul);\n" for probe, value in zip(probes, wanted)) + "}")
