@@ -88,7 +88,7 @@ static LtsRef projectionOf(const Network &network, const Alphabet &shown, bool t
   ProjectedNetwork small = project(network, shown.labels(), ManyStates / 2, budget);
   if (small.limit != Budget::Limit::None)
     return nullptr;
-  auto byName = [&](LabelId rule, SmallVectorImpl<LabelId> &images) { images.push_back(network.visible(rule)); };
+  auto byName = [&](LabelId own, SmallVectorImpl<LabelId> &images) { images.push_back(network.visible(own)); };
   return std::make_shared<const Lts>(reachable(mapLabels(*small.network.components[0].lts, byName, shown.labels())));
 }
 
