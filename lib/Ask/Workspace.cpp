@@ -95,7 +95,7 @@ std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) 
     return animateWithSolver(std::move(*programs));
   }
   std::optional<Network> network = lowered->networkNamed(system);
-  // Under priority, a property has watched the composed system.
+  // Under priority, a property with silent steps has watched the composed system.
   if (ArrayRef<Component> own = run && network ? run->partOf(*network) : std::nullopt;
       own.size() == 1 && own.front().name == system)
     network = networkOfOne(own.front().lts);

@@ -119,12 +119,13 @@ std::optional<Network> Checker::networkOf(std::optional<DefinitionRef> definitio
 /// Those of its labels that the system hides, or does not have, never occur.
 std::optional<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
   std::optional<Network> network = networkOf(definition);
-  if (network && network->priority) { // It is decided before the property looks.
+  DefinitionRef property = *lowering.theModel().findDefinition(question.property);
+  LtsRef monitor = network ? lowering.property(property, *network) : nullptr;
+  // A deterministic property blocks nothing and does nothing by itself. Any other could change what priority allows.
+  if (monitor && network->priority && !monitor->isDeterministic()) {
     LtsRef whole = lowering.lts(*definition);
-    network = whole ? std::optional(networkOfOne(whole)) : std::nullopt;
+    monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : nullptr;
   }
-  LtsRef monitor =
-      network ? lowering.property(*lowering.theModel().findDefinition(question.property), *network) : nullptr;
   if (!monitor)
     return std::nullopt;
   network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});

@@ -89,7 +89,7 @@ private:
       replay(run, *animate(*programs));
     if (!run.network)
       return;
-    // Under priority, the run of a property is one of the composed system.
+    // Under priority, the run of a property with silent steps is one of the composed system.
     llvm::ArrayRef<Component> own = run.partOf(*network);
     replay(run, *animate(own.front().name == "S" ? networkOfOne(own.front().lts) : *network));
   }
