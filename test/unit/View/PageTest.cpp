@@ -4,6 +4,8 @@
 
 #include "../../../lib/View/Automata.h"
 
+#include "tenon/Explore/Stepping.h"
+
 #include "tenon/Sema/Frontend.h"
 
 #include "llvm/Support/Base64.h"
@@ -59,9 +61,9 @@ RC_GTEST_PROP(Packing, KeepsNumbers, ()) {
   uint32_t limit =
       *rc::gen::element(uint32_t(0xff), uint32_t(0x100), uint32_t(0xffff), uint32_t(0x10000), ~uint32_t(0));
   auto numbers = *rc::gen::container<std::vector<uint32_t>>(rc::gen::inRange(uint32_t(0), limit));
-  RC_ASSERT(unpacked(Automata::packed(numbers)) == numbers);
+  RC_ASSERT(unpacked(packed(numbers)) == numbers);
   numbers.push_back(limit);
-  std::string text = Automata::packed(numbers);
+  std::string text = packed(numbers);
   RC_ASSERT(unpacked(text) == numbers);
   RC_ASSERT(text[0] == (limit < 0x100 ? '1' : limit < 0x10000 ? '2' : '4'));
 }
