@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-TreeLanguage languageOf(const TreeSide &side) {
+static TreeLanguage languageOf(const TreeSide &side) {
   std::vector<TreeLetter> letterOf;
   for (std::optional<TreeLetter> letter : side.letterOf)
     letterOf.push_back(letter.value_or(TreeLanguage::Silent));
@@ -18,9 +18,9 @@ namespace {
 /// Knows M1 and S as tree automata, made deterministic as far as they are asked about.
 class WeakestAssumption : public TreeTeacher {
 public:
-  WeakestAssumption(const TreeSide &checked, const TreeSide &specification, uint32_t letterCount, TreeDag &treeDag)
-      : trees(treeDag), letters(letterCount), m1(languageOf(checked)), s(languageOf(specification)),
-        inM1(recognizer(m1, letters)), notInS(recognizer(s, letters, /*complement=*/true)) {}
+  WeakestAssumption(const TreeSide &checked, const TreeSide &specification, uint32_t letters, TreeDag &treeDag)
+      : trees(treeDag), m1(languageOf(checked)), s(languageOf(specification)), inM1(recognizer(m1, letters)),
+        notInS(recognizer(s, letters, /*complement=*/true)) {}
 
   std::optional<bool> isMember(ContextId context, TreeId tree) override {
     Value value = valueOf(tree);
@@ -36,22 +36,6 @@ public:
     std::unique_ptr<TreeRecognizer> accepted = recognizer(automaton);
     std::unique_ptr<TreeRecognizer> both = intersection(*accepted, *notInS);
     return smallestTree(m1, *both, trees, budget);
-  }
-  /// A smallest tree outside of D that belongs to the weakest assumption.
-  Expected<std::optional<TreeId>> wronglyRejected(const TreeDfa &automaton, const Budget &budget) {
-    std::unique_ptr<TreeRecognizer> rejected = recognizer(automaton, /*complement=*/true);
-    std::unique_ptr<TreeRecognizer> notInM1 = recognizer(m1, letters, /*complement=*/true);
-    std::unique_ptr<TreeRecognizer> inS = recognizer(s, letters);
-    std::optional<TreeId> smallest;
-    for (TreeRecognizer *allowed : {notInM1.get(), inS.get()}) {
-      std::unique_ptr<TreeRecognizer> both = intersection(*rejected, *allowed);
-      Expected<std::optional<TreeId>> tree = smallestTree(*both, letters, trees, budget);
-      if (!tree)
-        return tree.takeError();
-      if (*tree && (!smallest || trees.letterCount(**tree) < trees.letterCount(*smallest)))
-        smallest = *tree;
-    }
-    return smallest;
   }
 
 private:
@@ -87,7 +71,6 @@ private:
   }
 
   TreeDag &trees;
-  uint32_t letters;
   TreeLanguage m1, s;
   std::unique_ptr<TreeRecognizer> inM1, notInS;
   std::vector<Value> values; ///< By tree.
@@ -100,61 +83,33 @@ TreeAssumption learnTreeAssumption(const TreeProblem &problem, const Budget &bud
   WeakestAssumption teacher(problem.checked, problem.specification, problem.letters, result.trees);
   TreeLanguage m2 = languageOf(problem.covered);
   TreeLearner learner(teacher, result.trees, problem.letters);
-  auto giveUp = [&](Error error) {
-    consumeError(std::move(error));
-    result.limit = budget.causeOfFailure();
-  };
   while (result.limit == Budget::Limit::None) {
     const TreeDfa &candidate = *learner.conjecture();
     result.statistics = learner.statistics();
     budget.proofProgress({candidate.stateCount(), problem.letters, result.statistics.equivalenceQueries,
                           result.statistics.membershipQueries});
     Expected<std::optional<TreeId>> tree = teacher.wronglyAccepted(candidate, budget);
+    bool isSafe = tree && !*tree;
+    if (isSafe)
+      tree = smallestTree(m2, *recognizer(candidate, /*complement=*/true), result.trees, budget);
     if (!tree) {
-      giveUp(tree.takeError());
+      consumeError(tree.takeError());
+      result.limit = budget.causeOfFailure();
       break;
     }
     if (!*tree) {
-      std::unique_ptr<TreeRecognizer> rejected = recognizer(candidate, /*complement=*/true);
-      tree = smallestTree(m2, *rejected, result.trees, budget);
-      if (!tree) {
-        giveUp(tree.takeError());
-        break;
-      }
-      if (!*tree) {
-        result.assumption = candidate;
-        break;
-      }
-      if (!*teacher.isMember(TreeDag::Hole, **tree)) {
-        result.violation = **tree;
-        break;
-      }
+      result.assumption = candidate;
+      break;
+    }
+    if (isSafe && !*teacher.isMember(TreeDag::Hole, **tree)) {
+      result.violation = **tree;
+      break;
     }
     learner.refine(**tree);
     result.limit = budget.exceeded();
   }
   result.statistics = learner.statistics();
   return result;
-}
-
-std::optional<TreeDfa> learnWeakestTreeAssumption(const TreeSide &checked, const TreeSide &specification,
-                                                  uint32_t letters, const Budget &budget) {
-  TreeDag trees;
-  WeakestAssumption teacher(checked, specification, letters, trees);
-  TreeLearner learner(teacher, trees, letters);
-  while (true) {
-    const TreeDfa &candidate = *learner.conjecture();
-    Expected<std::optional<TreeId>> tree = teacher.wronglyAccepted(candidate, budget);
-    if (tree && !*tree)
-      tree = teacher.wronglyRejected(candidate, budget);
-    if (!tree) {
-      consumeError(tree.takeError());
-      return std::nullopt;
-    }
-    if (!*tree)
-      return candidate;
-    learner.refine(**tree);
-  }
 }
 
 } // namespace tenon

@@ -44,11 +44,11 @@ std::optional<States> next(llvm::ArrayRef<const Lts *> assumptions, const States
   return after;
 }
 
-/// The monitor for the assumption `own` under the others.
+/// The monitor for the first assumption under the others.
 class DelayedMonitor {
 public:
-  DelayedMonitor(const Lts &about, llvm::ArrayRef<const Lts *> all, size_t ownNumber, const Budget &limits)
-      : side(about), assumptions(all), own(ownNumber), budget(limits) {
+  DelayedMonitor(const Lts &about, llvm::ArrayRef<const Lts *> all, const Budget &limits)
+      : side(about), assumptions(all), budget(limits) {
     for (const Lts *assumption : assumptions)
       for (LabelId label : assumption->alphabet().labels())
         labels.push_back(label);
@@ -71,7 +71,7 @@ public:
         // What was not collected must not be reached; if it were, the premise would not be certified.
         if (known != numbers.end())
           builder.add(from, label, known->second);
-        else if (after || !next(*assumptions[own], states[own], label))
+        else if (after || !next(*assumptions.front(), states.front(), label))
           builder.add(from, label, ErrorState);
       }
     return builder.build("monitor");
@@ -107,7 +107,6 @@ private:
 
   const Lts &side;
   llvm::ArrayRef<const Lts *> assumptions;
-  size_t own;
   const Budget &budget;
   std::vector<LabelId> labels;
   std::map<States, StateId> numbers;
@@ -129,7 +128,7 @@ std::optional<std::vector<std::vector<LtsRef>>> plainPremises(llvm::ArrayRef<Lts
     for (uint32_t other : reliesOn[own])
       if (other != own && assumptions[other])
         used.push_back(&*assumptions[other]);
-    std::optional<Lts> monitor = DelayedMonitor(*sides[own], used, 0, budget).build();
+    std::optional<Lts> monitor = DelayedMonitor(*sides[own], used, budget).build();
     if (!monitor)
       return std::nullopt;
     premises.push_back({sides[own], std::make_shared<const Lts>(std::move(*monitor))});

@@ -30,9 +30,8 @@ constexpr size_t PairsForNode = 16;
 
 class SeparatingSearch {
 public:
-  SeparatingSearch(const AssumptionProblem &p, const Budget &b, const SeparatingOptions &o)
-      : problem(p), budget(b), options(o), letters(allLetters(p.interface)), legal(p.checked, p.interface, letters, b) {
-  }
+  SeparatingSearch(const AssumptionProblem &p, const Budget &b)
+      : problem(p), budget(b), letters(allLetters(p.interface)), legal(p.checked, p.interface, letters, b) {}
   AssumptionResult run();
 
 private:
@@ -43,14 +42,13 @@ private:
   }
   void search(Sample &sample, AssumptionEncoding &encoding);
   bool solve(const Sample &sample, AssumptionEncoding &encoding);
-  bool grow(AssumptionEncoding &encoding);
+  void grow(AssumptionEncoding &encoding);
   void showProgress(const AssumptionEncoding &encoding) const {
     budget.proofProgress({encoding.stateCount(), letters.size(), result.iterations, 0});
   }
 
   const AssumptionProblem &problem;
   const Budget &budget;
-  const SeparatingOptions &options;
   std::vector<Action> letters;
   LegalLanguage legal;
   AssumptionResult result;
@@ -116,15 +114,13 @@ void SeparatingSearch::search(Sample &sample, AssumptionEncoding &encoding) {
 bool SeparatingSearch::solve(const Sample &sample, AssumptionEncoding &encoding) {
   std::vector<Sample::NodeId> clique = sample.findClique();
   while (encoding.stateCount() < clique.size())
-    if (!grow(encoding))
-      return false;
+    grow(encoding);
   while (true)
     switch (encoding.solve(clique, budget)) {
     case SatSolver::Answer::Satisfiable:
       return true;
     case SatSolver::Answer::Unsatisfiable:
-      if (!grow(encoding))
-        return false;
+      grow(encoding);
       break;
     case SatSolver::Answer::Unknown:
       result.limit = encoding.sat().limit();
@@ -132,21 +128,15 @@ bool SeparatingSearch::solve(const Sample &sample, AssumptionEncoding &encoding)
     }
 }
 
-bool SeparatingSearch::grow(AssumptionEncoding &encoding) {
-  if (options.maxStates && encoding.stateCount() >= options.maxStates) {
-    result.limit = Budget::Limit::States;
-    return false;
-  }
+void SeparatingSearch::grow(AssumptionEncoding &encoding) {
   encoding.addState();
   showProgress(encoding);
-  return true;
 }
 
 } // namespace
 
-AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget,
-                                          const SeparatingOptions &options) {
-  return SeparatingSearch(problem, budget, options).run();
+AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget) {
+  return SeparatingSearch(problem, budget).run();
 }
 
 } // namespace tenon

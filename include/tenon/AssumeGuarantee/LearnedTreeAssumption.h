@@ -34,13 +34,6 @@ struct TreeAssumption {
 /// are smallest trees. Deterministic.
 TreeAssumption learnTreeAssumption(const TreeProblem &problem, const Budget &budget);
 
-/// Learns the complete weakest assumption, which does not depend on M2. Returns nullopt at a limit.
-std::optional<TreeDfa> learnWeakestTreeAssumption(const TreeSide &checked, const TreeSide &specification,
-                                                  uint32_t letters, const Budget &budget);
-
-/// The tree language of a side.
-TreeLanguage languageOf(const TreeSide &side);
-
 } // namespace tenon
 
 #endif // TENON_ASSUMEGUARANTEE_LEARNEDTREEASSUMPTION_H

@@ -11,14 +11,7 @@
 
 #include "tenon/AssumeGuarantee/Assumption.h"
 
-#include <cstdint>
-
 namespace tenon {
-
-struct SeparatingOptions {
-  /// Give up, with Budget::Limit::States, when an assumption needs more live states than this; 0: never.
-  uint32_t maxStates = 0;
-};
 
 /// An assumption A over the whole interface with L(covered) within L(A), and no ERROR in A || checked, that has the
 /// fewest states of all deterministic prefix-closed automata with both properties (the sink of what A refuses not
@@ -31,8 +24,7 @@ struct SeparatingOptions {
 /// letters)).
 ///
 /// The result counts conjectures as iterations, and the variables and clauses that the solver was given.
-AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget,
-                                          const SeparatingOptions &options = {});
+AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget);
 
 } // namespace tenon
 

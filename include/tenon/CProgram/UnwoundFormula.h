@@ -119,9 +119,6 @@ private:
   std::unique_ptr<Builder> builder;
 };
 
-/// The `rounds` of a formula that follows constants; none if that is too large.
-LoopRounds constantRounds(const Program &program, unsigned bound, const Budget &budget);
-
 } // namespace tenon::seq
 
 #endif // TENON_CPROGRAM_UNWOUNDFORMULA_H

@@ -498,15 +498,6 @@ Term UnwoundFormula::constant(ScalarType type, int64_t value) const {
   return builder->scalars.constant(type, value);
 }
 
-LoopRounds constantRounds(const Program &program, unsigned bound, const Budget &budget) {
-  TermContext terms;
-  UnwindOptions options;
-  options.bound = bound;
-  options.followsConstants = true;
-  UnwoundFormula formula(program, terms, options, budget);
-  return formula.limit() == Budget::Limit::None ? formula.rounds() : LoopRounds();
-}
-
 //===----------------------------------------------------------------------===//
 // Expressions of an unwound program
 //

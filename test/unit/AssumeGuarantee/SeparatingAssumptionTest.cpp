@@ -302,18 +302,9 @@ TEST(SeparatingAssumption, NeedsAllStatesOfACounter) {
 TEST(SeparatingAssumption, EndsAtLimits) {
   RandomProblem problem = counter(5);
   AssumptionProblem sides{problem.checked, problem.covered, problem.interface};
-  Budget budget;
-  SeparatingOptions few;
-  few.maxStates = 5;
-  AssumptionResult result = findSeparatingAssumption(sides, budget, few);
-  EXPECT_FALSE(result.assumption || result.violation);
-  EXPECT_EQ(result.limit, Budget::Limit::States);
-  few.maxStates = 6;
-  EXPECT_TRUE(findSeparatingAssumption(sides, budget, few).assumption);
-
   Budget cancelled;
   cancelled.cancel();
-  result = findSeparatingAssumption(sides, cancelled);
+  AssumptionResult result = findSeparatingAssumption(sides, cancelled);
   EXPECT_FALSE(result.assumption || result.violation);
   EXPECT_EQ(result.limit, Budget::Limit::Cancelled);
 }

@@ -1,6 +1,5 @@
 //===- SimulationRuleTest.cpp - Rule AG-NC against the direct check -------===//
 
-#include "MinimalAutomata.h"
 #include "RandomSystems.h"
 
 #include "tenon/AssumeGuarantee/LearnedTreeAssumption.h"
@@ -130,52 +129,6 @@ TEST(SimulationRule, agreesWithTheDirectCheck) {
   std::printf(
       "%zu hold, %zu violated (%zu of them trace-included), %zu with more than one conjecture, |A| up to %llu\n", holds,
       violated, beyondTraces, learned, static_cast<unsigned long long>(mostStates));
-}
-
-/// The language of a side over its own labels and others, as the rule has it.
-TreeSide sideOf(const LtsRef &lts, llvm::ArrayRef<std::string> letters) {
-  TreeSide side{lts, {std::nullopt}, {}};
-  for (Action action = 1; action <= lts->alphabet().size(); ++action)
-    side.letterOf.push_back(
-        static_cast<TreeLetter>(llvm::find(letters, lts->alphabet().text(action).str()) - letters.begin()));
-  for (TreeLetter letter = 0; letter < letters.size(); ++letter)
-    if (!lts->alphabet().find(letters[letter]))
-      side.everywhere.push_back(letter);
-  return side;
-}
-
-/// T_max by determinizing M1 and S, complement, intersection and minimization.
-TreeDfa constructed(const TreeSide &m1, const TreeSide &s, uint32_t letters) {
-  Budget budget;
-  TreeLanguage first = languageOf(m1), third = languageOf(s);
-  std::unique_ptr<TreeRecognizer> inM1 = recognizer(first, letters), notInS = recognizer(third, letters, true);
-  std::unique_ptr<TreeRecognizer> bad = intersection(*inM1, *notInS);
-  TreeDfa automaton = llvm::cantFail(explicitAutomaton(*bad, letters, budget));
-  automaton.accepting.flip();
-  return minimized(automaton);
-}
-
-TEST(SimulationRule, learnerEndsWithTheMinimalAutomaton) {
-  size_t most = 0;
-  std::vector<std::string> letters = {"a", "b", "c"};
-  for (uint64_t seed = 0; seed < runs(); ++seed) {
-    RandomSystems random(seed);
-    RandomLtsOptions options;
-    options.labelPool = letters;
-    options.maxStates = 1 + seed % 4;
-    options.error = options.end = false;
-    options.tau = seed % 3 == 0;
-    LtsRef m1 = std::make_shared<const Lts>(random.lts(options)), s = std::make_shared<const Lts>(random.lts(options));
-    TreeSide first = sideOf(m1, letters), third = sideOf(s, letters);
-    Budget budget;
-    TreeDfa learnedAutomaton = *learnWeakestTreeAssumption(first, third, 3, budget);
-    TreeDfa expected = constructed(first, third, 3);
-    ASSERT_EQ(learnedAutomaton.stateCount(), expected.stateCount()) << seed;
-    ASSERT_EQ(minimized(learnedAutomaton), expected) << seed;
-    most = std::max<size_t>(most, expected.stateCount());
-  }
-  EXPECT_GT(most, 5U);
-  std::printf("|T_max| up to %zu\n", most);
 }
 
 TEST(SimulationRule, refusesErrors) {
