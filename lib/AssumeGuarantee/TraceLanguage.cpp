@@ -1,6 +1,7 @@
 //===- TraceLanguage.cpp - Programs as regular languages ------------------===//
 
 #include "tenon/AssumeGuarantee/TraceLanguage.h"
+#include "tenon/Support/SearchTree.h"
 
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"
@@ -95,31 +96,15 @@ std::optional<Word> findAcceptedOutside(const TraceAutomaton &automaton, const D
   DenseMap<Letter, size_t> positionOf;
   for (auto [position, letter] : enumerate(dfa.letters))
     positionOf[letter] = position;
-  struct Node {
-    uint32_t state, dfaState;
-    size_t parent;
-    Letter letter;
-  };
-  std::vector<Node> nodes;
-  DenseMap<std::pair<uint32_t, uint32_t>, bool> seen;
-  auto add = [&](uint32_t state, uint32_t dfaState, size_t parent, Letter letter) {
-    if (seen.try_emplace({state, dfaState}, true).second)
-      nodes.push_back({state, dfaState, parent, letter});
-  };
-  add(automaton.initial, 0, 0, 0);
-  for (size_t i = 0; i < nodes.size(); ++i) {
-    Node node = nodes[i];
-    if (automaton.accepting[node.state] && !dfa.accepting[node.dfaState]) {
-      Word word;
-      for (size_t at = i; at != 0; at = nodes[at].parent)
-        word.push_back(nodes[at].letter);
-      std::reverse(word.begin(), word.end());
-      return word;
-    }
-    std::vector<TraceAutomaton::Edge> next = automaton.edges[node.state];
+  PairSearchTree tree({automaton.initial, 0});
+  for (size_t i = 0; i < tree.size(); ++i) {
+    auto [state, dfaState] = tree[i];
+    if (automaton.accepting[state] && !dfa.accepting[dfaState])
+      return tree.pathTo(i);
+    std::vector<TraceAutomaton::Edge> next = automaton.edges[state];
     stable_sort(next, [](const auto &a, const auto &b) { return a.letter < b.letter; });
     for (const TraceAutomaton::Edge &edge : next)
-      add(edge.to, dfa.target(node.dfaState, positionOf.lookup(edge.letter)), i, edge.letter);
+      tree.add({edge.to, dfa.target(dfaState, positionOf.lookup(edge.letter))}, i, edge.letter);
   }
   return std::nullopt;
 }

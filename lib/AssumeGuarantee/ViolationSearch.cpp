@@ -7,21 +7,20 @@
 namespace tenon {
 
 std::optional<std::vector<Action>> ViolationSearch::advance(size_t pairs) {
-  for (; next < std::min(pairs, queue.size()); ++next) {
-    Pair from = queue[next];
-    for (const Transition &t : covered.successors(from.state)) {
+  for (; next < std::min(pairs, tree.size()); ++next) {
+    auto [state, from] = tree[next];
+    if (from == LegalLanguage::Free) // Only the root can be.
+      continue;
+    for (const Transition &t : covered.successors(state)) {
       Action letter = view.letter(t.action);
-      LegalLanguage::State target = letter == TauAction ? from.legal : legal.step(from.legal, letter);
-      if (target != LegalLanguage::Illegal) {
-        visit(t.target, target, static_cast<uint32_t>(next), letter);
-        continue;
+      LegalLanguage::State target = letter == TauAction ? from : legal.step(from, letter);
+      if (target == LegalLanguage::Illegal) {
+        std::vector<Action> word = tree.pathTo(next, {letter});
+        std::erase(word, TauAction);
+        return word;
       }
-      std::vector<Action> word{letter};
-      for (size_t at = next; at != 0; at = queue[at].parent)
-        if (queue[at].letter != TauAction)
-          word.push_back(queue[at].letter);
-      std::reverse(word.begin(), word.end());
-      return word;
+      if (t.target != ErrorState && target != LegalLanguage::Free)
+        tree.add({t.target, target}, next, letter);
     }
   }
   return std::nullopt;

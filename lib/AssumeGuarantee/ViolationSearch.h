@@ -5,7 +5,7 @@
 
 #include "Sample.h"
 
-#include "llvm/ADT/DenseSet.h"
+#include "tenon/Support/SearchTree.h"
 
 namespace tenon {
 
@@ -15,31 +15,17 @@ namespace tenon {
 class ViolationSearch {
 public:
   ViolationSearch(const AssumptionProblem &problem, LegalLanguage &legalWords)
-      : covered(problem.covered), view(covered, problem.interface), legal(legalWords) {
-    visit(Lts::initial(), legal.initial(), 0, TauAction);
-  }
+      : covered(problem.covered), view(covered, problem.interface), legal(legalWords),
+        tree({Lts::initial(), legal.initial()}) {}
 
   /// Goes on until so many pairs have been looked at, in all. A shortest word, if there is one there.
   std::optional<std::vector<Action>> advance(size_t pairs);
 
 private:
-  struct Pair {
-    StateId state;
-    LegalLanguage::State legal;
-    uint32_t parent;
-    Action letter;
-  };
-  void visit(StateId state, LegalLanguage::State legalState, uint32_t parent, Action letter) {
-    if (state != ErrorState && legalState != LegalLanguage::Free &&
-        seen.insert(uint64_t(state) << 32 | legalState).second)
-      queue.push_back({state, legalState, parent, letter});
-  }
-
   const Lts &covered;
   InterfaceView view;
   LegalLanguage &legal;
-  std::vector<Pair> queue;
-  llvm::DenseSet<uint64_t> seen;
+  PairSearchTree tree;
   size_t next = 0;
 };
 

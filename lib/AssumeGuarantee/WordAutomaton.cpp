@@ -2,7 +2,8 @@
 
 #include "WordAutomaton.h"
 
-#include "llvm/ADT/DenseSet.h"
+#include "tenon/Support/SearchTree.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 namespace tenon {
@@ -44,11 +45,6 @@ Lts safetyLts(const Dfa &dfa, const Alphabet &interface, bool withError, std::st
 
 std::optional<std::vector<Action>> runAlong(const Lts &lts, const Alphabet &interface, llvm::ArrayRef<Action> visible,
                                             llvm::ArrayRef<Action> word) {
-  struct Node {
-    StateId state;
-    uint32_t position, parent;
-    Action action; ///< Of the interface; tau if it is none of its.
-  };
   const Alphabet &alphabet = lts.alphabet();
   std::vector<Action> interfaceAction(alphabet.size() + size_t(1), TauAction);
   std::vector<bool> isVisible(interface.size() + size_t(1));
@@ -56,26 +52,19 @@ std::optional<std::vector<Action>> runAlong(const Lts &lts, const Alphabet &inte
     interfaceAction[action] = interface.find(alphabet.label(action)).value_or(TauAction);
   for (Action action : visible)
     isVisible[action] = true;
-  std::vector<Node> queue{{Lts::initial(), 0, 0, TauAction}};
-  llvm::DenseSet<uint64_t> seen{0};
-  for (uint32_t i = 0; i < queue.size(); ++i) {
-    Node from = queue[i];
-    if (from.position == word.size()) {
-      std::vector<Action> run;
-      for (uint32_t at = i; at != 0; at = queue[at].parent)
-        if (queue[at].action != TauAction)
-          run.push_back(queue[at].action);
-      std::reverse(run.begin(), run.end());
+  PairSearchTree tree({Lts::initial(), 0});
+  for (size_t i = 0; i < tree.size(); ++i) {
+    auto [state, position] = tree[i];
+    if (position == word.size()) {
+      std::vector<Action> run = tree.pathTo(i);
+      llvm::erase(run, TauAction);
       return run;
     }
-    for (const Transition &t : lts.successors(from.state)) {
+    for (const Transition &t : lts.successors(state)) {
       Action action = interfaceAction[t.action];
       bool counts = isVisible[action];
-      if (t.target == ErrorState || (counts && action != word[from.position]))
-        continue;
-      uint32_t position = from.position + counts;
-      if (seen.insert(uint64_t(position) << 32 | t.target).second)
-        queue.push_back({t.target, position, i, action});
+      if (t.target != ErrorState && (!counts || action == word[position]))
+        tree.add({t.target, position + counts}, i, action);
     }
   }
   return std::nullopt;
@@ -83,33 +72,22 @@ std::optional<std::vector<Action>> runAlong(const Lts &lts, const Alphabet &inte
 
 std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalLanguage &language, const Budget &budget,
                                                    Budget::Limit &limit) {
-  struct Pair {
-    uint32_t state;
-    LegalLanguage::State legal;
-    uint32_t parent;
-    Action letter;
-  };
   if (!conjecture.accepting[0] || language.initial() == LegalLanguage::Free)
     return std::nullopt;
   if (language.initial() == LegalLanguage::Illegal)
     return std::vector<Action>();
-  std::vector<Pair> queue{{0, language.initial(), 0, TauAction}};
-  llvm::DenseSet<uint64_t> seen{language.initial()};
-  for (size_t i = 0; i < queue.size(); ++i) {
-    for (size_t k = 0; k < conjecture.letters.size(); ++k) {
-      uint32_t state = conjecture.target(queue[i].state, k);
+  PairSearchTree tree({0, language.initial()});
+  for (size_t i = 0; i < tree.size(); ++i) {
+    auto [from, legalFrom] = tree[i];
+    for (auto [position, letter] : llvm::enumerate(conjecture.letters)) {
+      uint32_t state = conjecture.target(from, position);
       if (!conjecture.accepting[state])
         continue;
-      LegalLanguage::State legal = language.step(queue[i].legal, conjecture.letters[k]);
-      if (legal == LegalLanguage::Illegal) {
-        std::vector<Action> word{conjecture.letters[k]};
-        for (size_t at = i; at != 0; at = queue[at].parent)
-          word.push_back(queue[at].letter);
-        std::reverse(word.begin(), word.end());
-        return word;
-      }
-      if (legal != LegalLanguage::Free && seen.insert(uint64_t(state) << 32 | legal).second)
-        queue.push_back({state, legal, static_cast<uint32_t>(i), conjecture.letters[k]});
+      LegalLanguage::State legal = language.step(legalFrom, letter);
+      if (legal == LegalLanguage::Illegal)
+        return tree.pathTo(i, {letter});
+      if (legal != LegalLanguage::Free)
+        tree.add({state, legal}, i, letter);
     }
     if (i % 4096 == 4095 && (limit = budget.exceeded()) != Budget::Limit::None)
       return std::nullopt;

@@ -2,6 +2,8 @@
 
 #include "AbstractSearch.h"
 
+#include "tenon/Support/SearchTree.h"
+
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -108,36 +110,23 @@ PredicateAbstraction::Refinement AbstractSearch::refine(const Path &path) {
 }
 
 std::optional<Word> AbstractSearch::findForbidden(const Dfa &conjecture) {
-  struct Node {
-    uint32_t state;
-    BlockSet blocks;
-    uint32_t parent;
-    Letter letter;
-  };
-  std::vector<Node> nodes;
-  std::set<std::pair<uint32_t, BlockSet>> seen;
   std::optional<BlockSet> start = initial(true);
   if (!start)
     return std::nullopt;
-  nodes.push_back({0, *start, 0, 0});
-  seen.insert({0, *start});
-  for (uint32_t i = 0; i < nodes.size() && !isOver(i); ++i)
+  using Pair = std::pair<uint32_t, BlockSet>;
+  SearchTree<Pair, Letter, std::set<Pair>> tree({0, *start});
+  for (uint32_t i = 0; i < tree.size() && !isOver(i); ++i) {
+    auto [state, from] = tree[i];
     for (auto [position, letter] : enumerate(conjecture.letters)) {
-      uint32_t target = conjecture.target(nodes[i].state, position);
-      std::optional<BlockSet> blocks = after(nodes[i].blocks, letter, true);
+      uint32_t target = conjecture.target(state, position);
+      std::optional<BlockSet> blocks = after(from, letter, true);
       if (!blocks)
         continue; // Safety finds what is allowed there.
-      if (conjecture.accepting[target]) {
-        if (seen.insert({target, *blocks}).second)
-          nodes.push_back({target, std::move(*blocks), i, letter});
-        continue;
-      }
-      Word word{letter};
-      for (uint32_t at = i; at != 0; at = nodes[at].parent)
-        word.push_back(nodes[at].letter);
-      std::reverse(word.begin(), word.end());
-      return word;
+      if (!conjecture.accepting[target])
+        return tree.pathTo(i, {letter});
+      tree.add({target, std::move(*blocks)}, i, letter);
     }
+  }
   return std::nullopt;
 }
 

@@ -6,6 +6,7 @@
 
 #include "tenon/Lts/LegalLanguage.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Support/SearchTree.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -13,10 +14,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-static uint64_t pairOf(StateId a, StateId b) {
-  return uint64_t(a) << 32 | b;
-}
 
 /// Asks the budget now and then.
 static bool isTime(size_t step) {
@@ -88,7 +85,7 @@ private:
   InterfaceTable table;
   const Budget &budget;
   std::vector<Node> nodes;
-  DenseSet<uint64_t> seen;
+  DenseSet<std::pair<StateId, StateId>> seen;
   WordSearch result;
 };
 
@@ -96,9 +93,7 @@ private:
 
 void SafetyProduct::found(const Node &last) {
   std::vector<Action> word;
-  for (const Node *node = &last;; node = &nodes[node->parent]) {
-    if (node->parent == NoParent)
-      break;
+  for (const Node *node = &last; node->parent != NoParent; node = &nodes[node->parent]) {
     if (node->letter != TauAction)
       word.push_back(node->letter);
     if (node->letter == TauAction || open.has(node->letter))
@@ -114,7 +109,7 @@ bool SafetyProduct::add(const Node &node) {
     found(node);
     return false;
   }
-  if (seen.insert(pairOf(node.interface, node.system)).second)
+  if (seen.insert({node.interface, node.system}).second)
     nodes.push_back(node);
   return true;
 }
@@ -172,12 +167,6 @@ WordSearch findWronglyAllowed(const Lts &system, const Lts &interface, const Bud
 //===----------------------------------------------------------------------===//
 
 WordSearch findWronglyForbidden(const Lts &system, const Lts &interface, const Budget &budget) {
-  struct Node {
-    StateId interface;
-    LegalLanguage::State legal;
-    uint32_t parent;
-    Action letter;
-  };
   WordSearch result;
   const Alphabet &alphabet = interface.alphabet();
   std::vector<Action> letters(alphabet.size());
@@ -187,31 +176,26 @@ WordSearch findWronglyForbidden(const Lts &system, const Lts &interface, const B
   if (language.initial() == LegalLanguage::Illegal)
     return result;
   InterfaceTable table(interface);
-  std::vector<Node> nodes{{Lts::initial(), language.initial(), 0, TauAction}};
-  DenseSet<uint64_t> seen{pairOf(Lts::initial(), language.initial())};
-  for (size_t i = 0; i < nodes.size(); ++i) {
+  PairSearchTree tree({Lts::initial(), language.initial()});
+  for (size_t i = 0; i < tree.size(); ++i) {
     if (isTime(i))
       result.limit = budget.exceeded();
     if (language.limit() != Budget::Limit::None)
       result.limit = language.limit();
     if (result.limit != Budget::Limit::None)
       return result;
-    Node from = nodes[i];
+    auto [from, legalFrom] = tree[i];
     for (Action letter : letters) {
-      Node to{table.step(from.interface, letter), language.step(from.legal, letter), static_cast<uint32_t>(i), letter};
-      if (to.legal == LegalLanguage::Illegal)
+      LegalLanguage::State legal = language.step(legalFrom, letter);
+      if (legal == LegalLanguage::Illegal)
         continue;
-      if (to.interface != InterfaceTable::Forbidden) {
-        if (seen.insert(pairOf(to.interface, to.legal)).second)
-          nodes.push_back(to);
+      if (StateId target = table.step(from, letter); target != InterfaceTable::Forbidden) {
+        tree.add({target, legal}, i, letter);
         continue;
       }
       if (language.limit() != Budget::Limit::None)
         break; // What is not known is Free then.
-      std::vector<Action> word{letter};
-      for (size_t at = i; at != 0; at = nodes[at].parent)
-        word.push_back(nodes[at].letter);
-      result.word.emplace(word.rbegin(), word.rend());
+      result.word = tree.pathTo(i, {letter});
       return result;
     }
   }

@@ -7,8 +7,8 @@
 #include "tenon/Lts/ErrorTransform.h"
 #include "tenon/Lts/LegalLanguage.h"
 #include "tenon/Lts/Minimize.h"
+#include "tenon/Support/SearchTree.h"
 
-#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 #include <set>
@@ -47,26 +47,14 @@ public:
   Budget::Limit limit() const { return limitReached; }
 
 private:
-  struct Node {
-    StateId conjecture, system; ///< ErrorState as the system's: the sink.
-    uint32_t parent;
-    Action letter;
-  };
-  static constexpr StateId Sink = ErrorState;
+  static constexpr StateId Sink = ErrorState; ///< As a state of the system.
 
-  void add(const Node &node) {
-    if (seen.insert(uint64_t(node.conjecture) << 32 | node.system).second)
-      nodes.push_back(node);
-  }
   /// The targets of a letter other than ERROR.
   void collectTargets(StateId from, Action letter);
-  std::vector<Action> wordOf(uint32_t node, Action last) const;
   bool isLegal(const std::vector<Action> &word);
 
   const Lts &system; ///< Over the interface alphabet, the rest silent; without states that cannot come to ERROR.
   LegalLanguage &language;
-  std::vector<Node> nodes;
-  DenseSet<uint64_t> seen;
   std::vector<StateId> targets;
   std::set<std::vector<Action>> spurious; ///< Of all runs.
   uint64_t spuriousInLastRun = 0;
@@ -88,15 +76,6 @@ void PermissivenessSearch::collectTargets(StateId from, Action letter) {
     targets.push_back(Sink);
 }
 
-std::vector<Action> PermissivenessSearch::wordOf(uint32_t node, Action last) const {
-  std::vector<Action> word{last};
-  for (; node != 0; node = nodes[node].parent)
-    if (nodes[node].letter != TauAction)
-      word.push_back(nodes[node].letter);
-  std::reverse(word.begin(), word.end());
-  return word;
-}
-
 bool PermissivenessSearch::isLegal(const std::vector<Action> &word) {
   if (!spurious.count(word) && language.isLegal(word))
     return true;
@@ -106,28 +85,27 @@ bool PermissivenessSearch::isLegal(const std::vector<Action> &word) {
 }
 
 std::optional<std::vector<Action>> PermissivenessSearch::run(const Lts &conjecture, const Budget &budget) {
-  nodes.clear();
-  seen.clear();
   spuriousInLastRun = 0;
   InterfaceTable table(conjecture);
-  add({Lts::initial(), Lts::initial(), 0, TauAction});
-  for (uint32_t i = 0; i < nodes.size(); ++i) {
+  PairSearchTree tree({Lts::initial(), Lts::initial()});
+  for (uint32_t i = 0; i < tree.size(); ++i) {
     if (i % 4096 == 4095)
       limitReached = budget.exceeded();
     if (limitReached != Budget::Limit::None)
       return std::nullopt;
-    Node from = nodes[i];
-    if (from.system != Sink)
-      for (const Transition &t : system.successors(from.system, TauAction))
-        add({from.conjecture, t.target, i, TauAction});
+    auto [inConjecture, inSystem] = tree[i];
+    if (inSystem != Sink)
+      for (const Transition &t : system.successors(inSystem, TauAction))
+        tree.add({inConjecture, t.target}, i, TauAction);
     for (Action letter = 1; letter <= table.letterCount(); ++letter) {
-      StateId next = table.step(from.conjecture, letter);
-      collectTargets(from.system, letter);
+      StateId next = table.step(inConjecture, letter);
+      collectTargets(inSystem, letter);
       if (next != InterfaceTable::Forbidden) {
         for (StateId target : targets)
-          add({next, target, i, letter});
+          tree.add({next, target}, i, letter);
       } else if (!targets.empty()) {
-        std::vector<Action> word = wordOf(i, letter);
+        std::vector<Action> word = tree.pathTo(i, {letter});
+        erase(word, TauAction);
         if (isLegal(word))
           return word;
       }

@@ -5,10 +5,9 @@
 #include "tenon/Logic/Elimination.h"
 #include "tenon/Logic/ReadableTerm.h"
 #include "tenon/Lts/Minimize.h"
+#include "tenon/Support/SearchTree.h"
 
 #include "llvm/ADT/STLExtras.h"
-
-#include <set>
 
 using namespace llvm;
 
@@ -133,25 +132,15 @@ LetterAutomaton mergedLetters(const LetterAutomaton &automaton, const OpenProgra
 }
 
 std::optional<std::vector<uint32_t>> findDifference(const LetterAutomaton &first, const LetterAutomaton &second) {
-  struct Node {
-    uint32_t first, second, parent, letter;
-  };
-  std::vector<Node> nodes{{0, 0, 0, 0}};
-  std::set<std::pair<uint32_t, uint32_t>> seen{{0, 0}};
-  for (uint32_t i = 0; i < nodes.size(); ++i)
+  PairSearchTree tree({0, 0});
+  for (size_t i = 0; i < tree.size(); ++i)
     for (uint32_t letter = 0; letter < first.letters.size(); ++letter) {
-      uint32_t a = first.target(nodes[i].first, letter), b = second.target(nodes[i].second, letter);
+      uint32_t a = first.target(tree[i].first, letter), b = second.target(tree[i].second, letter);
       if (a == LetterAutomaton::Forbidden)
         continue;
-      if (b == LetterAutomaton::Forbidden) {
-        std::vector<uint32_t> word{letter};
-        for (uint32_t at = i; at != 0; at = nodes[at].parent)
-          word.push_back(nodes[at].letter);
-        std::reverse(word.begin(), word.end());
-        return word;
-      }
-      if (seen.insert({a, b}).second)
-        nodes.push_back({a, b, i, letter});
+      if (b == LetterAutomaton::Forbidden)
+        return tree.pathTo(i, {letter});
+      tree.add({a, b}, i, letter);
     }
   return std::nullopt;
 }
