@@ -1,7 +1,6 @@
 //===- AsymmetricRule.cpp - Rule ASYM applied to a system -----------------===//
 
-#include "AsymmetricRule.h"
-
+#include "RuleReport.h"
 #include "WordAutomaton.h"
 
 #include "tenon/AssumeGuarantee/SeparatingAssumption.h"
@@ -11,11 +10,41 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
-#include <numeric>
-
 using namespace llvm;
 
 namespace tenon {
+
+namespace {
+
+/// Orders the sides of a system, finds or takes an assumption, and turns the outcome into a result.
+class AsymmetricRule : RuleApplication {
+public:
+  using RuleApplication::RuleApplication;
+  Expected<Answer> run();
+
+private:
+  Error order();
+  void orderByOverlap();
+  Error composeSides();
+  Error checkGiven();
+  Error checkVocabulary(const Lts &given) const;
+  Lts forbiddingErrors(const Lts &given) const;
+  std::string explainFailure(unsigned premise, ArrayRef<Action> word) const;
+  SafetySearch search(std::vector<LtsRef> parts) const {
+    return searchForError(std::move(parts), budget, options.jobs);
+  }
+  void reportProof(AssumptionResult found);
+  std::string coveredName(size_t from) const;
+  void certifyProof();
+
+  std::vector<const Decomposition::Side *> sides; ///< The checked one first.
+  std::vector<LtsRef> covered;                    ///< The others, composed, without ERROR.
+  std::vector<LtsRef> checkedParts;               ///< The property, the first side and what watches the error labels.
+  LtsRef checked;                                 ///< Their composition.
+  Alphabet interface;
+};
+
+} // namespace
 
 //===----------------------------------------------------------------------===//
 // The sides
@@ -49,8 +78,6 @@ void AsymmetricRule::orderByOverlap() {
 Error AsymmetricRule::order() {
   for (const Decomposition::Side &side : decomposition.sides)
     sides.push_back(&side);
-  if (sides.size() < 2)
-    return indivisible(decomposition);
   if (!options.assume.empty()) {
     auto about = find_if(sides, [&](const auto *side) { return side->name == options.assume; });
     if (about == sides.end())
@@ -74,21 +101,19 @@ Error AsymmetricRule::composeSides() {
     if (!composed)
       return composed.takeError();
     bool isCovered = side != sides.front();
-    whole.push_back(isCovered ? errors.withoutError(*composed) : *composed);
+    whole.push_back(isCovered ? withoutError(*composed) : *composed);
   }
   checkedParts = {decomposition.property, whole.front()};
   covered.assign(whole.begin() + 1, whole.end());
-  if (LtsRef watcher = errors.watcher())
+  if (LtsRef watcher = errorWatcher())
     checkedParts.push_back(watcher);
-  Expected<Lts> product = compose(networkOf("checked", decomposition.whole.table, checkedParts), budget);
-  if (!product)
-    return product.takeError();
-  checked = std::make_shared<const Lts>(std::move(*product));
+  if (Error error = composeAll("checked", checkedParts, budget).moveInto(checked))
+    return error;
   if (options.rule == Rule::AsymSat && covered.size() > 1) {
-    Expected<Lts> rest = compose(networkOf("covered", decomposition.whole.table, covered), budget);
+    Expected<LtsRef> rest = composeAll("covered", covered, budget);
     if (!rest)
       return rest.takeError();
-    covered = {std::make_shared<const Lts>(std::move(*rest))};
+    covered = {*rest};
   }
   interface = interfaceAlphabet(*checked, covered);
   return Error::success();
@@ -102,7 +127,7 @@ std::string AsymmetricRule::coveredName(size_t from) const {
   return join(map_range(ArrayRef(sides).drop_front(from), [](const auto *side) { return side->name; }), " || ");
 }
 
-void AsymmetricRule::reportProof(AssumptionResult found, Answer &result) {
+void AsymmetricRule::reportProof(AssumptionResult found) {
   result.verdict = Verdict::Holds;
   std::vector<Lts> chain = std::move(found.inner);
   chain.insert(chain.begin(), std::move(*found.assumption));
@@ -111,11 +136,11 @@ void AsymmetricRule::reportProof(AssumptionResult found, Answer &result) {
     result.assumptions.push_back(describe(chain[i].renamed(name), coveredName(i + 1)));
   }
   if (options.certify)
-    certifyProof(result);
+    certifyProof();
 }
 
 /// Premise by premise.
-void AsymmetricRule::certifyProof(Answer &result) {
+void AsymmetricRule::certifyProof() {
   std::vector<std::vector<LtsRef>> premises;
   for (size_t i = 0; i <= result.assumptions.size(); ++i) {
     std::vector<LtsRef> &parts = premises.emplace_back();
@@ -131,14 +156,7 @@ void AsymmetricRule::certifyProof(Answer &result) {
     if (!isLast)
       parts.push_back(result.assumptions[i].lts);
   }
-  certifyPremises(decomposition.whole.table, std::move(premises), budget, result);
-}
-
-SafetySearch AsymmetricRule::search(std::vector<LtsRef> components) {
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  safety.jobs = options.jobs;
-  return searchSafety(networkOf("premise", decomposition.whole.table, std::move(components)), safety, budget);
+  certifyPremises(std::move(premises));
 }
 
 //===----------------------------------------------------------------------===//
@@ -167,14 +185,14 @@ Error AsymmetricRule::checkVocabulary(const Lts &given) const {
 Lts AsymmetricRule::forbiddingErrors(const Lts &given) const {
   LtsBuilder builder(interface.table());
   builder.copy(given);
-  for (LabelId label : errors.labels())
+  for (LabelId label : errorLabels)
     builder.addLabel(label);
   return builder.build(given.name());
 }
 
 /// Which premise fails, and the actions between the sides that show it.
 std::string AsymmetricRule::explainFailure(unsigned premise, ArrayRef<Action> word) const {
-  bool isOwnError = premise == 2 && !word.empty() && is_contained(errors.labels(), interface.label(word.back()));
+  bool isOwnError = premise == 2 && !word.empty() && is_contained(errorLabels, interface.label(word.back()));
   ArrayRef<Action> shown = isOwnError ? word.drop_back() : word;
   std::string actions = join(map_range(shown, [&](Action action) { return interface.text(action).str(); }), ", ");
   std::string when = shown.empty() ? " at once" : " after " + actions;
@@ -187,7 +205,7 @@ std::string AsymmetricRule::explainFailure(unsigned premise, ArrayRef<Action> wo
   return start + coveredName(1) + " can do " + actions + ", which the assumption does not allow";
 }
 
-Error AsymmetricRule::checkGiven(Answer &result) {
+Error AsymmetricRule::checkGiven() {
   if (!options.assumption->isDeterministic() || options.assumption->hasError())
     return problem("the assumption '" + options.assumption->name() + "' must be deterministic and without ERROR");
   if (Error error = checkVocabulary(*options.assumption))
@@ -205,18 +223,16 @@ Error AsymmetricRule::checkGiven(Answer &result) {
   if (!first.error && !other.error) {
     AssumptionResult proof;
     proof.assumption = *given;
-    reportProof(std::move(proof), result);
+    reportProof(std::move(proof));
     return Error::success();
   }
   // The premise may fail because the property does.
   std::vector<Action> word = projection((first.error ? first : other).error->trace, interface);
-  std::vector<Action> everything(interface.size());
-  std::iota(everything.begin(), everything.end(), Action(1));
   std::vector<LtsRef> along(covered);
   along.push_back(checked);
-  along.push_back(std::make_shared<const Lts>(wordAutomaton(interface, everything, word)));
+  along.push_back(std::make_shared<const Lts>(wordAutomaton(interface, interface.actions(), word)));
   if (search(std::move(along)).error) {
-    reportViolation(decomposition, interface, word, options, budget, result);
+    reportViolation(interface, word);
     return Error::success();
   }
   result.reason = explainFailure(first.error ? 1 : 2, word);
@@ -224,19 +240,15 @@ Error AsymmetricRule::checkGiven(Answer &result) {
 }
 
 Expected<Answer> AsymmetricRule::run() {
-  Answer result;
   if (Error error = order())
     return error;
-  if (Error error = composeSides()) {
-    consumeError(std::move(error));
-    result.reason = budget.describe(budget.causeOfFailure());
-    return result;
-  }
+  if (Error error = composeSides())
+    return outOfBudget(std::move(error));
   result.notes.push_back("checked: " + sides.front()->name +
                          (options.assumption ? "; the given assumption is about: " : "; assumption about: ") +
                          coveredName(1));
   if (options.assumption) {
-    if (Error error = checkGiven(result))
+    if (Error error = checkGiven())
       return error;
     return result;
   }
@@ -252,12 +264,16 @@ Expected<Answer> AsymmetricRule::run() {
     result.satClauses = found.satClauses;
   }
   if (found.assumption)
-    reportProof(std::move(found), result);
+    reportProof(std::move(found));
   else if (found.violation)
-    reportViolation(decomposition, interface, *found.violation, options, budget, result);
+    reportViolation(interface, *found.violation);
   else
     result.reason = budget.describe(found.limit);
   return result;
+}
+
+Expected<Answer> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+  return AsymmetricRule(system, options, budget).run();
 }
 
 } // namespace tenon

@@ -1,8 +1,7 @@
 //===- CircularRule.cpp - Circular rules applied to a system --------------===//
 
-#include "CircularRule.h"
-
 #include "PlainPremises.h"
+#include "RuleReport.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -10,25 +9,24 @@ using namespace llvm;
 
 namespace tenon {
 
-Error CircularRule::composeSides() {
-  for (const Decomposition::Side &side : decomposition.sides) {
-    Expected<LtsRef> composed = composeSide(decomposition, side, budget);
-    if (!composed)
-      return composed.takeError();
-    sides.push_back(errors.withoutError(*composed));
-  }
-  property = decomposition.property;
-  if (LtsRef watcher = errors.watcher()) {
-    Expected<Lts> both =
-        compose(networkOf(decomposition.propertyName, decomposition.whole.table, {property, watcher}), budget);
-    if (!both)
-      return both.takeError();
-    property = std::make_shared<const Lts>(std::move(*both));
-  }
-  return Error::success();
-}
+namespace {
 
-void CircularRule::reportProof(const CircularResult &found, Answer &result) {
+/// Makes a problem of the sides of a system, and a result of what is found.
+class CircularRule : RuleApplication {
+public:
+  using RuleApplication::RuleApplication;
+  Expected<Answer> run();
+
+private:
+  void reportProof(const CircularResult &found);
+
+  std::vector<LtsRef> sides; ///< Without ERROR.
+  LtsRef property;           ///< With what watches for ERROR of the sides.
+};
+
+} // namespace
+
+void CircularRule::reportProof(const CircularResult &found) {
   const std::vector<std::optional<Lts>> &assumptions = *found.assumptions;
   result.verdict = Verdict::Holds;
   if (none_of(assumptions, [](const auto &assumption) { return assumption.has_value(); }))
@@ -42,39 +40,32 @@ void CircularRule::reportProof(const CircularResult &found, Answer &result) {
     return;
   if (std::optional<std::vector<std::vector<LtsRef>>> premises =
           plainPremises(sides, property, assumptions, found.reliesOn, budget))
-    certifyPremises(decomposition.whole.table, std::move(*premises), budget, result);
+    certifyPremises(std::move(*premises));
   else
-    reportUncertified(budget, result);
+    reportUncertified();
 }
 
 /// A violated system has no assumptions, and the solver may try ever larger ones before a premise shows that.
 static std::optional<SafetySearch::Finding> findNearViolation(const Network &whole, const VerifyOptions &options,
                                                               const Budget &budget) {
   constexpr uint64_t FewStates = uint64_t(1) << 17;
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  safety.maxStates = std::clamp<uint64_t>(options.shortestTraceStates, 1, FewStates);
-  return searchSafety(whole, safety, budget).error;
+  uint64_t most = std::clamp<uint64_t>(options.shortestTraceStates, 1, FewStates);
+  return searchSafety(whole, {.wantDeadlock = false, .maxStates = most}, budget).error;
 }
 
 Expected<Answer> CircularRule::run() {
-  Answer result;
-  if (decomposition.sides.size() < 2)
-    return indivisible(decomposition);
   if (options.rule == Rule::Circular && decomposition.sides.size() > 2)
     return createStringError("circular is for a system of two sides; this one has " +
                              Twine(decomposition.sides.size()) + " (--split divides it, nway takes them all)");
   if (std::optional<SafetySearch::Finding> finding = findNearViolation(decomposition.whole, options, budget)) {
     result.iterations = result.satVariables = result.satClauses = 0;
-    reportTrace(decomposition, *finding, options, result);
+    reportTrace(*finding);
     return result;
   }
-  if (Error error = composeSides()) {
+  if (Error error = composeAllSides(sides).moveInto(property)) {
     if (budget.exceeded() == Budget::Limit::None)
       return error;
-    consumeError(std::move(error));
-    result.reason = budget.describe(budget.exceeded());
-    return result;
+    return outOfBudget(std::move(error));
   }
   bool isNWay = options.rule == Rule::NWay;
   CircularOptions circular{options.encoding, !isNWay, isNWay && options.learning.refineAlphabet, options.jobs};
@@ -88,13 +79,17 @@ Expected<Answer> CircularRule::run() {
     if (taking < sides.size())
       result.notes.push_back(std::to_string(taking) + " of " + std::to_string(sides.size()) +
                              " sides take part in the proof");
-    reportProof(found, result);
+    reportProof(found);
   } else if (found.violation) {
-    reportViolation(decomposition, found.interface, *found.violation, options, budget, result);
+    reportViolation(found.interface, *found.violation);
   } else {
     result.reason = budget.describe(found.limit);
   }
   return result;
+}
+
+Expected<Answer> applyCircularRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+  return CircularRule(system, options, budget).run();
 }
 
 } // namespace tenon

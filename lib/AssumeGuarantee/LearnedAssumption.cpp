@@ -3,6 +3,7 @@
 #include "tenon/AssumeGuarantee/LearnedAssumption.h"
 
 #include "ReplicatedLabels.h"
+#include "RuleReport.h"
 #include "WordAutomaton.h"
 
 #include "tenon/Lts/LegalLanguage.h"
@@ -28,8 +29,6 @@ public:
 private:
   using InterfaceWord = std::vector<Action>;
 
-  /// Premise 1: a shortest word that the conjecture allows and that is illegal.
-  std::optional<InterfaceWord> findUnsafe(const Dfa &conjecture);
   /// Premise 2: what `covered` does, over the whole interface, when it first leaves the conjecture.
   std::optional<InterfaceWord> findEscape(const Dfa &conjecture);
   /// The same where `covered` has several members: by the rule.
@@ -66,13 +65,6 @@ private:
 
 } // namespace
 
-static std::vector<Action> actionsOf(const Alphabet &alphabet) {
-  std::vector<Action> actions(alphabet.size());
-  for (Action action = 1; action <= alphabet.size(); ++action)
-    actions[action - 1] = action;
-  return actions;
-}
-
 /// A component that is not owned here.
 static LtsRef borrow(const Lts &lts) {
   return LtsRef(std::shared_ptr<void>(), &lts);
@@ -81,7 +73,7 @@ static LtsRef borrow(const Lts &lts) {
 AssumptionLearning::AssumptionLearning(const Lts &checkedSide, ArrayRef<LtsRef> coveredSide, const Alphabet &alphabet,
                                        const LearningOptions &learning, const Budget &limits)
     : checked(checkedSide), covered(coveredSide), interface(alphabet), options(learning), budget(limits),
-      everything(actionsOf(alphabet)), precise(checkedSide, interface, everything, limits) {
+      everything(alphabet.actions()), precise(checkedSide, interface, everything, limits) {
   if (options.refineAlphabet && !everything.empty())
     own = std::make_unique<LegalLanguage>(checked, interface, visible, budget);
   else
@@ -104,19 +96,8 @@ std::optional<bool> AssumptionLearning::isMember(ArrayRef<Letter> word) {
   return answer;
 }
 
-std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findUnsafe(const Dfa &conjecture) {
-  return findIllegalWord(conjecture, own ? *own : precise, budget, result.limit);
-}
-
 SafetySearch AssumptionLearning::search(std::vector<LtsRef> components) {
-  Network network;
-  network.name = "premise";
-  network.table = interface.table();
-  for (LtsRef &component : components)
-    network.components.push_back({component->name(), std::move(component)});
-  SafetyOptions options;
-  options.wantDeadlock = false;
-  SafetySearch found = searchSafety(network, options, budget);
+  SafetySearch found = searchForError(std::move(components), budget);
   if (found.limit != Budget::Limit::None)
     result.limit = found.limit;
   return found;
@@ -135,19 +116,15 @@ std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findEscape(
 }
 
 std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findEscapeByRule(const LtsRef &monitor) {
-  Network first;
-  first.name = covered.front()->name();
-  first.table = interface.table();
-  first.components = {{monitor->name(), monitor}, {covered.front()->name(), covered.front()}};
-  Expected<Lts> composed = compose(first, budget);
+  Expected<LtsRef> composed = composeAll(covered.front()->name(), {monitor, covered.front()}, budget);
   if (!composed) {
     consumeError(composed.takeError());
     result.limit = budget.causeOfFailure();
     return std::nullopt;
   }
   ArrayRef<LtsRef> tail = covered.drop_front();
-  Alphabet inner = interfaceAlphabet(*composed, tail);
-  AssumptionResult nested = learnAssumption(*composed, tail, inner, options, budget);
+  Alphabet inner = interfaceAlphabet(**composed, tail);
+  AssumptionResult nested = learnAssumption(**composed, tail, inner, options, budget);
   result.limit = nested.limit;
   earlierQueries += nested.membershipQueries;
   result.iterations += nested.iterations;
@@ -161,7 +138,7 @@ std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findEscapeB
   }
   std::vector<LtsRef> components(covered.begin(), covered.end());
   components.push_back(monitor);
-  components.push_back(std::make_shared<const Lts>(wordAutomaton(inner, actionsOf(inner), *nested.violation)));
+  components.push_back(std::make_shared<const Lts>(wordAutomaton(inner, inner.actions(), *nested.violation)));
   SafetySearch found = search(std::move(components));
   if (isOver())
     return std::nullopt;
@@ -254,15 +231,14 @@ AssumptionResult AssumptionLearning::run() {
     ++result.equivalenceQueries;
     statesNow = conjecture->stateCount();
     showProgress();
-    std::optional<InterfaceWord> word = findUnsafe(*conjecture);
+    // Premise 1: the conjecture allows no illegal word.
+    std::optional<InterfaceWord> word = findIllegalWord(*conjecture, own ? *own : precise, budget, result.limit);
     if (isOver())
       break;
     if (word && own) {
       // An illegal word that `covered` can do ends the matter or the alphabet; there is no need to learn it first.
       std::optional<InterfaceWord> run = runOfCovered(*word, visible);
       if (isOver() || (run && settle(*run)))
-        break;
-      if (isOver())
         break;
       if (run)
         continue;

@@ -22,24 +22,38 @@ Network networkOf(StringRef name, const std::shared_ptr<LabelTable> &table, std:
   return network;
 }
 
+Expected<LtsRef> composeAll(StringRef name, std::vector<LtsRef> components, const Budget &budget) {
+  std::shared_ptr<LabelTable> table = components.front()->alphabet().table();
+  Expected<Lts> composed = compose(networkOf(name, table, std::move(components)), budget);
+  if (!composed)
+    return composed.takeError();
+  return std::make_shared<const Lts>(std::move(*composed));
+}
+
+SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget, unsigned jobs) {
+  std::shared_ptr<LabelTable> table = components.front()->alphabet().table();
+  return searchSafety(networkOf("premise", table, std::move(components)), {.wantDeadlock = false, .jobs = jobs},
+                      budget);
+}
+
 static bool has(const Network &network, LabelId label) {
   return any_of(network.components, [label](const Component &c) { return c.lts->alphabet().contains(label); });
 }
 
-LabelId unusedLabel(const Network &network, StringRef stem, size_t number) {
+LabelId RuleApplication::unusedLabel(StringRef stem, size_t number) const {
   std::string text = (stem + "." + Twine(number)).str();
   while (true) {
-    LabelId label = network.table->intern(text);
-    if (!has(network, label))
+    LabelId label = decomposition.whole.table->intern(text);
+    if (!has(decomposition.whole, label))
       return label;
     text.insert(0, "_");
   }
 }
 
-LtsRef ErrorActions::withoutError(const LtsRef &side) {
+LtsRef RuleApplication::withoutError(const LtsRef &side) {
   if (!side->hasError())
     return side;
-  LabelId label = unusedLabel(whole, "error", errorLabels.size() + 1);
+  LabelId label = unusedLabel("error", errorLabels.size() + 1);
   errorLabels.push_back(label);
   LtsBuilder builder(side->alphabet().table());
   builder.reserveStates(side->stateCount());
@@ -49,37 +63,47 @@ LtsRef ErrorActions::withoutError(const LtsRef &side) {
   return std::make_shared<const Lts>(builder.build(side->name()));
 }
 
-LtsRef ErrorActions::watcher() const {
+LtsRef RuleApplication::errorWatcher() const {
   if (errorLabels.empty())
     return nullptr;
-  LtsBuilder builder(whole.table);
+  LtsBuilder builder(decomposition.whole.table);
   for (LabelId label : errorLabels)
     builder.add(0, label, ErrorState);
   builder.addState();
   return std::make_shared<const Lts>(builder.build("errors"));
 }
 
-Error indivisible(const Decomposition &decomposition) {
-  bool hasParts = decomposition.whole.components.size() > 2; // The property is one.
-  return createStringError(hasParts
-                               ? "the split leaves '" + decomposition.system + "' on one side; two or more are needed"
-                               : "'" + decomposition.system + "' cannot be divided: it has a single component");
+Expected<LtsRef> RuleApplication::composeAllSides(std::vector<LtsRef> &sides) {
+  for (const Decomposition::Side &side : decomposition.sides) {
+    Expected<LtsRef> composed = composeSide(decomposition, side, budget);
+    if (!composed)
+      return composed.takeError();
+    sides.push_back(withoutError(*composed));
+  }
+  if (LtsRef watcher = errorWatcher())
+    return composeAll(decomposition.propertyName, {decomposition.property, watcher}, budget);
+  return decomposition.property;
 }
 
-void reportUncertified(const Budget &budget, Answer &result) {
+Answer RuleApplication::outOfBudget(Error error) {
+  consumeError(std::move(error));
+  result.reason = budget.describe(budget.causeOfFailure());
+  return result;
+}
+
+void RuleApplication::reportUncertified() {
   result.verdict = Verdict::Unknown;
   result.certified.reset();
   result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
 }
 
-void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::vector<LtsRef>> premises,
-                     const Budget &budget, Answer &result) {
+void RuleApplication::certifyPremises(std::vector<std::vector<LtsRef>> premises) {
   result.certified = true;
   for (std::vector<LtsRef> &parts : premises) {
     std::optional<bool> holds =
-        certifyAbsence(networkOf("premise", table, std::move(parts)), ReplayOutcome::Error, budget);
+        certifyAbsence(networkOf("premise", decomposition.whole.table, std::move(parts)), ReplayOutcome::Error, budget);
     if (!holds)
-      return reportUncertified(budget, result);
+      return reportUncertified();
     if (!*holds) {
       result.certified = false;
       return;
@@ -136,8 +160,7 @@ static SafetySearch searchAlong(const Network &whole, const Alphabet &interface,
   return searchSafety(guided, options, budget);
 }
 
-void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
-                 Answer &result) {
+void RuleApplication::reportTrace(const SafetySearch::Finding &finding) {
   result.verdict = Verdict::Violated;
   result.counterexample = runOf(decomposition.whole, finding.trace.steps);
   if (result.counterexample->culprit != decomposition.propertyName)
@@ -146,13 +169,9 @@ void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding
     result.certified = canReplayTo(decomposition.whole, finding.trace, ReplayOutcome::Error);
 }
 
-void reportViolation(const Decomposition &decomposition, const Alphabet &interface, ArrayRef<Action> word,
-                     const VerifyOptions &options, const Budget &budget, Answer &result) {
+void RuleApplication::reportViolation(const Alphabet &interface, ArrayRef<Action> word) {
   const Network &whole = decomposition.whole;
-  SafetyOptions safety;
-  safety.wantDeadlock = false;
-  safety.maxStates = options.shortestTraceStates;
-  safety.jobs = options.jobs;
+  SafetyOptions safety{.wantDeadlock = false, .maxStates = options.shortestTraceStates, .jobs = options.jobs};
   SafetySearch found = searchSafety(whole, safety, budget);
   if (!found.error) {
     found = searchAlong(whole, interface, word, safety, budget);
@@ -165,7 +184,7 @@ void reportViolation(const Decomposition &decomposition, const Alphabet &interfa
   }
   for (Step &step : found.error->trace.steps)
     llvm::erase_if(step.movers, [&](uint32_t mover) { return mover >= whole.components.size(); });
-  reportTrace(decomposition, *found.error, options, result);
+  reportTrace(*found.error);
 }
 
 } // namespace tenon

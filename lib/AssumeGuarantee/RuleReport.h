@@ -16,46 +16,61 @@ Lts withLabels(const Lts &assumption, llvm::function_ref<std::string(llvm::Strin
 /// Components beside each other, nothing hidden.
 Network networkOf(llvm::StringRef name, const std::shared_ptr<LabelTable> &table, std::vector<LtsRef> components);
 
-/// Replaces the ERROR of sides by actions, so that sides can be told apart from the property.
-class ErrorActions {
-public:
-  explicit ErrorActions(const Network &system) : whole(system) {}
+/// The composition of one or more components.
+llvm::Expected<LtsRef> composeAll(llvm::StringRef name, std::vector<LtsRef> components, const Budget &budget);
 
-  /// ERROR of the side becomes an action of its own, which then stays possible. A side without ERROR is left alone.
-  LtsRef withoutError(const LtsRef &side);
-  llvm::ArrayRef<LabelId> labels() const { return errorLabels; }
-  /// What takes these actions to ERROR; null if there are none.
-  LtsRef watcher() const;
-
-private:
-  const Network &whole;
-  std::vector<LabelId> errorLabels;
-};
-
-/// A label of the form `stem.1` that no component has.
-LabelId unusedLabel(const Network &network, llvm::StringRef stem, size_t number);
-
-/// What is wrong with a system of one side.
-llvm::Error indivisible(const Decomposition &decomposition);
-
-/// It holds, but the certificate does not fit the budget.
-void reportUncertified(const Budget &budget, Answer &result);
-
-/// With `certify`: whether no composition in the list can come to ERROR, by the interpreter that knows nothing of
-/// learners and searches. What could not be certified within the budget is unknown.
-void certifyPremises(const std::shared_ptr<LabelTable> &table, std::vector<std::vector<LtsRef>> premises,
-                     const Budget &budget, Answer &result);
+/// Searches their composition for ERROR.
+SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget, unsigned jobs = 1);
 
 /// An assumption, with its source.
 AssumptionReport describe(Lts assumption, std::string about);
-/// Reports a run of the system into ERROR.
-void reportTrace(const Decomposition &decomposition, const SafetySearch::Finding &finding, const VerifyOptions &options,
-                 Answer &result);
 
-/// Reports a violation: some run of the system into ERROR does this word, of actions of the interface; those that the
-/// system does not have are passed over. The trace is a shortest one if the system is small enough to be searched.
-void reportViolation(const Decomposition &decomposition, const Alphabet &interface, llvm::ArrayRef<Action> word,
-                     const VerifyOptions &options, const Budget &budget, Answer &result);
+/// One application of a rule to a system of two or more sides. Each rule derives from it.
+class RuleApplication {
+public:
+  RuleApplication(const Decomposition &system, const VerifyOptions &verifyOptions, const Budget &limits)
+      : decomposition(system), options(verifyOptions), budget(limits) {}
+
+protected:
+  /// A label of the form `stem.1` that no component has.
+  LabelId unusedLabel(llvm::StringRef stem, size_t number) const;
+  /// ERROR of the side becomes an action of its own, which then stays possible, so that sides can be told apart from
+  /// the property. A side without ERROR is left alone.
+  LtsRef withoutError(const LtsRef &side);
+  /// What takes these actions to ERROR; null if there are none.
+  LtsRef errorWatcher() const;
+  /// Composes each side, without ERROR, and returns the property together with what watches for their ERROR.
+  llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
+
+  /// The answer if a composition has failed because the budget has ended.
+  Answer outOfBudget(llvm::Error error);
+  /// It holds, but the certificate does not fit the budget.
+  void reportUncertified();
+  /// Whether no composition in the list can come to ERROR, by the interpreter that knows nothing of learners and
+  /// searches. What could not be certified within the budget is unknown.
+  void certifyPremises(std::vector<std::vector<LtsRef>> premises);
+  /// Reports a run of the system into ERROR.
+  void reportTrace(const SafetySearch::Finding &finding);
+  /// Reports a violation: some run of the system into ERROR does this word, of actions of the interface; those that the
+  /// system does not have are passed over. The trace is a shortest one if the system is small enough to be searched.
+  void reportViolation(const Alphabet &interface, llvm::ArrayRef<Action> word);
+
+  const Decomposition &decomposition;
+  const VerifyOptions &options;
+  const Budget &budget;
+  std::vector<LabelId> errorLabels; ///< Those that withoutError() has made.
+  Answer result;
+};
+
+/// The rules. Their answers lack what verify() fills in.
+llvm::Expected<Answer> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                           const Budget &budget);
+llvm::Expected<Answer> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                          const Budget &budget);
+llvm::Expected<Answer> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
+                                         const Budget &budget);
+llvm::Expected<Answer> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
+                                           const Budget &budget);
 
 } // namespace tenon
 

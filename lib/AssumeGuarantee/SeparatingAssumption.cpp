@@ -17,7 +17,6 @@
 #include "ViolationSearch.h"
 
 #include <cassert>
-#include <numeric>
 
 namespace tenon {
 
@@ -31,15 +30,10 @@ constexpr size_t PairsForNode = 16;
 class SeparatingSearch {
 public:
   SeparatingSearch(const AssumptionProblem &p, const Budget &b)
-      : problem(p), budget(b), letters(allLetters(p.interface)), legal(p.checked, p.interface, letters, b) {}
+      : problem(p), budget(b), letters(p.interface.actions()), legal(p.checked, p.interface, letters, b) {}
   AssumptionResult run();
 
 private:
-  static std::vector<Action> allLetters(const Alphabet &interface) {
-    std::vector<Action> letters(interface.size());
-    std::iota(letters.begin(), letters.end(), Action(1));
-    return letters;
-  }
   void search(Sample &sample, AssumptionEncoding &encoding);
   bool solve(const Sample &sample, AssumptionEncoding &encoding);
   void grow(AssumptionEncoding &encoding);

@@ -14,17 +14,14 @@ using namespace llvm;
 
 namespace tenon {
 
-SharedLetters::SharedLetters(ArrayRef<LtsRef> systems, const Lts &property)
-    : sides(systems), shown(property.alphabet()) {
+Alphabet sharedLabels(ArrayRef<LtsRef> sides, const Lts &property) {
   std::vector<LabelId> labels = property.alphabet().labels();
   DenseSet<LabelId> known;
   for (const LtsRef &side : sides)
     for (LabelId label : side->alphabet().labels())
       if (!known.insert(label).second)
         labels.push_back(label);
-  llvm::sort(labels);
-  labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
-  everything = Alphabet(property.alphabet().table(), std::move(labels));
+  return {property.alphabet().table(), std::move(labels)};
 }
 
 /// What occurs in one of the runs more often, or else the first action that is not visible where they differ.

@@ -12,10 +12,14 @@
 
 namespace tenon {
 
-/// The labels that are the property's or common to two sides, some of which are visible: at first the property's.
+/// The labels that are the property's or common to two sides.
+Alphabet sharedLabels(llvm::ArrayRef<LtsRef> sides, const Lts &property);
+
+/// The shared labels, some of which are visible: at first the property's.
 class SharedLetters {
 public:
-  SharedLetters(llvm::ArrayRef<LtsRef> sides, const Lts &property);
+  SharedLetters(llvm::ArrayRef<LtsRef> systems, const Lts &property)
+      : sides(systems), everything(sharedLabels(systems, property)), shown(property.alphabet()) {}
 
   const Alphabet &visible() const { return shown; }
   const Alphabet &all() const { return everything; }

@@ -1,7 +1,13 @@
 //===- SimulationRule.cpp - Rule AG-NC for simulation ---------------------===//
+//
+// If M1 || A is simulated by S, and M2 is simulated by A, then M1 || M2 is simulated by S, with a tree automaton A that
+// is learned (Chaki, Clarke, Sinha and Thati, CAV 2005, §4).
+//
+//===----------------------------------------------------------------------===//
 
-#include "SimulationRule.h"
+#include "RuleReport.h"
 
+#include "tenon/AssumeGuarantee/LearnedTreeAssumption.h"
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Support/Problem.h"
 
@@ -11,6 +17,30 @@
 using namespace llvm;
 
 namespace tenon {
+
+namespace {
+
+/// Turns the sides of a system and a specification into tree languages over the actions that matter, and the outcome
+/// into a result.
+class SimulationRule : RuleApplication {
+public:
+  using RuleApplication::RuleApplication;
+  Expected<Answer> run();
+
+private:
+  Error composeSides();
+  void chooseLetters();
+  TreeSide sideOf(const LtsRef &lts) const;
+  void reportProof(const TreeAssumption &found);
+  void reportTreeViolation(const TreeAssumption &found);
+  bool replays(const LtsRef &lts, const SpelledTree &tree) const;
+
+  LtsRef checked, covered, specification; ///< M1, M2, S; END is an action, if the system has an end.
+  std::string checkedName, coveredName;
+  std::vector<LabelId> letters; ///< In label order.
+};
+
+} // namespace
 
 //===----------------------------------------------------------------------===//
 // The sides
@@ -32,8 +62,6 @@ Error SimulationRule::composeSides() {
   std::vector<const Decomposition::Side *> sides;
   for (const Decomposition::Side &side : decomposition.sides)
     sides.push_back(&side);
-  if (sides.size() < 2)
-    return indivisible(decomposition);
   if (!options.assume.empty()) {
     auto about = find_if(sides, [&](const auto *side) { return side->name == options.assume; });
     if (about == sides.end() || sides.size() > 2)
@@ -126,7 +154,7 @@ static std::string tables(const TreeDfa &automaton, ArrayRef<std::string> letter
   return text;
 }
 
-void SimulationRule::reportProof(const TreeAssumption &found, Answer &result) {
+void SimulationRule::reportProof(const TreeAssumption &found) {
   result.verdict = Verdict::Holds;
   AssumptionReport &report = result.assumptions.emplace_back();
   const TreeDfa &automaton = *found.assumption;
@@ -141,12 +169,9 @@ void SimulationRule::reportProof(const TreeAssumption &found, Answer &result) {
     return;
   std::optional<bool> first = certifyImplied(automaton, sideOf(checked), sideOf(specification), budget);
   std::optional<bool> second = first ? certifyAccepted(sideOf(covered), automaton, budget) : std::nullopt;
-  if (second) {
-    result.certified = *first && *second;
-    return;
-  }
-  result.verdict = Verdict::Unknown;
-  result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
+  if (!second)
+    return reportUncertified();
+  result.certified = *first && *second;
 }
 
 /// Whether the system can do the tree, whatever it does in between that has no letter.
@@ -162,7 +187,7 @@ bool SimulationRule::replays(const LtsRef &lts, const SpelledTree &tree) const {
   return canDoTree(*lts, tree, replay);
 }
 
-void SimulationRule::reportTreeViolation(const TreeAssumption &found, Answer &result) {
+void SimulationRule::reportTreeViolation(const TreeAssumption &found) {
   result.verdict = Verdict::Violated;
   SpelledTree tree{found.trees, *found.violation, {}};
   for (LabelId label : letters)
@@ -177,13 +202,10 @@ void SimulationRule::reportTreeViolation(const TreeAssumption &found, Answer &re
 }
 
 Expected<Answer> SimulationRule::run() {
-  Answer result;
   if (Error error = composeSides()) {
     if (budget.exceeded() == Budget::Limit::None)
       return error;
-    consumeError(std::move(error));
-    result.reason = budget.describe(budget.causeOfFailure());
-    return result;
+    return outOfBudget(std::move(error));
   }
   chooseLetters();
   result.notes.push_back("checked: " + checkedName + "; assumption about: " + coveredName);
@@ -192,12 +214,16 @@ Expected<Answer> SimulationRule::run() {
   result.iterations = result.equivalenceQueries = found.statistics.equivalenceQueries;
   result.membershipQueries = found.statistics.membershipQueries;
   if (found.assumption)
-    reportProof(found, result);
+    reportProof(found);
   else if (found.violation)
-    reportTreeViolation(found, result);
+    reportTreeViolation(found);
   else
     result.reason = budget.describe(found.limit);
   return result;
+}
+
+Expected<Answer> applySimulationRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+  return SimulationRule(system, options, budget).run();
 }
 
 } // namespace tenon

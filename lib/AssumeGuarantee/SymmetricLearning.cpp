@@ -190,10 +190,7 @@ uint64_t SymmetricLearning::queries() const {
 }
 
 SafetySearch SymmetricLearning::search(std::vector<LtsRef> components) {
-  SafetyOptions options;
-  options.wantDeadlock = false;
-  SafetySearch found =
-      searchSafety(networkOf("premise", problem.interface.table(), std::move(components)), options, budget);
+  SafetySearch found = searchForError(std::move(components), budget);
   if (found.limit != Budget::Limit::None)
     result.limit = found.limit;
   return found;

@@ -2,14 +2,9 @@
 
 #include "tenon/AssumeGuarantee/Verifier.h"
 
-#include "AsymmetricRule.h"
-#include "CircularRule.h"
-#include "SimulationRule.h"
-#include "SymmetricRule.h"
+#include "RuleReport.h"
 
-#include "llvm/ADT/STLExtras.h"
-
-#include <chrono>
+#include "tenon/Support/Stopwatch.h"
 
 using namespace llvm;
 
@@ -34,24 +29,30 @@ StringRef ruleSummary(Rule rule) {
 }
 
 static Expected<Answer> apply(const Decomposition &decomposition, const VerifyOptions &options, const Budget &budget) {
+  if (decomposition.sides.size() < 2) {
+    bool hasParts = decomposition.whole.components.size() > 2; // The property is one.
+    return createStringError(hasParts
+                                 ? "the split leaves '" + decomposition.system + "' on one side; two or more are needed"
+                                 : "'" + decomposition.system + "' cannot be divided: it has a single component");
+  }
   switch (options.rule) {
   case Rule::AsymLearn:
   case Rule::AsymSat:
-    return AsymmetricRule(decomposition, options, budget).run();
+    return applyAsymmetricRule(decomposition, options, budget);
   case Rule::Symmetric:
-    return SymmetricRule(decomposition, options, budget).run();
+    return applySymmetricRule(decomposition, options, budget);
   case Rule::Circular:
   case Rule::NWay:
-    return CircularRule(decomposition, options, budget).run();
+    return applyCircularRule(decomposition, options, budget);
   case Rule::Simulation:
-    return SimulationRule(decomposition, options, budget).run();
+    return applySimulationRule(decomposition, options, budget);
   }
   llvm_unreachable("all rules are covered");
 }
 
 Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, StringRef property, const LtsRef &monitor,
                         const VerifyOptions &options, const Budget &budget) {
-  auto start = std::chrono::steady_clock::now();
+  Stopwatch watch;
   Split split = options.split;
   split.leaves |= options.rule == Rule::NWay;
   bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
@@ -67,7 +68,7 @@ Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, Stri
   result->system = decomposition->system;
   result->property = decomposition->propertyName;
   result->method = ruleName(options.rule).str();
-  result->seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+  result->seconds = watch.seconds();
   return result;
 }
 

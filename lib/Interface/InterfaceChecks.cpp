@@ -169,9 +169,7 @@ WordSearch findWronglyAllowed(const Lts &system, const Lts &interface, const Bud
 WordSearch findWronglyForbidden(const Lts &system, const Lts &interface, const Budget &budget) {
   WordSearch result;
   const Alphabet &alphabet = interface.alphabet();
-  std::vector<Action> letters(alphabet.size());
-  for (Action letter = 1; letter <= alphabet.size(); ++letter)
-    letters[letter - 1] = letter;
+  std::vector<Action> letters = alphabet.actions();
   LegalLanguage language(system, alphabet, letters, budget);
   if (language.initial() == LegalLanguage::Illegal)
     return result;

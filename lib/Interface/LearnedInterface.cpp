@@ -147,9 +147,7 @@ static Lts allowedPart(const Dfa &dfa, const Alphabet &alphabet) {
 
 FoundInterface learnInterface(const Lts &system, const Alphabet &alphabet, LearnerKind kind, const Budget &budget) {
   FoundInterface result;
-  std::vector<Letter> letters(alphabet.size());
-  for (Action letter = 1; letter <= alphabet.size(); ++letter)
-    letters[letter - 1] = letter;
+  std::vector<Letter> letters = alphabet.actions();
   LegalLanguage language(system, alphabet, letters, budget);
   if (language.initial() == LegalLanguage::Illegal)
     return result;

@@ -13,9 +13,7 @@ namespace tenon {
 
 FoundInterface constructInterface(const Lts &system, const Alphabet &alphabet, const Budget &budget) {
   FoundInterface result;
-  std::vector<Action> letters(alphabet.size());
-  for (Action letter = 1; letter <= alphabet.size(); ++letter)
-    letters[letter - 1] = letter;
+  std::vector<Action> letters = alphabet.actions();
   LegalLanguage language(system, alphabet, letters, budget);
   if (language.initial() == LegalLanguage::Illegal)
     return result;

@@ -4,6 +4,8 @@
 
 #include "llvm/ADT/STLExtras.h"
 
+#include <numeric>
+
 namespace tenon {
 
 Alphabet::Alphabet() : Alphabet(std::make_shared<LabelTable>(), {}) {}
@@ -39,6 +41,12 @@ std::optional<Action> Alphabet::find(llvm::StringRef text) const {
   if (!data->table->lookup(text, label))
     return std::nullopt;
   return find(label);
+}
+
+std::vector<Action> Alphabet::actions() const {
+  std::vector<Action> all(size());
+  std::iota(all.begin(), all.end(), Action(1));
+  return all;
 }
 
 bool Alphabet::operator==(const Alphabet &other) const {

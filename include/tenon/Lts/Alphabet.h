@@ -44,6 +44,8 @@ public:
 
   /// Visible labels in order.
   std::vector<LabelId> labels() const { return {data->labels.begin() + 1, data->labels.end()}; }
+  /// Their actions, from 1 to size().
+  std::vector<Action> actions() const;
   const std::shared_ptr<LabelTable> &table() const { return data->table; }
 
   /// Same labels (compared by text if the tables differ).
