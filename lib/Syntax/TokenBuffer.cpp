@@ -2,8 +2,6 @@
 
 #include "TokenBuffer.h"
 
-#include "tenon/Syntax/ByteStream.h"
-
 #include "tenon/Support/Characters.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -205,19 +203,6 @@ void TokenBuffer::insertMark(size_t i, size_t type) {
 void TokenBuffer::erase(size_t i, size_t count) {
   auto begin = tokens.begin() + static_cast<ptrdiff_t>(i);
   tokens.erase(begin, begin + static_cast<ptrdiff_t>(std::min(count, last() - std::min(i, last()))));
-}
-
-antlr4::Token *TokenBuffer::LT(ssize_t k) {
-  if (k < 0)
-    return position < static_cast<size_t>(-k) ? nullptr : numbered(position - static_cast<size_t>(-k));
-  return numbered(std::min(position + static_cast<size_t>(k) - 1, last()));
-}
-
-size_t TokenBuffer::LA(ssize_t k) {
-  if (k == 1)
-    return tokens[position]->type;
-  antlr4::Token *token = LT(k);
-  return token ? token->getType() : antlr4::Token::INVALID_TYPE;
 }
 
 } // namespace tenon

@@ -9,10 +9,10 @@
 #define TENON_LIB_SYNTAX_TOKENBUFFER_H
 
 #include "TenonLexer.h"
-#include "antlr4-runtime.h"
 
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Syntax/Ast.h"
+#include "tenon/Syntax/ByteStream.h"
 
 #include "llvm/ADT/StringRef.h"
 
@@ -51,7 +51,7 @@ public:
   std::string toString() const override { return {}; }
 };
 
-class TokenBuffer final : public antlr4::TokenStream {
+class TokenBuffer final : public TokenList<SourceToken> {
 public:
   /// Reads all tokens of `text`. Unexpected characters and open strings are reported and left out, comments go to
   /// `comments`. Spellings that differ from the text are kept in `context`.
@@ -59,9 +59,6 @@ public:
               DiagnosticEngine &diagnostics);
 
   llvm::StringRef source() const { return text; }
-  const SourceToken &at(size_t i) const { return *tokens[std::min(i, tokens.size() - 1)]; }
-  /// The index of the token EOF.
-  size_t last() const { return tokens.size() - 1; }
   const SourceToken &current() const { return *tokens[position]; }
   llvm::StringRef spelling(const SourceToken &token) const {
     return token.canonical.empty() ? text.slice(token.begin, token.end) : token.canonical;
@@ -89,45 +86,17 @@ public:
   void replace(size_t i, const SourceToken &token) { tokens[i] = &storage.emplace_back(token); }
   void retype(size_t i, size_t type) { tokens[i]->type = type; }
 
-  // antlr4::TokenStream
-  antlr4::Token *LT(ssize_t k) override;
-  antlr4::Token *get(size_t i) const override { return numbered(i); }
-  antlr4::TokenSource *getTokenSource() const override { return nullptr; }
-  std::string getText(const antlr4::misc::Interval &) override { return {}; }
-  std::string getText() override { return {}; }
-  std::string getText(antlr4::RuleContext *) override { return {}; }
-  std::string getText(antlr4::Token *, antlr4::Token *) override { return {}; }
-  void consume() override {
-    if (position + 1 < tokens.size())
-      ++position;
-  }
-  size_t LA(ssize_t k) override;
-  ssize_t mark() override { return 0; }
-  void release(ssize_t) override {}
-  size_t index() override { return position; }
-  void seek(size_t to) override { position = std::min(to, tokens.size() - 1); }
-  size_t size() override { return tokens.size(); }
-  std::string getSourceName() const override { return {}; }
-
 private:
   void read(std::vector<ast::Comment> &comments, DiagnosticEngine &diagnostics);
   void reportUnexpected(size_t begin, size_t end, DiagnosticEngine &diagnostics);
   /// A name whose bytes are no UTF-8: whether there was something to report.
   bool reportWrongBytes(size_t begin, size_t end, DiagnosticEngine &diagnostics);
   void findSigns(size_t begin, size_t end);
-  /// Edits move tokens, so a token learns its index when it is asked for.
-  SourceToken *numbered(size_t i) const {
-    tokens[i]->index = i;
-    return tokens[i];
-  }
 
   llvm::StringRef text;
-  std::deque<SourceToken> storage;
-  std::vector<SourceToken *> tokens; ///< Ends with one of type EOF.
   std::vector<size_t> badOffsets;    ///< Where something was left out, ascending.
   std::deque<llvm::StringRef> signs; ///< Those that reportSigns() has not come to yet.
   llvm::StringSet<> warnedSigns;
-  size_t position = 0;
   bool tooManyErrors = false;
 };
 

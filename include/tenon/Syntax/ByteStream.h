@@ -12,6 +12,8 @@
 #include "llvm/ADT/StringRef.h"
 
 #include <algorithm>
+#include <deque>
+#include <vector>
 
 namespace tenon {
 
@@ -62,6 +64,48 @@ template <typename Lexer> class ByteLexer final : public Lexer {
 public:
   using Lexer::Lexer;
   antlr4::Token *emit() override { return nullptr; }
+};
+
+/// ANTLR's stream over tokens that have all been read before parsing starts.
+template <typename StoredToken> class TokenList : public antlr4::TokenStream {
+public:
+  const StoredToken &at(size_t i) const { return *tokens[std::min(i, last())]; }
+  /// The index of the token EOF.
+  size_t last() const { return tokens.size() - 1; }
+
+  /// Edits move tokens, so a token learns its index when it is asked for.
+  antlr4::Token *get(size_t i) const final {
+    tokens[i]->index = i;
+    return tokens[i];
+  }
+  antlr4::Token *LT(ssize_t k) final {
+    if (k < 0)
+      return position < static_cast<size_t>(-k) ? nullptr : get(position - static_cast<size_t>(-k));
+    return get(std::min(position + static_cast<size_t>(k) - 1, last()));
+  }
+  size_t LA(ssize_t k) final {
+    if (k == 1)
+      return tokens[position]->type;
+    antlr4::Token *token = LT(k);
+    return token ? token->getType() : antlr4::Token::INVALID_TYPE;
+  }
+  antlr4::TokenSource *getTokenSource() const final { return nullptr; }
+  std::string getText(const antlr4::misc::Interval &) final { return {}; }
+  std::string getText() final { return {}; }
+  std::string getText(antlr4::RuleContext *) final { return {}; }
+  std::string getText(antlr4::Token *, antlr4::Token *) final { return {}; }
+  void consume() final { seek(position + 1); }
+  ssize_t mark() final { return 0; }
+  void release(ssize_t) final {}
+  size_t index() final { return position; }
+  void seek(size_t to) final { position = std::min(to, last()); }
+  size_t size() final { return tokens.size(); }
+  std::string getSourceName() const final { return {}; }
+
+protected:
+  std::deque<StoredToken> storage;
+  std::vector<StoredToken *> tokens; ///< Ends with one of type EOF.
+  size_t position = 0;
 };
 
 /// The tokens of a lexer that are spelled with letters only, in order.

@@ -21,15 +21,4 @@ CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundin
     tokens[i]->index = i;
 }
 
-antlr4::Token *CTokenBuffer::LT(ssize_t k) {
-  if (k < 0)
-    return position < static_cast<size_t>(-k) ? nullptr : tokens[position - static_cast<size_t>(-k)];
-  return tokens[std::min(position + static_cast<size_t>(k) - 1, last())];
-}
-
-size_t CTokenBuffer::LA(ssize_t k) {
-  antlr4::Token *token = LT(k);
-  return token ? token->getType() : antlr4::Token::INVALID_TYPE;
-}
-
 } // namespace tenon

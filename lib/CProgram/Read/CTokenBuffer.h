@@ -4,11 +4,11 @@
 #define TENON_LIB_CPROGRAM_READ_CTOKENBUFFER_H
 
 #include "TenonCLexer.h"
-#include "antlr4-runtime.h"
 
 #include "tenon/CProgram/AstC.h"
 #include "tenon/CProgram/SourceSpan.h"
 #include "tenon/Support/Diagnostics.h"
+#include "tenon/Syntax/ByteStream.h"
 
 #include "llvm/ADT/StringMap.h"
 
@@ -41,40 +41,15 @@ public:
   std::string toString() const override { return text.str(); }
 };
 
-class CTokenBuffer final : public antlr4::TokenStream {
+class CTokenBuffer final : public TokenList<CToken> {
 public:
   /// `context` keeps the texts that stand in no file, such as words that go over the end of a line.
   CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                DiagnosticEngine &diagnostics);
 
-  const CToken &at(size_t i) const { return *tokens[std::min(i, tokens.size() - 1)]; }
-  size_t last() const { return tokens.size() - 1; } ///< The index of the token EOF.
-  bool hasErrors() const { return isIncomplete; }   ///< Tokens were left out.
-
-  // antlr4::TokenStream
-  antlr4::Token *LT(ssize_t k) override;
-  antlr4::Token *get(size_t i) const override { return tokens[i]; }
-  antlr4::TokenSource *getTokenSource() const override { return nullptr; }
-  std::string getText(const antlr4::misc::Interval &) override { return {}; }
-  std::string getText() override { return {}; }
-  std::string getText(antlr4::RuleContext *) override { return {}; }
-  std::string getText(antlr4::Token *, antlr4::Token *) override { return {}; }
-  void consume() override {
-    if (position + 1 < tokens.size())
-      ++position;
-  }
-  size_t LA(ssize_t k) override;
-  ssize_t mark() override { return 0; }
-  void release(ssize_t) override {}
-  size_t index() override { return position; }
-  void seek(size_t to) override { position = std::min(to, tokens.size() - 1); }
-  size_t size() override { return tokens.size(); }
-  std::string getSourceName() const override { return {}; }
+  bool hasErrors() const { return isIncomplete; } ///< Tokens were left out.
 
 private:
-  std::deque<CToken> storage;
-  std::vector<CToken *> tokens; ///< Ends with one of type EOF.
-  size_t position = 0;
   bool isIncomplete = false;
 };
 
