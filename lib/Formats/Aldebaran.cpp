@@ -81,6 +81,8 @@ private:
   bool expectEndOfLine();
   /// Not negative.
   std::optional<uint64_t> number(const char *what);
+  /// A number of the header, as it is written, and the sign behind it.
+  bool readField(const char *what, uint64_t &value, llvm::StringRef &text, char next);
   bool readHeader();
   bool readTransition();
   std::optional<StateId> state(bool isTarget);
@@ -118,61 +120,39 @@ bool AutReader::expectEndOfLine() {
 
 std::optional<uint64_t> AutReader::number(const char *what) {
   skipBlanks();
-  const char *begin = cursor.position();
-  uint64_t value = 0;
-  // A number that is too large stays so, and is one that no header allows.
-  llvm::StringRef digits = cursor.takeWhile([&](char c) {
-    if (!llvm::isDigit(c))
-      return false;
-    value = std::min(value * 10 + static_cast<uint64_t>(c - '0'), uint64_t(1) << 60);
-    return true;
-  });
+  llvm::StringRef digits = cursor.takeWhile([](char c) { return llvm::isDigit(c); });
   if (digits.empty()) {
-    cursor.moveTo(begin);
     cursor.fail(llvm::Twine("expected ") + what);
     return std::nullopt;
   }
-  return value;
+  return TextCursor::numberOf(digits);
+}
+
+bool AutReader::readField(const char *what, uint64_t &value, llvm::StringRef &text, char next) {
+  skipBlanks();
+  const char *begin = cursor.position();
+  std::optional<uint64_t> read = number(what);
+  value = read.value_or(0);
+  text = cursor.from(begin);
+  return read && expect(next);
 }
 
 bool AutReader::readHeader() {
   skipEmptyLines();
   if (!cursor.accept("des"))
     return cursor.fail("expected the header 'des(first,transitions,states)'");
-  if (!expect('('))
+  uint64_t first = 0;
+  llvm::StringRef firstText;
+  if (!expect('(') || !readField("the number of the first state", first, firstText, ',') ||
+      !readField("the number of transitions", wantedTransitions, transitionsText, ',') ||
+      !readField("the number of states", states, statesText, ')') || !expectEndOfLine())
     return false;
-  skipBlanks();
-  const char *firstBegin = cursor.position();
-  std::optional<uint64_t> first = number("the number of the first state");
-  if (!first)
-    return false;
-  llvm::StringRef firstText = cursor.from(firstBegin);
-  if (!expect(','))
-    return false;
-  skipBlanks();
-  const char *transitionsBegin = cursor.position();
-  std::optional<uint64_t> transitions = number("the number of transitions");
-  if (!transitions)
-    return false;
-  transitionsText = cursor.from(transitionsBegin);
-  if (!expect(','))
-    return false;
-  skipBlanks();
-  const char *statesBegin = cursor.position();
-  std::optional<uint64_t> count = number("the number of states");
-  if (!count)
-    return false;
-  statesText = cursor.from(statesBegin);
-  if (!expect(')') || !expectEndOfLine())
-    return false;
-  wantedTransitions = *transitions;
-  states = *count;
   if (states < 1 || states > MaxStates)
     return cursor.fail(statesText, "the number of states must be between 1 and " + llvm::Twine(MaxStates));
-  if (*first >= states)
+  if (first >= states)
     return cursor.fail(firstText, "there is no state " + firstText + "; the header announces " + llvm::Twine(states) +
                                       (states == 1 ? " state" : " states"));
-  initial = static_cast<StateId>(*first);
+  initial = static_cast<StateId>(first);
   return true;
 }
 

@@ -4,8 +4,6 @@
 
 #include "llvm/ADT/StringExtras.h"
 
-#include <algorithm>
-
 namespace tenon {
 
 bool HoaTokens::failExpected(const llvm::Twine &what) {
@@ -83,9 +81,7 @@ bool HoaTokens::advance() {
       return false;
   } else if (llvm::isDigit(c)) {
     token.kind = HoaToken::Number;
-    // What is too large stays so, and is no number of anything.
-    for (char digit : cursor.takeWhile([](char d) { return llvm::isDigit(d); }))
-      token.number = std::min(token.number * 10 + static_cast<uint64_t>(digit - '0'), uint64_t(1) << 60);
+    token.number = TextCursor::numberOf(cursor.takeWhile([](char d) { return llvm::isDigit(d); }));
   } else if (llvm::isAlpha(c) || c == '_') {
     token.text = cursor.takeWhile(isIdentifierPart);
     token.kind = cursor.accept(":") ? HoaToken::Header : HoaToken::Identifier;

@@ -38,6 +38,13 @@ public:
       ++at;
     return from(begin);
   }
+  /// The value of decimal digits. A number that is too large stays so, and is none that a file may have.
+  static uint64_t numberOf(llvm::StringRef digits) {
+    uint64_t value = 0;
+    for (char digit : digits)
+      value = std::min(value * 10 + static_cast<uint64_t>(digit - '0'), uint64_t(1) << 60);
+    return value;
+  }
   /// The text from there to here.
   llvm::StringRef from(const char *begin) const { return {begin, static_cast<size_t>(at - begin)}; }
 

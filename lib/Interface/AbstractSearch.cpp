@@ -13,13 +13,11 @@ using namespace llvm;
 
 namespace tenon {
 
-WordGuide::~WordGuide() = default;
-
 //===----------------------------------------------------------------------===//
 // Paths
 //===----------------------------------------------------------------------===//
 
-std::optional<AbstractSearch::Path> AbstractSearch::pathToError(const WordGuide &guide) {
+std::optional<AbstractSearch::Path> AbstractSearch::pathToError(WordGuide guide) {
   struct Node {
     Block block;
     uint32_t state;
@@ -47,7 +45,7 @@ std::optional<AbstractSearch::Path> AbstractSearch::pathToError(const WordGuide 
     for (const PredicateAbstraction::Edge &edge : abstraction.mayEdges(from.block, PredicateAbstraction::SilentLetter))
       add({edge.target, from.state, i, {from.block, PredicateAbstraction::SilentLetter, edge}});
     for (Letter letter : abstraction.letters())
-      if (std::optional<uint32_t> next = guide.next(from.state, letter))
+      if (std::optional<uint32_t> next = guide(from.state, letter))
         for (const PredicateAbstraction::Edge &edge : abstraction.mayEdges(from.block, letter))
           add({edge.target, *next, i, {from.block, letter, edge}});
   }

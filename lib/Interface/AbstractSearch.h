@@ -7,13 +7,8 @@
 
 namespace tenon {
 
-/// Which letters may come next, from each state of a word or of a conjecture.
-class WordGuide {
-public:
-  virtual ~WordGuide();
-  /// Nullopt if the letter is not to be followed.
-  virtual std::optional<uint32_t> next(uint32_t state, Letter letter) const = 0;
-};
+/// The state of a word or of a conjecture after a letter; nullopt if the letter is not to be followed.
+using WordGuide = llvm::function_ref<std::optional<uint32_t>(uint32_t state, Letter letter)>;
 
 /// Searches of the two abstractions. Nothing of them is kept between calls but the edges, which the abstraction keeps.
 class AbstractSearch {
@@ -23,7 +18,7 @@ public:
   AbstractSearch(PredicateAbstraction &predicates, const Budget &limits) : abstraction(predicates), budget(limits) {}
 
   /// A path of fewest may edges to ERROR; nothing if there is none, or the budget is exceeded.
-  std::optional<Path> pathToError(const WordGuide &guide);
+  std::optional<Path> pathToError(WordGuide guide);
   /// Makes the most of a path (PredicateAbstraction::refine()).
   PredicateAbstraction::Refinement refine(const Path &path);
   /// Whether the word leads the must abstraction to ERROR.

@@ -95,11 +95,9 @@ std::optional<bool> MayMustCertifier::isSafe(const LetterAutomaton &interface) c
 std::optional<bool> MayMustCertifier::isSafeExplicitly(const LetterAutomaton &interface) const {
   if (findInfiniteVariable(system.variables) || any_of(uses, [](const LabelUse &use) { return !use.fields.empty(); }))
     return std::nullopt;
-  Expected<Lts> lts = lowerToLts(system, budget);
-  if (!lts) {
-    consumeError(lts.takeError());
+  std::optional<Lts> lts = expectedToStdOptional(lowerToLts(system, budget));
+  if (!lts)
     return std::nullopt;
-  }
   LtsBuilder builder(system.labels);
   builder.reserveStates(static_cast<StateId>(interface.stateCount()));
   for (Action action = 1; action <= lts->alphabet().size(); ++action) {

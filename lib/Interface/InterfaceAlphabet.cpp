@@ -2,6 +2,8 @@
 
 #include "InterfaceAlphabet.h"
 
+#include "tenon/Lower/StateNames.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -86,10 +88,7 @@ bool Selection::isOwn(StringRef part) const {
 }
 
 bool Selection::isProperty(StringRef part) const {
-  StringRef name = part.substr(part.find_last_of(":.") + 1).split('(').first;
-  const ProcessModel *process = model.findProcess(name);
-  const CompositeModel *composite = model.findComposite(name);
-  return process ? process->modifiers.property : composite && composite->modifiers.property;
+  return isDeclaredProperty(part.substr(part.find_last_of(":.") + 1), model);
 }
 
 bool Selection::collectFrom(const Network &network) {

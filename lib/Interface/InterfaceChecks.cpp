@@ -6,6 +6,7 @@
 
 #include "tenon/Lts/LegalLanguage.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Support/Problem.h"
 #include "tenon/Support/SearchTree.h"
 
 #include "llvm/ADT/DenseSet.h"
@@ -26,9 +27,8 @@ Expected<Lts> asInterface(const Lts &given, const Alphabet &alphabet, const Budg
   for (Action action = 1; action <= given.alphabet().size(); ++action) {
     letterOf[action] = alphabet.find(given.alphabet().text(action));
     if (!letterOf[action])
-      return createStringError(std::make_error_code(std::errc::invalid_argument),
-                               "'" + given.name() + "' has the action '" + given.alphabet().text(action) +
-                                   "', which is not in the interface alphabet");
+      return problem("'" + given.name() + "' has the action '" + given.alphabet().text(action) +
+                     "', which is not in the interface alphabet");
     isGiven[*letterOf[action]] = true;
   }
   Expected<Lts> subsets = determinized(given, budget);
@@ -39,8 +39,7 @@ Expected<Lts> asInterface(const Lts &given, const Alphabet &alphabet, const Budg
   for (StateId s = 0; s < subsets->stateCount(); ++s) {
     for (const Transition &t : subsets->successors(s)) {
       if (t.action == TauAction)
-        return createStringError(std::make_error_code(std::errc::invalid_argument),
-                                 "'" + given.name() + "' comes to ERROR by itself and allows nothing");
+        return problem("'" + given.name() + "' comes to ERROR by itself and allows nothing");
       if (t.target != ErrorState)
         builder.addAction(s, *letterOf[t.action], t.target);
     }

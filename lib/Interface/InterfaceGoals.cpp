@@ -92,10 +92,8 @@ bool InterfaceTask::compose() {
   if (!property)
     return false;
   warnOfForeignProperty();
-  Network network;
-  network.name = component->name();
-  network.table = model.labels;
-  network.components = {{property->name(), property}, {component->name(), component}};
+  Network network{
+      component->name(), model.labels, {{property->name(), property}, {component->name(), component}}, {}, {}};
   Expected<Lts> composed = tenon::compose(network, budget);
   if (!composed) {
     lowering.outOfBudget(composed.takeError());

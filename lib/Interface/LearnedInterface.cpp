@@ -185,18 +185,16 @@ FoundInterface learnInterface(const Lts &system, const Alphabet &alphabet, Learn
     result.limit = limitOf();
     return result;
   }
-  Expected<Lts> minimal = minimized(*conjecture, Equivalence::Strong, budget);
-  if (!minimal) {
-    consumeError(minimal.takeError());
+  result.interface = expectedToStdOptional(minimized(*conjecture, Equivalence::Strong, budget));
+  if (!result.interface) {
     result.limit = budget.exceeded();
     return result;
   }
-  if (minimal->stateCount() == 1 && minimal->transitionCount() == alphabet.size())
+  if (result.interface->stateCount() == 1 && result.interface->transitionCount() == alphabet.size())
     result.environments = Environments::All;
   result.spuriousCounterexamples = permissiveness.spuriousCount();
   result.isProvedPermissive =
       result.environments == Environments::All || result.spuriousCounterexamples == 0 || language.isDeterministic();
-  result.interface = std::move(*minimal);
   return result;
 }
 

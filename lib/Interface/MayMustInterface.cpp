@@ -20,39 +20,6 @@ namespace tenon {
 
 namespace {
 
-/// One word.
-class SingleWord : public WordGuide {
-public:
-  explicit SingleWord(ArrayRef<Letter> letters) : word(letters) {}
-  std::optional<uint32_t> next(uint32_t state, Letter letter) const override {
-    if (state < word.size() && word[state] == letter)
-      return state + 1;
-    return std::nullopt;
-  }
-
-private:
-  ArrayRef<Letter> word;
-};
-
-/// All words that a conjecture allows.
-class AllowedWords : public WordGuide {
-public:
-  explicit AllowedWords(const Dfa &conjecture) : dfa(conjecture) {
-    for (auto [i, letter] : enumerate(dfa.letters))
-      positions[letter] = i;
-  }
-  std::optional<uint32_t> next(uint32_t state, Letter letter) const override {
-    uint32_t target = dfa.target(state, positions.lookup(letter));
-    if (!dfa.accepting[target])
-      return std::nullopt;
-    return target;
-  }
-
-private:
-  const Dfa &dfa;
-  DenseMap<Letter, size_t> positions;
-};
-
 /// The loop of learner, oracles and refinement.
 class MayMustTask : public Teacher {
 public:
@@ -119,11 +86,14 @@ bool MayMustTask::mayGoOn() {
 
 /// Figure 13 of the paper that MayMust.h names.
 std::optional<bool> MayMustTask::isMember(ArrayRef<Letter> word) {
+  auto alongWord = [&](uint32_t done, Letter letter) {
+    return done < word.size() && word[done] == letter ? std::optional(done + 1) : std::nullopt;
+  };
   while (mayGoOn()) {
     size_t before = abstraction.version();
     if (search.mustFail(word))
       return false;
-    std::optional<AbstractSearch::Path> path = search.pathToError(SingleWord(word));
+    std::optional<AbstractSearch::Path> path = search.pathToError(alongWord);
     if (!path && budget.exceeded() != Budget::Limit::None)
       continue; // The search was not finished; this ends.
     if (!path)
@@ -152,8 +122,15 @@ std::optional<bool> MayMustTask::isMember(ArrayRef<Letter> word) {
 
 /// Figures 14 and 15.
 std::optional<Word> MayMustTask::findMistake(const Dfa &conjecture) {
+  DenseMap<Letter, size_t> positions;
+  for (auto [i, letter] : enumerate(conjecture.letters))
+    positions[letter] = i;
+  auto whereAllowed = [&](uint32_t state, Letter letter) {
+    uint32_t target = conjecture.target(state, positions.lookup(letter));
+    return conjecture.accepting[target] ? std::optional(target) : std::nullopt;
+  };
   while (mayGoOn()) {
-    std::optional<AbstractSearch::Path> unsafe = search.pathToError(AllowedWords(conjecture));
+    std::optional<AbstractSearch::Path> unsafe = search.pathToError(whereAllowed);
     Word word;
     if (unsafe) {
       for (const PredicateAbstraction::PathEdge &edge : *unsafe)

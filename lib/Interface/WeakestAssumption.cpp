@@ -31,15 +31,13 @@ FoundInterface constructInterface(const Lts &system, const Alphabet &alphabet, c
   }
   Lts subsets = LtsBuilder::fromRows("interface", alphabet, std::move(rowStart), std::move(transitions), std::nullopt,
                                      LtsBuilder::Keep::Reachable, language.initial());
-  Expected<Lts> minimal = minimized(subsets, Equivalence::Strong, budget);
-  if (!minimal) {
-    consumeError(minimal.takeError());
+  result.interface = expectedToStdOptional(minimized(subsets, Equivalence::Strong, budget));
+  if (!result.interface) {
     result.limit = budget.exceeded();
     return result;
   }
-  bool allowsAll = minimal->stateCount() == 1 && minimal->transitionCount() == alphabet.size();
+  bool allowsAll = result.interface->stateCount() == 1 && result.interface->transitionCount() == alphabet.size();
   result.environments = allowsAll ? Environments::All : Environments::Some;
-  result.interface = std::move(*minimal);
   return result;
 }
 

@@ -119,10 +119,7 @@ std::optional<bool> PredicateAbstraction::isSatisfiable(ArrayRef<Term> condition
     return all == terms.boolean(true);
   if (offline)
     return std::nullopt;
-  solver.push();
-  solver.add(all);
-  SmtAnswer answer = solver.check(budget);
-  solver.pop();
+  SmtAnswer answer = solver.checkWith(all, budget);
   if (answer != SmtAnswer::Unknown)
     return answer == SmtAnswer::Satisfiable;
   // Products and quotients of variables with few values are easier case by case.

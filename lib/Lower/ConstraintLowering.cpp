@@ -37,9 +37,7 @@ LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> ar
   }
   std::optional<Lts> lts = constraintProcess(model, instance, budget);
   if (!lts) {
-    limitReached = budget.exceeded();
-    if (limitReached == Budget::Limit::None)
-      limitReached = Budget::Limit::Memory; // A table that would not fit was not allocated.
+    limitReached = budget.causeOfFailure();
     return nullptr;
   }
   return processCache[name] = std::make_shared<const Lts>(isProperty ? completedProperty(*lts) : std::move(*lts));

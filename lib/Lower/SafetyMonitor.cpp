@@ -138,14 +138,6 @@ std::vector<LabelId> distinguishedLabels(const ProgressionAutomaton &automaton, 
   return labels;
 }
 
-std::optional<Lts> minimal(const Lts &lts, const Budget &budget) {
-  Expected<Lts> result = minimized(lts, Equivalence::Strong, budget);
-  if (result)
-    return std::move(*result);
-  consumeError(result.takeError());
-  return std::nullopt;
-}
-
 } // namespace
 
 void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels) {
@@ -180,7 +172,7 @@ std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &form
   for (StateId s = 0; s < automaton.stateCount(); ++s)
     for (Action action = 0; action <= alphabet.size(); ++action)
       builder.addAction(s, action, automaton.target(s, steps.letterOf(alphabet.label(action))));
-  return minimal(builder.build(""), budget);
+  return expectedToStdOptional(minimized(builder.build(""), Equivalence::Strong, budget));
 }
 
 std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &constraint, const Budget &budget) {
@@ -200,7 +192,7 @@ std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &c
     for (Action action = 1; !automaton.isDead(s) && action <= alphabet.size(); ++action)
       if (StateId t = automaton.target(s, steps.letterOf(alphabet.label(action))); t != ErrorState)
         builder.addAction(s, action, t);
-  return minimal(builder.build(constraint.name.text.str()), budget);
+  return expectedToStdOptional(minimized(builder.build(constraint.name.text.str()), Equivalence::Strong, budget));
 }
 
 } // namespace tenon

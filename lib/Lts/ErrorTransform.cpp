@@ -46,21 +46,12 @@ Lts pruneSafe(const Lts &lts) {
 
 Lts completedWithSink(const Lts &lts) {
   LtsBuilder builder(lts.alphabet());
-  StateId sink = lts.stateCount();
-  builder.reserveStates(sink + 1);
-  for (StateId s = 0; s < sink; ++s) {
-    Action next = 1;
-    for (const Transition &t : lts.successors(s)) {
-      for (; next < t.action; ++next)
-        builder.addAction(s, next, sink);
-      next = std::max(next, t.action + 1);
-      builder.addAction(s, t.action, t.target);
-    }
-    for (; next <= lts.alphabet().size(); ++next)
-      builder.addAction(s, next, sink);
-  }
-  for (Action action = 1; action <= lts.alphabet().size(); ++action)
-    builder.addAction(sink, action, sink);
+  builder.copy(lts);
+  StateId sink = builder.addState();
+  for (StateId s = 0; s <= sink; ++s)
+    for (Action action = 1; action <= lts.alphabet().size(); ++action)
+      if (s == sink || lts.successors(s, action).empty())
+        builder.addAction(s, action, sink);
   return builder.build(lts.name());
 }
 

@@ -26,8 +26,7 @@ llvm::StringRef equivalenceName(Equivalence e) {
 }
 
 llvm::Error budgetError(const Budget &budget, Budget::Limit limit, llvm::StringRef what) {
-  return llvm::createStringError(llvm::inconvertibleErrorCode(), "%s: %s", what.str().c_str(),
-                                 budget.describe(limit).c_str());
+  return llvm::createStringError(what + ": " + budget.describe(limit));
 }
 
 Partition canonicalPartition(llvm::ArrayRef<uint32_t> classOf, StateId states) {
@@ -110,10 +109,7 @@ llvm::Expected<Lts> minimized(const Lts &lts, Equivalence equivalence, const Bud
   Lts result = quotient(lts, *partition, equivalence != Equivalence::Strong, Keep::Reachable);
   if (equivalence != Equivalence::Weak)
     return result;
-  llvm::Expected<Lts> essential = essentialTransitions(result, budget);
-  if (!essential)
-    return essential.takeError();
-  return essential;
+  return essentialTransitions(result, budget);
 }
 
 } // namespace tenon

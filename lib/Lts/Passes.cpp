@@ -5,6 +5,7 @@
 #include "tenon/Lts/ErrorTransform.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Transform.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -16,15 +17,13 @@ template <Equivalence Relation> static llvm::Expected<Lts> minimizePass(const Lt
 
 static llvm::Expected<Lts> completePass(const Lts &lts, const Budget &) {
   if (!lts.isDeterministic())
-    return llvm::createStringError(std::make_error_code(std::errc::invalid_argument),
-                                   "'" + lts.name() + "' is not deterministic: run determinize first");
+    return problem("'" + lts.name() + "' is not deterministic: run determinize first");
   return completedProperty(lts);
 }
 
 static llvm::Expected<Lts> completeSinkPass(const Lts &lts, const Budget &) {
   if (lts.hasTau())
-    return llvm::createStringError(std::make_error_code(std::errc::invalid_argument),
-                                   "'" + lts.name() + "' has silent steps: run determinize first");
+    return problem("'" + lts.name() + "' has silent steps: run determinize first");
   return completedWithSink(lts);
 }
 

@@ -57,11 +57,8 @@ bool BackwardSearch::isInitial(Term states) {
   DenseMap<VariableId, Term> values;
   for (const auto &[variable, value] : graph.initialStep().updates)
     values[variable] = value;
-  solver.push();
-  solver.add(graph.initialStep().guard);
-  solver.add(terms.substitute(states, [&](VariableId id) { return values.lookup(id); }));
-  SmtAnswer answer = solver.check(budget);
-  solver.pop();
+  Term initially = terms.substitute(states, [&](VariableId id) { return values.lookup(id); });
+  SmtAnswer answer = solver.checkWith(graph.initialStep().guard, initially, budget);
   isViolated |= answer == SmtAnswer::Satisfiable;
   return answer != SmtAnswer::Unsatisfiable;
 }

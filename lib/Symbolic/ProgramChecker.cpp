@@ -91,9 +91,9 @@ private:
     ProgramEngine engine;
     std::string title; ///< In notes.
     std::function<EngineAnswer(const BlockGraph &, const Budget &)> solve;
-    std::unique_ptr<Worker> worker;
+    std::unique_ptr<Worker> worker = nullptr;
     unsigned turns = 0; ///< That it has had.
-    std::chrono::steady_clock::time_point turnEnd;
+    std::chrono::steady_clock::time_point turnEnd = {};
     bool isDone = false;
   };
 
@@ -201,13 +201,7 @@ bool Portfolio::factsExclude(uint32_t node) {
   constexpr uint64_t ProofEffort = 1'000'000;
   SmtSolver solver(*smt, ProofEffort);
   auto isPossible = [&](uint32_t at, Term condition) {
-    solver.push();
-    for (Term fact : facts[at])
-      solver.add(fact);
-    solver.add(condition);
-    SmtAnswer answer = solver.check(budget);
-    solver.pop();
-    return answer != SmtAnswer::Unsatisfiable;
+    return solver.checkWith(facts[at], condition, budget) != SmtAnswer::Unsatisfiable;
   };
   if (!isPossible(node, graph.node(node).violation))
     return true;
@@ -383,17 +377,12 @@ void Portfolio::addProvers() {
     return variable.term->sort().kind == SortKind::Array;
   });
   if (uses(ProgramEngine::Spacer) && hasArrays)
-    provers.push_back({ProgramEngine::Spacer, "spacer with quantifiers", spacer(true), nullptr, 0, {}, false});
+    provers.push_back({ProgramEngine::Spacer, "spacer with quantifiers", spacer(true)});
   if (uses(ProgramEngine::Spacer))
-    provers.push_back({ProgramEngine::Spacer, "spacer", spacer(false), nullptr, 0, {}, false});
+    provers.push_back({ProgramEngine::Spacer, "spacer", spacer(false)});
   if (uses(ProgramEngine::Induction))
-    provers.push_back({ProgramEngine::Induction,
-                       "induction",
-                       [](const BlockGraph &blocks, const Budget &limits) { return solveBackwards(blocks, limits); },
-                       nullptr,
-                       0,
-                       {},
-                       false});
+    provers.push_back({ProgramEngine::Induction, "induction",
+                       [](const BlockGraph &blocks, const Budget &limits) { return solveBackwards(blocks, limits); }});
 }
 
 /// As many as there are jobs beside the search, but at least one; those that have had the fewest turns first.

@@ -3,11 +3,10 @@
 #include "SymbolicSearch.h"
 
 #include "tenon/Program/TraceFormula.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"
-
-#include <chrono>
 
 using namespace llvm;
 
@@ -72,13 +71,7 @@ bool SymbolicSearch::isSubsumedBySymbolic(uint32_t node, const SymbolicState &se
   if (candidates.empty() || (!set.witness.empty() && !isWitnessIn))
     return false;
   sort(candidates, [](Term a, Term b) { return a->id() < b->id(); });
-  solver.push();
-  for (Term condition : set.conditions)
-    solver.add(condition);
-  solver.add(terms.notOf(terms.orOf(candidates)));
-  SmtAnswer answer = solver.check(budget);
-  solver.pop();
-  return answer == SmtAnswer::Unsatisfiable;
+  return solver.checkWith(set.conditions, terms.notOf(terms.orOf(candidates)), budget) == SmtAnswer::Unsatisfiable;
 }
 
 bool SymbolicSearch::isSubsumed(uint32_t node, const SymbolicState &set) {
@@ -312,13 +305,13 @@ void SymbolicSearch::expand(const Frontier &from) {
 }
 
 SymbolicSearch::Status SymbolicSearch::advance(double seconds, size_t maxSets) {
-  auto start = std::chrono::steady_clock::now();
+  Stopwatch watch;
   if (!hasBegun)
     begin();
   for (uint64_t count = 1; !violating && !frontier.empty(); ++count) {
     if (parents.size() > maxSets)
       return Status::Running;
-    if (count > 1 && std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count() >= seconds)
+    if (count > 1 && watch.seconds() >= seconds)
       return Status::Running;
     if (count % 16 == 0)
       budget.progress({parents.size(), 0, currentDepth});

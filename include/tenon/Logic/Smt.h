@@ -88,6 +88,17 @@ public:
   /// Whether there are values of all variables for which the conditions and assumptions are true.
   SmtAnswer check(llvm::ArrayRef<Term> assumptions, const Budget &budget);
   SmtAnswer check(const Budget &budget) { return check({}, budget); }
+  /// Checks with more conditions, and takes them back. Neither values nor a core can be asked for afterwards.
+  SmtAnswer checkWith(llvm::ArrayRef<Term> conditions, Term last, const Budget &budget) {
+    push();
+    for (Term condition : conditions)
+      add(condition);
+    add(last);
+    SmtAnswer answer = check(budget);
+    pop();
+    return answer;
+  }
+  SmtAnswer checkWith(Term condition, const Budget &budget) { return checkWith({}, condition, budget); }
 
   /// Returns the term's value, or nullopt if it is irrational. Variables that do not matter are 0. Call it after a
   /// Satisfiable answer and before the next call that is not const.

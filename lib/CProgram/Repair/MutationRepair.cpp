@@ -7,6 +7,7 @@
 #include "PatchEnumerator.h"
 
 #include "tenon/Edit/ModelEdits.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -95,12 +96,10 @@ private:
   PatchEnumerator enumerator;
   BehaviorSample behavior;
   Interpreter interpreter;
-  Budget::Clock::time_point start = Budget::Clock::now();
+  Stopwatch watch;
   const std::function<void(const ProgramRepair &)> *report = nullptr;
   std::vector<std::pair<std::vector<Choice>, ProgramRepair>> postponed;
   bool isExhausted = false;
-
-  double seconds() const { return std::chrono::duration<double>(Budget::Clock::now() - start).count(); }
 };
 
 } // namespace
@@ -236,7 +235,7 @@ void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
     repair.written = std::move(*written);
   }
   if (result.repairs.empty())
-    result.statistics.secondsToFirst = seconds();
+    result.statistics.secondsToFirst = watch.seconds();
   result.repairs.push_back(repair);
   if (*report)
     (*report)(repair);
@@ -349,7 +348,7 @@ static EditKind editKindOf(Mutation::Kind kind) {
 
 static MutationRepairResult searchRepairs(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                           const std::function<void(const ProgramRepair &)> &onRepair) {
-  Budget::Clock::time_point start = Budget::Clock::now();
+  Stopwatch watch;
   MutationRepairResult result;
   result.mutations = collectMutations(program, options.mutations);
   TermContext terms;
@@ -370,7 +369,7 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
                       repair.patch);
   };
   llvm::stable_sort(result.repairs, [&](const ProgramRepair &a, const ProgramRepair &b) { return rank(a) < rank(b); });
-  result.statistics.seconds = std::chrono::duration<double>(Budget::Clock::now() - start).count();
+  result.statistics.seconds = watch.seconds();
   return result;
 }
 

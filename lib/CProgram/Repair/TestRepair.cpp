@@ -5,6 +5,7 @@
 #include "SlipEdits.h"
 
 #include "tenon/CProgram/BoundedChecker.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringExtras.h"
@@ -104,9 +105,8 @@ private:
   TestRepairResult result;
   std::vector<Version> repairs;
   std::set<uint64_t> examined, measured;
-  Budget::Clock::time_point start = Budget::Clock::now();
+  Stopwatch watch;
 
-  double seconds() const { return std::chrono::duration<double>(Budget::Clock::now() - start).count(); }
   static bool isNew(const Version &version, std::set<uint64_t> &known) {
     return known.insert(xxh3_64bits(join(version.texts, ""))).second;
   }
@@ -250,7 +250,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
         isLate() || !trial.passes())
       return trial.isUnfinished() ? Answer::Unfinished : Answer::Fails;
   if (repairs.empty())
-    result.statistics.secondsToFirst = seconds();
+    result.statistics.secondsToFirst = watch.seconds();
   repairs.push_back(version);
   return Answer::Passes;
 }
@@ -402,7 +402,7 @@ TestRepairResult TestSearch::run() {
         keepPromising(base, likely, baseline, bases);
     }
   rank();
-  result.statistics.seconds = seconds();
+  result.statistics.seconds = watch.seconds();
   return std::move(result);
 }
 

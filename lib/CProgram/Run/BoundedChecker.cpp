@@ -3,6 +3,7 @@
 #include "tenon/CProgram/BoundedChecker.h"
 
 #include "tenon/Logic/Smt.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -69,7 +70,7 @@ public:
         solver(smt, ~uint64_t(0), program.isMath ? SmtTheory::General : SmtTheory::Bits) {}
 
   Answer run() {
-    Budget::Clock::time_point start = Budget::Clock::now();
+    Stopwatch watch;
     result.kind = CheckKind::Safety;
     result.method = "bounded";
     result.system = program.functions[program.entry].name;
@@ -80,7 +81,7 @@ public:
       unknown(needsSolver());
     if (isCut && (hasInputs || !runsWithoutInputs()))
       decide(/*followsConstants=*/true);
-    result.seconds = std::chrono::duration<double>(Budget::Clock::now() - start).count();
+    result.seconds = watch.seconds();
     return result;
   }
 

@@ -149,13 +149,7 @@ public:
   void assume(Term term) { solver.add(term); }
 
 private:
-  bool isImplied(Term term) {
-    solver.push();
-    solver.add(terms.notOf(term));
-    SmtAnswer answer = solver.check(budget);
-    solver.pop();
-    return answer == SmtAnswer::Unsatisfiable;
-  }
+  bool isImplied(Term term) { return solver.checkWith(terms.notOf(term), budget) == SmtAnswer::Unsatisfiable; }
   Term simplifyParts(Term term);
   static size_t sizeOf(Term term) {
     size_t size = 1;

@@ -37,10 +37,7 @@ private:
 } // namespace
 
 std::optional<bool> LeastSearch::isPossible(Term condition) {
-  solver.push();
-  solver.add(condition);
-  SmtAnswer answer = solver.check(budget);
-  solver.pop();
+  SmtAnswer answer = solver.checkWith(condition, budget);
   if (answer == SmtAnswer::Unknown)
     return std::nullopt;
   return answer == SmtAnswer::Satisfiable;
