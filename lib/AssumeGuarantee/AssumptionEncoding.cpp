@@ -19,11 +19,7 @@ void AssumptionEncoding::addState() {
   guard = solver.addVariable();
   uint32_t s = states++;
   for (LetterVariables &variables : letters)
-    if (!variables.live.empty()) {
-      variables.live.push_back(solver.addVariable());
-      if (!variables.targets.empty())
-        variables.addTargets(solver, s);
-    }
+    variables.addState(solver, s);
   for (uint32_t set = 0; set < sets.size(); ++set)
     for (bool isNeeded : {true, false})
       if (!(isNeeded ? sets[set].needs : sets[set].refuses).empty())
@@ -38,6 +34,13 @@ void AssumptionEncoding::addState() {
     if (!variables.targets.empty())
       for (uint32_t from = 0; from < states; ++from)
         demandTarget(variables, from);
+}
+
+void LetterVariables::addState(SatSolver &solver, uint32_t s) {
+  if (!live.empty())
+    live.push_back(solver.addVariable());
+  if (!targets.empty())
+    addTargets(solver, s);
 }
 
 /// Transitions from and to state s, the last.
@@ -172,7 +175,7 @@ SatSolver::Answer AssumptionEncoding::solve(llvm::ArrayRef<NodeId> clique, const
   return solver.solve(assumptions, budget);
 }
 
-Conjecture AssumptionEncoding::conjecture() const {
+Conjecture conjectureOf(const SatSolver &solver, llvm::ArrayRef<LetterVariables> letters, uint32_t states) {
   Conjecture result{states, static_cast<Action>(letters.size() - 1), {}};
   for (uint32_t s = 0; s < states; ++s)
     for (Action letter = 1; letter <= result.letterCount; ++letter) {

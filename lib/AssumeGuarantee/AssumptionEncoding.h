@@ -25,8 +25,13 @@ struct LetterVariables {
   std::vector<std::vector<SatLiteral>> targets; ///< By state and target; empty if it leads to no node.
 
   void use(SatSolver &solver, uint32_t states);
+  /// Adds the variables that the letter needs for state s, the last.
+  void addState(SatSolver &solver, uint32_t s);
   void addTargets(SatSolver &solver, uint32_t s);
 };
+
+/// The automaton of so many states in the solver's last answer. `letters` begins with an entry for tau.
+Conjecture conjectureOf(const SatSolver &solver, llvm::ArrayRef<LetterVariables> letters, uint32_t states);
 
 /// The automata with a given number of states that agree with a sample, as clauses of one solver: nodes, letters and
 /// states are only added.
@@ -50,7 +55,7 @@ public:
   /// Looks for an automaton in which the nodes of `clique` are the states 0, 1, ...
   SatSolver::Answer solve(llvm::ArrayRef<Sample::NodeId> clique, const Budget &budget);
   /// After Satisfiable.
-  Conjecture conjecture() const;
+  Conjecture conjecture() const { return conjectureOf(solver, letters, states); }
 
   const SatSolver &sat() const { return solver; }
 

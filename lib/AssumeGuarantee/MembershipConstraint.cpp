@@ -2,11 +2,12 @@
 
 #include "tenon/AssumeGuarantee/MembershipConstraint.h"
 
+#include "WordAutomaton.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
 #include <cassert>
-#include <numeric>
 
 using namespace llvm;
 
@@ -18,15 +19,9 @@ using Kind = MembershipConstraint::Kind;
 // Languages
 //===----------------------------------------------------------------------===//
 
-static std::vector<Action> allActions(const Alphabet &alphabet) {
-  std::vector<Action> actions(alphabet.size());
-  std::iota(actions.begin(), actions.end(), Action(1));
-  return actions;
-}
-
 CircularLanguages::CircularLanguages(ArrayRef<LtsRef> systems, const Lts &property, Alphabet letters,
                                      const Budget &budget)
-    : alphabet(std::move(letters)), legal(property, alphabet, allActions(alphabet), budget) {
+    : alphabet(std::move(letters)), legal(property, alphabet, alphabet.actions(), budget) {
   for (const LtsRef &lts : systems) {
     Side side{lts, {}, {}, {}, {}};
     side.letterOf.resize(lts->alphabet().size() + size_t(1));
@@ -38,24 +33,9 @@ CircularLanguages::CircularLanguages(ArrayRef<LtsRef> systems, const Lts &proper
         side.actionOf[*letter] = action;
       }
     side.nodes.push_back({{Lts::initial()}, {}});
-    close(side, side.nodes.front().states);
+    closeSilently(*side.lts, side.letterOf, side.isMember, side.nodes.front().states);
     sides.push_back(std::move(side));
   }
-}
-
-void CircularLanguages::close(Side &side, std::vector<StateId> &states) {
-  llvm::sort(states);
-  states.erase(std::unique(states.begin(), states.end()), states.end());
-  for (StateId s : states)
-    side.isMember[s] = true;
-  for (size_t i = 0; i < states.size(); ++i)
-    for (const Transition &t : side.lts->successors(states[i]))
-      if (side.letterOf[t.action] == TauAction && !side.isMember[t.target]) {
-        side.isMember[t.target] = true;
-        states.push_back(t.target);
-      }
-  for (StateId s : states)
-    side.isMember[s] = false;
 }
 
 std::vector<Action> CircularLanguages::project(ArrayRef<Action> word, uint32_t side) const {
@@ -78,7 +58,7 @@ const CircularLanguages::Node &CircularLanguages::find(uint32_t index, ArrayRef<
       for (StateId s : side.nodes[at].states)
         for (const Transition &t : side.lts->successors(s, action))
           states.push_back(t.target);
-      close(side, states);
+      closeSilently(*side.lts, side.letterOf, side.isMember, states);
       side.nodes.push_back({std::move(states), {}});
     }
     at = next;

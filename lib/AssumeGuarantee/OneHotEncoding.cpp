@@ -30,7 +30,7 @@ using NodeId = uint32_t;
 class SideEncoding {
 public:
   SideEncoding(SatSolver &sat, Action letters, SatLiteral constant)
-      : solver(sat), letterCount(letters), truth(constant), variables(letters + size_t(1)) {
+      : solver(sat), truth(constant), variables(letters + size_t(1)) {
     nodes.push_back({0, TauAction, truth, {}, {}});
     addState();
     materialize(0);
@@ -45,7 +45,7 @@ public:
   /// Words that are in the language and lead to different states.
   std::vector<NodeId> findClique() const;
   SatLiteral is(NodeId node, uint32_t s) const { return nodes[node].is[s]; }
-  Conjecture conjecture(uint32_t states) const;
+  Conjecture conjecture(uint32_t count) const { return conjectureOf(solver, variables, count); }
 
 private:
   struct Node {
@@ -72,7 +72,6 @@ private:
   bool conflict(NodeId a, NodeId b) const;
 
   SatSolver &solver;
-  Action letterCount;
   SatLiteral truth;
   uint32_t states = 0;
   std::vector<LetterVariables> variables;
@@ -192,11 +191,7 @@ void SideEncoding::addStep(NodeId id, uint32_t from, uint32_t to) {
 void SideEncoding::addState() {
   uint32_t s = states++;
   for (LetterVariables &letter : variables)
-    if (!letter.live.empty()) {
-      letter.live.push_back(solver.addVariable());
-      if (!letter.targets.empty())
-        letter.addTargets(solver, s);
-    }
+    letter.addState(solver, s);
   // Predecessors come before their successors.
   for (NodeId id = 0; id < nodes.size(); ++id) {
     if (!nodes[id].is.empty()) {
@@ -260,7 +255,7 @@ SatLiteral SideEncoding::guard(uint32_t count) {
 }
 
 //===----------------------------------------------------------------------===//
-// Symmetry, and answers
+// Symmetry
 //===----------------------------------------------------------------------===//
 
 /// Whether the words, of which at least one is in the language, cannot lead to the same state.
@@ -289,22 +284,6 @@ std::vector<NodeId> SideEncoding::findClique() const {
         llvm::all_of(clique, [&](NodeId member) { return conflict(member, node); }))
       clique.push_back(node);
   return clique;
-}
-
-Conjecture SideEncoding::conjecture(uint32_t count) const {
-  Conjecture result{count, letterCount, {}};
-  for (uint32_t s = 0; s < count; ++s)
-    for (Action action = 1; action <= letterCount; ++action) {
-      const LetterVariables &letter = variables[action];
-      uint32_t target = Conjecture::Refused;
-      if (!letter.live.empty() && solver.value(letter.live[s]))
-        target = s;
-      if (target == s && !letter.targets.empty())
-        for (target = 0; !solver.value(letter.targets[s][target]);)
-          ++target;
-      result.next.push_back(target);
-    }
-  return result;
 }
 
 //===----------------------------------------------------------------------===//

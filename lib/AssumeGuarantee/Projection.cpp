@@ -3,6 +3,7 @@
 #include "Projection.h"
 
 #include "RuleReport.h"
+#include "WordAutomaton.h"
 
 #include "tenon/Lts/Minimize.h"
 
@@ -47,21 +48,9 @@ public:
 
 private:
   StateId intern(std::vector<StateId> states) {
-    llvm::sort(states);
-    states.erase(std::unique(states.begin(), states.end()), states.end());
+    closeSilently(side, letterOf, isMember, states);
     for (StateId s : states)
-      isMember[s] = true;
-    for (size_t i = 0; i < states.size(); ++i) {
-      llvm::ArrayRef<Transition> row = side.successors(states[i]);
-      work += row.size() + 1;
-      for (const Transition &t : row)
-        if (letterOf[t.action] == TauAction && !isMember[t.target]) {
-          isMember[t.target] = true;
-          states.push_back(t.target);
-        }
-    }
-    for (StateId s : states)
-      isMember[s] = false;
+      work += side.successors(s).size() + 1;
     llvm::sort(states);
     auto [entry, isNew] = ids.try_emplace(std::move(states), static_cast<StateId>(members.size()));
     if (isNew)

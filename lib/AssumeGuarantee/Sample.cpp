@@ -2,6 +2,8 @@
 
 #include "Sample.h"
 
+#include "WordAutomaton.h"
+
 #include <algorithm>
 #include <cassert>
 
@@ -48,7 +50,7 @@ void Sample::addWord(NodeId parent, Action letter) {
   Word word{parent, letter, {}, legal.initial(), {}};
   if (letter == TauAction) {
     word.covered.push_back(Lts::initial());
-    closeSilently(word.covered);
+    closeSilently(covered, view.letters(), isMember, word.covered);
   } else {
     follow(words[parent].covered, letter, word.covered);
     word.legal = legal.step(words[parent].legal, letter);
@@ -131,22 +133,7 @@ void Sample::follow(const std::vector<StateId> &from, Action letter, std::vector
     for (const Transition &t : covered.successors(s))
       if (view.letter(t.action) == letter && t.target != ErrorState)
         to.push_back(t.target);
-  closeSilently(to);
-}
-
-void Sample::closeSilently(std::vector<StateId> &states) {
-  std::sort(states.begin(), states.end());
-  states.erase(std::unique(states.begin(), states.end()), states.end());
-  for (StateId s : states)
-    isMember[s] = true;
-  for (size_t i = 0; i < states.size(); ++i)
-    for (const Transition &t : covered.successors(states[i]))
-      if (view.letter(t.action) == TauAction && t.target != ErrorState && !isMember[t.target]) {
-        isMember[t.target] = true;
-        states.push_back(t.target);
-      }
-  for (StateId s : states)
-    isMember[s] = false;
+  closeSilently(covered, view.letters(), isMember, to);
 }
 
 bool Sample::setsMeet(uint32_t a, uint32_t b) const {

@@ -20,6 +20,7 @@ public:
   InterfaceView(const Lts &lts, const Alphabet &interface);
   /// TauAction if the action is silent.
   Action letter(Action action) const { return letterOf[action]; }
+  llvm::ArrayRef<Action> letters() const { return letterOf; }
 
 private:
   std::vector<Action> letterOf;
@@ -87,7 +88,6 @@ private:
   bool conflict(NodeId a, NodeId b) const;
   bool setsMeet(uint32_t a, uint32_t b) const;
   void follow(const std::vector<StateId> &from, Action letter, std::vector<StateId> &to);
-  void closeSilently(std::vector<StateId> &states);
 
   const Lts &covered;
   InterfaceView view;

@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-Alphabet subAlphabet(const Alphabet &interface, llvm::ArrayRef<Action> visible) {
+/// The interface with these actions alone.
+static Alphabet subAlphabet(const Alphabet &interface, llvm::ArrayRef<Action> visible) {
   std::vector<LabelId> labels;
   labels.reserve(visible.size());
   for (Action action : visible)
@@ -94,6 +95,22 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
   }
   limit = language.limit();
   return std::nullopt;
+}
+
+void closeSilently(const Lts &lts, llvm::ArrayRef<Action> letterOf, std::vector<bool> &isMember,
+                   std::vector<StateId> &states) {
+  llvm::sort(states);
+  states.erase(llvm::unique(states), states.end());
+  for (StateId s : states)
+    isMember[s] = true;
+  for (size_t i = 0; i < states.size(); ++i)
+    for (const Transition &t : lts.successors(states[i]))
+      if (letterOf[t.action] == TauAction && t.target != ErrorState && !isMember[t.target]) {
+        isMember[t.target] = true;
+        states.push_back(t.target);
+      }
+  for (StateId s : states)
+    isMember[s] = false;
 }
 
 std::vector<Action> projection(const Trace &trace, const Alphabet &interface) {

@@ -17,9 +17,6 @@ namespace tenon {
 Lts wordAutomaton(const Alphabet &interface, llvm::ArrayRef<Action> visible, llvm::ArrayRef<Action> word,
                   bool endsInError = false);
 
-/// The interface with these actions alone.
-Alphabet subAlphabet(const Alphabet &interface, llvm::ArrayRef<Action> visible);
-
 /// The words all of whose prefixes the automaton accepts, as an LTS over its letters, which are actions of the
 /// interface. With `withError`, the others go to ERROR; else they are not possible. The initial state must accept.
 Lts safetyLts(const Dfa &dfa, const Alphabet &interface, bool withError, std::string name);
@@ -33,6 +30,11 @@ std::optional<std::vector<Action>> runAlong(const Lts &lts, const Alphabet &inte
 /// at a limit. O(states of the conjecture × legal states × letters).
 std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalLanguage &language, const Budget &budget,
                                                    Budget::Limit &limit);
+
+/// Drops repetitions from the states and adds those, ERROR aside, to which actions lead whose letter is tau. `isMember`
+/// is working space by state, and is all false before and after.
+void closeSilently(const Lts &lts, llvm::ArrayRef<Action> letterOf, std::vector<bool> &isMember,
+                   std::vector<StateId> &states);
 
 /// The actions of the interface among the steps of a trace.
 std::vector<Action> projection(const Trace &trace, const Alphabet &interface);

@@ -84,7 +84,6 @@ private:
     std::vector<Node> nodes;
     std::vector<bool> isMember; ///< By state: working space.
   };
-  static void close(Side &side, std::vector<StateId> &states);
   const Node &find(uint32_t side, llvm::ArrayRef<Action> word);
 
   Alphabet alphabet;
