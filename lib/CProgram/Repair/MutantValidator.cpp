@@ -123,14 +123,16 @@ FormulaRun &MutantValidator::runOn(ArrayRef<Choice> choices, size_t position) {
   return run();
 }
 
+static Number withoutSign(uint64_t bits) {
+  return Number(static_cast<int64_t>(bits >> 1)) * 2 + static_cast<int64_t>(bits & 1);
+}
+
 static Number numberOf(const Program &program, ScalarType type, uint64_t bits) {
   int64_t value = static_cast<int64_t>(bits);
   if (program.isMath)
     return Number(value);
   value = Program::normalize(type, value);
-  if (value < 0 && !type.isSigned)
-    return Number(value) + Number(INT64_MAX) * Number(2) + Number(2);
-  return Number(value);
+  return type.isSigned ? Number(value) : withoutSign(static_cast<uint64_t>(value));
 }
 
 InputValues MutantValidator::inputsOf(ArrayRef<Choice> choices, size_t position) {
@@ -330,25 +332,16 @@ Term MutantValidator::distance(const UnknownConstant &unknown) const {
   const Sort &sort = difference->sort();
   Term zero = terms.number(sort, Rational(DynamicAPInt(0)));
   Term isNegative = terms.less(difference, zero);
-  if (sort.kind == SortKind::Bits) {
-    DynamicAPInt half = DynamicAPInt(1);
-    for (unsigned i = 1; i < sort.width; ++i)
-      half = half * DynamicAPInt(2);
-    isNegative = terms.lessEqual(terms.number(sort, Rational(half)), difference);
-  }
+  if (sort.kind == SortKind::Bits)
+    isNegative = terms.lessEqual(terms.number(sort, powerOfTwo(sort.width - 1)), difference);
   return terms.ifThenElse(isNegative, terms.make(TermOp::Negate, difference, sort), difference);
 }
 
 uint64_t MutantValidator::bitsOfDistance(const UnknownConstant &unknown) const {
   DataValue value = evaluate(distance(unknown), [&](VariableId) {
-    DataValue here{unknown.term->sort(), {}};
+    const Sort &sort = unknown.term->sort();
     uint64_t bits = found[unknown.number];
-    DynamicAPInt number = DynamicAPInt(static_cast<int64_t>(bits));
-    if (here.sort.kind == SortKind::Bits)
-      number = DynamicAPInt(static_cast<int64_t>(bits >> 1)) * DynamicAPInt(2) +
-               DynamicAPInt(static_cast<int64_t>(bits & 1));
-    here.elements.push_back(Rational(number));
-    return here;
+    return DataValue{sort, {sort.kind == SortKind::Bits ? withoutSign(bits) : Number(static_cast<int64_t>(bits))}};
   });
   return bitsOfValue(value).value_or(INT64_MAX);
 }
@@ -358,9 +351,7 @@ MutantValidator::Answer MutantValidator::nearest(ArrayRef<Choice> choices, Array
   TermContext &terms = world->formula.terms;
   std::vector<Term> bounds;
   auto atMost = [&](const UnknownConstant &unknown, uint64_t most) {
-    DynamicAPInt number =
-        DynamicAPInt(static_cast<int64_t>(most >> 1)) * DynamicAPInt(2) + DynamicAPInt(static_cast<int64_t>(most & 1));
-    return terms.lessEqual(distance(unknown), terms.number(unknown.term->sort(), Rational(number)));
+    return terms.lessEqual(distance(unknown), terms.number(unknown.term->sort(), withoutSign(most)));
   };
   std::vector<uint64_t> best = found;
   for (const UnknownConstant &unknown : unknowns) {

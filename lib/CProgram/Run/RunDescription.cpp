@@ -19,22 +19,12 @@ std::string placeOf(const SourceMgr &sources, SMRange range) {
 }
 
 std::string textOf(SMRange range) {
-  std::string result;
   if (!range.isValid())
-    return result;
+    return "";
   const char *begin = range.Start.getPointer();
-  bool isSpace = false;
-  for (char c : StringRef(begin, static_cast<size_t>(range.End.getPointer() - begin))) {
-    if (isspace(static_cast<unsigned char>(c))) {
-      isSpace = true;
-      continue;
-    }
-    if (isSpace && !result.empty())
-      result += ' ';
-    isSpace = false;
-    result += c;
-  }
-  return result;
+  SmallVector<StringRef> words;
+  SplitString(StringRef(begin, static_cast<size_t>(range.End.getPointer() - begin)), words);
+  return join(words, " ");
 }
 
 namespace {
