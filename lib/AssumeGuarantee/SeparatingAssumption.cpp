@@ -17,7 +17,6 @@
 #include "ViolationSearch.h"
 
 #include <cassert>
-#include <numeric>
 
 namespace tenon {
 
@@ -30,27 +29,20 @@ constexpr size_t PairsForNode = 16;
 
 class SeparatingSearch {
 public:
-  SeparatingSearch(const AssumptionProblem &p, const Budget &b, const SeparatingOptions &o)
-      : problem(p), budget(b), options(o), letters(allLetters(p.interface)), legal(p.checked, p.interface, letters, b) {
-  }
+  SeparatingSearch(const AssumptionProblem &p, const Budget &b)
+      : problem(p), budget(b), letters(p.interface.actions()), legal(p.checked, p.interface, letters, b) {}
   AssumptionResult run();
 
 private:
-  static std::vector<Action> allLetters(const Alphabet &interface) {
-    std::vector<Action> letters(interface.size());
-    std::iota(letters.begin(), letters.end(), Action(1));
-    return letters;
-  }
   void search(Sample &sample, AssumptionEncoding &encoding);
   bool solve(const Sample &sample, AssumptionEncoding &encoding);
-  bool grow(AssumptionEncoding &encoding);
+  void grow(AssumptionEncoding &encoding);
   void showProgress(const AssumptionEncoding &encoding) const {
     budget.proofProgress({encoding.stateCount(), letters.size(), result.iterations, 0});
   }
 
   const AssumptionProblem &problem;
   const Budget &budget;
-  const SeparatingOptions &options;
   std::vector<Action> letters;
   LegalLanguage legal;
   AssumptionResult result;
@@ -116,15 +108,13 @@ void SeparatingSearch::search(Sample &sample, AssumptionEncoding &encoding) {
 bool SeparatingSearch::solve(const Sample &sample, AssumptionEncoding &encoding) {
   std::vector<Sample::NodeId> clique = sample.findClique();
   while (encoding.stateCount() < clique.size())
-    if (!grow(encoding))
-      return false;
+    grow(encoding);
   while (true)
     switch (encoding.solve(clique, budget)) {
     case SatSolver::Answer::Satisfiable:
       return true;
     case SatSolver::Answer::Unsatisfiable:
-      if (!grow(encoding))
-        return false;
+      grow(encoding);
       break;
     case SatSolver::Answer::Unknown:
       result.limit = encoding.sat().limit();
@@ -132,21 +122,15 @@ bool SeparatingSearch::solve(const Sample &sample, AssumptionEncoding &encoding)
     }
 }
 
-bool SeparatingSearch::grow(AssumptionEncoding &encoding) {
-  if (options.maxStates && encoding.stateCount() >= options.maxStates) {
-    result.limit = Budget::Limit::States;
-    return false;
-  }
+void SeparatingSearch::grow(AssumptionEncoding &encoding) {
   encoding.addState();
   showProgress(encoding);
-  return true;
 }
 
 } // namespace
 
-AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget,
-                                          const SeparatingOptions &options) {
-  return SeparatingSearch(problem, budget, options).run();
+AssumptionResult findSeparatingAssumption(const AssumptionProblem &problem, const Budget &budget) {
+  return SeparatingSearch(problem, budget).run();
 }
 
 } // namespace tenon

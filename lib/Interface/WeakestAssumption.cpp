@@ -13,9 +13,7 @@ namespace tenon {
 
 FoundInterface constructInterface(const Lts &system, const Alphabet &alphabet, const Budget &budget) {
   FoundInterface result;
-  std::vector<Action> letters(alphabet.size());
-  for (Action letter = 1; letter <= alphabet.size(); ++letter)
-    letters[letter - 1] = letter;
+  std::vector<Action> letters = alphabet.actions();
   LegalLanguage language(system, alphabet, letters, budget);
   if (language.initial() == LegalLanguage::Illegal)
     return result;
@@ -33,15 +31,13 @@ FoundInterface constructInterface(const Lts &system, const Alphabet &alphabet, c
   }
   Lts subsets = LtsBuilder::fromRows("interface", alphabet, std::move(rowStart), std::move(transitions), std::nullopt,
                                      LtsBuilder::Keep::Reachable, language.initial());
-  Expected<Lts> minimal = minimized(subsets, Equivalence::Strong, budget);
-  if (!minimal) {
-    consumeError(minimal.takeError());
+  result.interface = expectedToStdOptional(minimized(subsets, Equivalence::Strong, budget));
+  if (!result.interface) {
     result.limit = budget.exceeded();
     return result;
   }
-  bool allowsAll = minimal->stateCount() == 1 && minimal->transitionCount() == alphabet.size();
+  bool allowsAll = result.interface->stateCount() == 1 && result.interface->transitionCount() == alphabet.size();
   result.environments = allowsAll ? Environments::All : Environments::Some;
-  result.interface = std::move(*minimal);
   return result;
 }
 
