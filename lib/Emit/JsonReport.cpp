@@ -3,7 +3,6 @@
 #include "tenon/Emit/Report.h"
 
 #include "tenon/Config/Version.h"
-#include "tenon/Explore/Stepping.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -13,16 +12,22 @@ using namespace llvm;
 
 namespace tenon {
 
-static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
-  json.attributeArray(key, [&] {
-    for (const Run::Step &step : steps)
-      json.value(utf8(step.action));
+void writeDocument(raw_ostream &os, function_ref<void(json::OStream &)> members) {
+  json::OStream json(os, 2);
+  json.object([&] {
+    json.attribute("tool", "tenon");
+    json.attribute("version", TENON_VERSION_STRING);
+    members(json);
   });
+  os << '\n';
 }
 
-static void writeNames(json::OStream &json, ArrayRef<std::string> names) {
-  for (const std::string &name : names)
-    json.value(utf8(name));
+void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts) {
+  json.attribute(key, json::Array(map_range(texts, utf8)));
+}
+
+static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
+  json.attribute(key, json::Array(map_range(steps, [](const Run::Step &step) { return utf8(step.action); })));
 }
 
 using StepNames = std::vector<std::string> Run::Step::*;
@@ -30,7 +35,7 @@ using StepNames = std::vector<std::string> Run::Step::*;
 static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
   json.attributeArray(key, [&] {
     for (const Run::Step &step : steps)
-      json.array([&] { writeNames(json, step.*names); });
+      json.value(json::Array(map_range(step.*names, utf8)));
   });
 }
 
@@ -54,7 +59,7 @@ static json::Value valueOf(const DataValue &value, const NamedType *enumeration)
   return elements;
 }
 
-static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
+void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
   json.object([&] {
     for (const Valuation &value : values)
       json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
@@ -98,7 +103,7 @@ static void writeEnding(json::OStream &json, const Run &run) {
   if (!leaves.empty())
     json.attribute("stuck", std::move(leaves));
   if (!run.starving.empty())
-    json.attribute("starving", json::Array(map_range(run.starving, utf8)));
+    writeTexts(json, "starving", run.starving);
 }
 
 static void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
@@ -109,9 +114,11 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
   writeNames(json, "movers", counterexample.trace, &Run::Step::movers);
   if (hasCycle)
     writeNames(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
-  json::Array texts, sources;
+  json::Array texts, sources, alone;
   bool saysMore = false, hasSources = false;
   for (const Run::Step &step : concat<const Run::Step>(counterexample.trace, counterexample.cycle)) {
+    if (step.isAlone)
+      alone.push_back(texts.size());
     texts.push_back(utf8(step.shown()));
     saysMore |= !step.text.empty();
     hasSources |= !step.statements.empty();
@@ -124,10 +131,6 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
   writeEnding(json, counterexample);
   if (saysMore)
     json.attribute("shown", std::move(texts));
-  json::Array alone;
-  for (auto [number, step] : enumerate(concat<const Run::Step>(counterexample.trace, counterexample.cycle)))
-    if (step.isAlone)
-      alone.push_back(static_cast<int64_t>(number));
   if (!alone.empty())
     json.attribute("alone", std::move(alone));
   if (withFluents)
@@ -137,48 +140,45 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
   if (counterexample.initialValues.empty())
     return;
   json.attributeBegin("initial_values");
-  writeValues(json, counterexample.initialValues);
+  writeJson(counterexample.initialValues, json);
   json.attributeEnd();
   json.attributeArray("values", [&] {
     for (const Run::Step &step : counterexample.trace)
-      writeValues(json, step.values);
+      writeJson(step.values, json);
   });
   if (hasCycle)
     json.attributeArray("cycle_values", [&] {
       for (const Run::Step &step : counterexample.cycle)
-        writeValues(json, step.values);
+        writeJson(step.values, json);
     });
 }
 
 static void writeTerminalSets(json::OStream &json, const Answer &result) {
   json.attribute("terminal_set_count", static_cast<int64_t>(std::get<TerminalSets>(result.evidence).count));
-  json.attributeArray("terminal_sets", [&] {
-    for (const TerminalSetReport &set : result.terminalSets())
-      json.object([&] {
-        json.attribute("states", static_cast<int64_t>(set.states));
-        json.attributeArray("actions", [&] { writeNames(json, set.actions); });
-        json.attributeArray("missing", [&] { writeNames(json, set.missing); });
-        writeCounterexample(json, set.run, false);
-      });
+  writeObjects(json, "terminal_sets", result.terminalSets(), [&](const TerminalSetReport &set) {
+    json.attribute("states", static_cast<int64_t>(set.states));
+    writeTexts(json, "actions", set.actions);
+    writeTexts(json, "missing", set.missing);
+    writeCounterexample(json, set.run, false);
   });
-}
-
-static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string> names) {
-  json.attributeArray(key, [&] { writeNames(json, names); });
 }
 
 static void writeAssumptions(json::OStream &json, ArrayRef<AssumptionReport> assumptions) {
-  json.attributeArray("assumptions", [&] {
-    for (const AssumptionReport &assumption : assumptions)
-      json.object([&] {
-        json.attribute("name", assumption.automaton.name);
-        json.attribute("about", utf8(assumption.about));
-        json.attribute("states", static_cast<int64_t>(assumption.automaton.states));
-        json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitions));
-        writeNames(json, "alphabet", assumption.automaton.alphabet);
-        json.attribute("source", utf8(assumption.automaton.source));
-      });
+  writeObjects(json, "assumptions", assumptions, [&](const AssumptionReport &assumption) {
+    json.attribute("name", assumption.automaton.name);
+    json.attribute("about", utf8(assumption.about));
+    json.attribute("states", static_cast<int64_t>(assumption.automaton.states));
+    json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitions));
+    writeTexts(json, "alphabet", assumption.automaton.alphabet);
+    json.attribute("source", utf8(assumption.automaton.source));
   });
+}
+
+static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton) {
+  json.attribute("name", automaton.name);
+  json.attribute("states", automaton.states);
+  json.attribute("transitions", automaton.transitions);
+  json.attribute("source", utf8(automaton.source));
 }
 
 static void writeInterface(json::OStream &json, const InterfaceReport &report) {
@@ -186,40 +186,25 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
     json.attribute("verdict", report.verdict);
     json.attribute("safe", report.safe);
     json.attribute("permissive", report.permissive);
-    writeNames(json, "alphabet", report.alphabet);
-    writeNames(json, "internal", report.internal);
-    if (report.automaton) {
-      json.attribute("name", report.automaton->name);
-      json.attribute("states", static_cast<int64_t>(report.automaton->states));
-      json.attribute("transitions", static_cast<int64_t>(report.automaton->transitions));
-      json.attribute("source", utf8(report.automaton->source));
-    }
+    writeTexts(json, "alphabet", report.alphabet);
+    writeTexts(json, "internal", report.internal);
+    if (report.automaton)
+      writeAutomaton(json, *report.automaton);
     if (report.allowed)
-      writeNames(json, "wrongly_allowed", *report.allowed);
+      writeTexts(json, "wrongly_allowed", *report.allowed);
     if (report.forbidden)
-      writeNames(json, "wrongly_forbidden", *report.forbidden);
+      writeTexts(json, "wrongly_forbidden", *report.forbidden);
     if (!report.predicates.empty())
-      json.attributeArray("predicates", [&] {
-        for (const InterfaceReport::Predicate &predicate : report.predicates)
-          json.object([&] {
-            json.attribute("place", utf8(predicate.place));
-            json.attribute("condition", utf8(predicate.condition));
-          });
+      writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
+        json.attribute("place", utf8(predicate.place));
+        json.attribute("condition", utf8(predicate.condition));
       });
-    auto writeAutomaton = [&](StringRef key, const std::optional<AutomatonReport> &automaton) {
-      if (!automaton)
-        return;
-      json.attributeObject(key, [&] {
-        json.attribute("name", automaton->name);
-        json.attribute("states", static_cast<int64_t>(automaton->states));
-        json.attribute("transitions", static_cast<int64_t>(automaton->transitions));
-        json.attribute("source", utf8(automaton->source));
-      });
-    };
-    writeAutomaton("best_safe", report.bestSafe);
-    writeAutomaton("best_permissive", report.bestPermissive);
+    if (report.bestSafe)
+      json.attributeObject("best_safe", [&] { writeAutomaton(json, *report.bestSafe); });
+    if (report.bestPermissive)
+      json.attributeObject("best_permissive", [&] { writeAutomaton(json, *report.bestPermissive); });
     if (report.difference)
-      writeNames(json, "difference", *report.difference);
+      writeTexts(json, "difference", *report.difference);
   });
 }
 
@@ -229,26 +214,23 @@ static void writeControl(json::OStream &json, const ControlReport &report) {
       json.attribute("name", utf8(report.automaton->name));
       json.attribute("states", report.automaton->states);
       json.attribute("transitions", report.automaton->transitions);
-      writeNames(json, "alphabet", report.automaton->alphabet);
+      writeTexts(json, "alphabet", report.automaton->alphabet);
       json.attribute("most_permissive", report.isMostPermissive);
-      writeNames(json, "abandoned", report.abandoned);
+      writeTexts(json, "abandoned", report.abandoned);
       if (!report.automaton->source.empty())
         json.attribute("source", utf8(report.automaton->source));
     });
-  writeNames(json, "goals_to_drop", report.goalsToDrop);
-  writeNames(json, "actions_to_control", report.actionsToControl);
+  writeTexts(json, "goals_to_drop", report.goalsToDrop);
+  writeTexts(json, "actions_to_control", report.actionsToControl);
   json.attribute("position_count", report.positionCount);
-  json.attributeArray("play", [&] {
-    for (const ControlReport::Position &position : report.play)
-      json.object([&] {
-        json.attribute("turn", position.turn);
-        if (!position.state.empty())
-          json.attribute("state", utf8(position.state));
-        json.attributeArray("moves", [&] {
-          for (const auto &[action, target] : position.moves)
-            json.value(json::Object{{"action", utf8(action)}, {"to", target}});
-        });
-      });
+  writeObjects(json, "play", report.play, [&](const ControlReport::Position &position) {
+    json.attribute("turn", position.turn);
+    if (!position.state.empty())
+      json.attribute("state", utf8(position.state));
+    json.attributeArray("moves", [&] {
+      for (const auto &[action, target] : position.moves)
+        json.value(json::Object{{"action", utf8(action)}, {"to", target}});
+    });
   });
 }
 
@@ -258,42 +240,35 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     json.attribute("outcome", report.outcome);
     json.attribute("method", report.method);
     json.attribute("states", static_cast<int64_t>(report.states));
-    json.attributeArray("steps", [&] {
-      for (const RepairStepReport &step : report.steps)
-        json.object([&] {
-          json.attribute("trigger", step.trigger);
-          json.attribute("trace", utf8(step.trace));
-          if (!step.constraint.empty())
-            json.attribute("constraint", utf8(step.constraint));
-          json.attribute("location", utf8(step.location));
-        });
+    writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {
+      json.attribute("trigger", step.trigger);
+      json.attribute("trace", utf8(step.trace));
+      if (!step.constraint.empty())
+        json.attribute("constraint", utf8(step.constraint));
+      json.attribute("location", utf8(step.location));
     });
     if (!report.cycle.empty())
-      json.attributeArray("cycle", [&] { writeNames(json, report.cycle); });
+      writeTexts(json, "cycle", report.cycle);
     if (report.source.empty())
       return;
-    json.attributeArray("costs", [&] { writeNames(json, report.costs); });
-    json.attributeArray("remarks", [&] { writeNames(json, report.remarks); });
+    writeTexts(json, "costs", report.costs);
+    writeTexts(json, "remarks", report.remarks);
     json.attribute("source", utf8(report.source));
     json.attribute("diff", utf8(report.diff));
-    json.attributeArray("alternatives", [&] {
-      for (const RepairReport::Alternative &alternative : report.alternatives)
-        json.object([&] {
-          writeNames(json, "changes", alternative.changes);
-          writeNames(json, "costs", alternative.costs);
-          json.attribute("source", utf8(alternative.source));
-          json.attribute("diff", utf8(alternative.diff));
-        });
+    writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
+      writeTexts(json, "changes", alternative.changes);
+      writeTexts(json, "costs", alternative.costs);
+      json.attribute("source", utf8(alternative.source));
+      json.attribute("diff", utf8(alternative.diff));
     });
   });
 }
 
-static void writeBranches(json::OStream &json, ArrayRef<ActionTree> branches) {
-  for (const ActionTree &branch : branches)
-    json.object([&] {
-      json.attribute("action", utf8(branch.action));
-      json.attributeArray("then", [&] { writeBranches(json, branch.then); });
-    });
+static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
+  writeObjects(json, key, branches, [&](const ActionTree &branch) {
+    json.attribute("action", utf8(branch.action));
+    writeBranches(json, "then", branch.then);
+  });
 }
 
 static void writeResult(json::OStream &json, const Answer &result, StringRef file) {
@@ -315,7 +290,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     if (result.vacuous)
       json.attribute("vacuous", true);
     if (!result.without.empty())
-      writeNames(json, "without", result.without);
+      writeTexts(json, "without", result.without);
     // How far an undecided search got changes from run to run.
     if (result.searched && result.verdict != Verdict::Unknown) {
       json.attribute("states", static_cast<int64_t>(result.statistics.states));
@@ -324,7 +299,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     if (result.counterexample)
       writeCounterexample(json, *result.counterexample, result.kind == CheckKind::Ltl);
     if (result.tree)
-      json.attributeArray("tree", [&] { writeBranches(json, *result.tree); });
+      writeBranches(json, "tree", *result.tree);
     if (!result.terminalSets().empty())
       writeTerminalSets(json, result);
     if (result.control())
@@ -332,7 +307,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     if (result.interface())
       writeInterface(json, *result.interface());
     if (result.kind == CheckKind::Equivalence && !result.notes.empty())
-      writeNames(json, "costs", result.notes);
+      writeTexts(json, "costs", result.notes);
     if (result.repair())
       writeRepair(json, *result.repair());
     if (!result.assumptions.empty())
@@ -356,10 +331,6 @@ void writeJson(const Answer &result, json::OStream &json) {
   writeResult(json, result, "");
 }
 
-void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
-  writeValues(json, values);
-}
-
 static void writeMessage(json::OStream &json, const PlacedDiagnostic &diagnostic) {
   json.attribute("message", utf8(diagnostic.message));
   if (diagnostic.file.empty())
@@ -372,20 +343,14 @@ static void writeMessage(json::OStream &json, const PlacedDiagnostic &diagnostic
 }
 
 void writeDiagnostics(ArrayRef<PlacedDiagnostic> diagnostics, json::OStream &json) {
-  json.attributeArray("diagnostics", [&] {
-    for (const PlacedDiagnostic &diagnostic : diagnostics)
-      json.object([&] {
-        json.attribute("severity", diagnostic.severity);
-        if (!diagnostic.name.empty())
-          json.attribute("name", diagnostic.name);
-        if (!diagnostic.input.empty())
-          json.attribute("input", utf8(diagnostic.input));
-        writeMessage(json, diagnostic);
-        json.attributeArray("notes", [&] {
-          for (const PlacedDiagnostic &note : diagnostic.notes)
-            json.object([&] { writeMessage(json, note); });
-        });
-      });
+  writeObjects(json, "diagnostics", diagnostics, [&](const PlacedDiagnostic &diagnostic) {
+    json.attribute("severity", diagnostic.severity);
+    if (!diagnostic.name.empty())
+      json.attribute("name", diagnostic.name);
+    if (!diagnostic.input.empty())
+      json.attribute("input", utf8(diagnostic.input));
+    writeMessage(json, diagnostic);
+    writeObjects(json, "notes", diagnostic.notes, [&](const PlacedDiagnostic &note) { writeMessage(json, note); });
   });
 }
 
@@ -398,10 +363,7 @@ void writeWithDiagnostics(StringRef object, ArrayRef<PlacedDiagnostic> diagnosti
 }
 
 void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
-  json::OStream json(os, 2);
-  json.object([&] {
-    json.attribute("tool", "tenon");
-    json.attribute("version", TENON_VERSION_STRING);
+  writeDocument(os, [&](json::OStream &json) {
     if (reports.size() == 1)
       json.attribute("file", utf8(reports.front().file));
     else
@@ -429,43 +391,35 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               json.attribute("depth", static_cast<int64_t>(result.statistics.depth));
               json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
               json.attribute("table_load", result.statistics.tableLoad);
-              json.attributeArray("notes", [&] { writeNames(json, result.notes); });
+              writeTexts(json, "notes", result.notes);
               if (result.invariant() && !result.invariant()->lines.empty())
-                json.attributeArray("invariant", [&] { writeNames(json, result.invariant()->lines); });
+                writeTexts(json, "invariant", result.invariant()->lines);
             });
       });
     });
   });
-  os << '\n';
 }
 
 void writeStatisticsJson(StringRef file, ArrayRef<DefinitionStatistics> rows, ArrayRef<PlacedDiagnostic> diagnostics,
                          raw_ostream &os) {
-  json::OStream json(os, 2);
-  json.object([&] {
-    json.attribute("tool", "tenon");
-    json.attribute("version", TENON_VERSION_STRING);
+  writeDocument(os, [&](json::OStream &json) {
     json.attribute("file", utf8(file));
-    json.attributeArray("definitions", [&] {
-      for (const DefinitionStatistics &row : rows)
-        json.object([&] {
-          json.attribute("name", utf8(row.name));
-          json.attribute("kind", row.kind);
-          if (!row.known) {
-            json.attribute("verdict", "unknown");
-            json.attribute("reason", row.reason);
-            return;
-          }
-          json.attribute("states", static_cast<int64_t>(row.states));
-          json.attribute("transitions", static_cast<int64_t>(row.transitions));
-          json.attribute("alphabet", static_cast<int64_t>(row.alphabet));
-          json.attribute("deadlock_states", static_cast<int64_t>(row.deadlockStates));
-          json.attribute("error_transitions", static_cast<int64_t>(row.errorTransitions));
-        });
+    writeObjects(json, "definitions", rows, [&](const DefinitionStatistics &row) {
+      json.attribute("name", utf8(row.name));
+      json.attribute("kind", row.kind);
+      if (!row.known) {
+        json.attribute("verdict", "unknown");
+        json.attribute("reason", row.reason);
+        return;
+      }
+      json.attribute("states", static_cast<int64_t>(row.states));
+      json.attribute("transitions", static_cast<int64_t>(row.transitions));
+      json.attribute("alphabet", static_cast<int64_t>(row.alphabet));
+      json.attribute("deadlock_states", static_cast<int64_t>(row.deadlockStates));
+      json.attribute("error_transitions", static_cast<int64_t>(row.errorTransitions));
     });
     writeDiagnostics(diagnostics, json);
   });
-  os << '\n';
 }
 
 } // namespace tenon

@@ -2,10 +2,9 @@
 
 #include "tenon/Emit/MutationReport.h"
 
-#include "tenon/Config/Version.h"
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Repair/ComponentMutation.h"
-#include "tenon/Support/Budget.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -14,10 +13,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-std::string countOf(size_t number, StringRef what) {
-  return std::to_string(number) + " " + what.str() + (number == 1 ? "" : "s");
-}
 
 void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
   if (std::string place = (file + ":" + Twine(line)).str(); !is_contained(places, place))
@@ -50,7 +45,7 @@ std::string othersOf(const MutationReport &report, const MutationSearchOptions &
 Expected<MutationReport> reportMutations(StringRef text, StringRef file, const RepairQuestion &question,
                                          const RepairSettings &settings, const MutationSearchOptions &options,
                                          const Budget &budget) {
-  Budget::Clock::time_point start = Budget::Clock::now();
+  Stopwatch watch;
   Expected<RepairSearchResult> found = searchMutations(text, file, question, settings, options, budget);
   if (!found)
     return found.takeError();
@@ -87,7 +82,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
   statistics.refutedByRuns = found->replayed;
   statistics.solverCalls = found->proved;
   statistics.undecided = found->undecided;
-  statistics.seconds = statistics.secondsToFirst = std::chrono::duration<double>(Budget::Clock::now() - start).count();
+  statistics.seconds = statistics.secondsToFirst = watch.seconds();
   std::string limit = found->asWritten.verdict == Verdict::Unknown ? found->asWritten.reason : "";
   if (budget.exceeded() != Budget::Limit::None)
     limit = budget.describe(budget.exceeded());
@@ -169,20 +164,10 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
     writeStatistics(report, os);
 }
 
-static void writeStrings(json::OStream &json, StringRef key, ArrayRef<std::string> values) {
-  json.attributeArray(key, [&] {
-    for (const std::string &value : values)
-      json.value(json::fixUTF8(value));
-  });
-}
-
 static void writeResult(json::OStream &json, const MutationReport &report) {
   json.attribute("kind", "repair");
   json.attribute("system", report.system);
-  if (report.isComponent())
-    json.attribute("property", report.property);
-  else
-    json.attribute("property", nullptr);
+  json.attribute("property", report.isComponent() ? json::Value(report.property) : nullptr);
   json.attribute("method", "mutation");
   if (report.isComponent()) {
     json.attribute("component", report.component);
@@ -198,33 +183,27 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
     json.attribute("failing_tests", static_cast<int64_t>(report.failingTests));
   }
   if (!report.notes.empty())
-    writeStrings(json, "remarks", report.notes);
+    writeTexts(json, "remarks", report.notes);
   if (!report.references.empty())
-    writeStrings(json, "references", report.references);
+    writeTexts(json, "references", report.references);
   json.attribute("complete", report.isComplete);
   json.attribute("finished_size", static_cast<int64_t>(report.finishedSize));
-  json.attributeArray("repairs", [&] {
-    for (const MutationReport::Repair &repair : report.repairs)
-      json.object([&] {
-        json.attribute("size", static_cast<int64_t>(repair.size));
-        json.attribute("same_runs", static_cast<int64_t>(repair.sameRuns));
-        json.attribute("runs", static_cast<int64_t>(repair.runs));
-        if (!repair.cut.empty())
-          json.attribute("cut", json::fixUTF8(repair.cut));
-        writeStrings(json, "places", repair.places);
-        if (report.isComponent())
-          writeStrings(json, "costs", repair.costs);
-        json.attribute("diff", json::fixUTF8(repair.diff));
-      });
+  writeObjects(json, "repairs", report.repairs, [&](const MutationReport::Repair &repair) {
+    json.attribute("size", static_cast<int64_t>(repair.size));
+    json.attribute("same_runs", static_cast<int64_t>(repair.sameRuns));
+    json.attribute("runs", static_cast<int64_t>(repair.runs));
+    if (!repair.cut.empty())
+      json.attribute("cut", utf8(repair.cut));
+    writeTexts(json, "places", repair.places);
+    if (report.isComponent())
+      writeTexts(json, "costs", repair.costs);
+    json.attribute("diff", utf8(repair.diff));
   });
   if (report.refuted.empty())
     return;
-  json.attributeArray("refuted", [&] {
-    for (const MutationReport::Refuted &refuted : report.refuted)
-      json.object([&] {
-        json.attribute("changes", json::fixUTF8(refuted.changes));
-        writeStrings(json, "must_change_one_of", refuted.places);
-      });
+  writeObjects(json, "refuted", report.refuted, [&](const MutationReport::Refuted &refuted) {
+    json.attribute("changes", utf8(refuted.changes));
+    writeTexts(json, "must_change_one_of", refuted.places);
   });
 }
 
@@ -245,29 +224,20 @@ static void writeStatistics(json::OStream &json, const MutationStatistics &stati
 
 void writeJson(ArrayRef<MutationReport> reports, ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                raw_ostream &os) {
-  json::OStream json(os, 2);
-  json.object([&] {
-    json.attribute("tool", "tenon");
-    json.attribute("version", TENON_VERSION_STRING);
+  writeDocument(os, [&](json::OStream &json) {
     std::vector<std::string> names;
     for (const MutatedFile &file : reports.front().files)
       names.push_back(file.name);
-    json.attribute("file", json::fixUTF8(join(names, " ")));
-    json.attributeArray("results", [&] {
-      for (const MutationReport &report : reports)
-        json.object([&] { writeResult(json, report); });
-    });
+    json.attribute("file", utf8(join(names, " ")));
+    writeObjects(json, "results", reports, [&](const MutationReport &report) { writeResult(json, report); });
     writeDiagnostics(diagnostics, json);
     json.attributeObject("run", [&] {
       json.attribute("seconds", seconds);
       json.attribute("memory_bytes", static_cast<int64_t>(Budget::peakResidentBytes()));
-      json.attributeArray("results", [&] {
-        for (const MutationReport &report : reports)
-          json.object([&] { writeStatistics(json, report.statistics); });
-      });
+      writeObjects(json, "results", reports,
+                   [&](const MutationReport &report) { writeStatistics(json, report.statistics); });
     });
   });
-  os << '\n';
 }
 
 } // namespace tenon

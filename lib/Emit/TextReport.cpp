@@ -14,8 +14,8 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string plural(uint64_t count, StringRef noun, StringRef one = "", StringRef many = "s") {
-  return (Twine(count) + " " + noun + (count == 1 ? one : many)).str();
+std::string countOf(uint64_t count, StringRef noun, StringRef many) {
+  return std::to_string(count) + " " + (count == 1 ? noun.str() : many.empty() ? noun.str() + "s" : many.str());
 }
 
 /// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
@@ -51,7 +51,7 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
     all += assumption.automaton.states;
   }
   std::string range = least == most ? "" : std::to_string(least) + " to ";
-  return plural(assumptions.size(), "assumption") + " of " + range + plural(most, "state") + ", " +
+  return countOf(assumptions.size(), "assumption") + " of " + range + countOf(most, "state") + ", " +
          std::to_string(all) + " in all";
 }
 
@@ -64,21 +64,21 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous)
-    parts.push_back(plural(result.statistics.states, "state") + ", " +
-                    plural(result.statistics.transitions, "transition"));
+    parts.push_back(countOf(result.statistics.states, "state") + ", " +
+                    countOf(result.statistics.transitions, "transition"));
   if (result.assumptions.size() > ListedAssumptions)
     parts.push_back(summary(result.assumptions));
   else
     for (const AssumptionReport &assumption : result.assumptions)
-      parts.push_back(plural(assumption.automaton.states, "state") + " of assumption about " + assumption.about);
+      parts.push_back(countOf(assumption.automaton.states, "state") + " of assumption about " + assumption.about);
   if (!result.reason.empty())
     parts.push_back(result.reason);
   if (result.searched && result.verdict == Verdict::Unknown)
-    parts.push_back(plural(result.statistics.states, "state") + " searched to depth " +
+    parts.push_back(countOf(result.statistics.states, "state") + " searched to depth " +
                     std::to_string(result.statistics.depth));
   if (result.membershipQueries)
-    parts.push_back(plural(*result.membershipQueries, "membership quer", "y", "ies") + ", " +
-                    plural(result.equivalenceQueries.value_or(0), "equivalence quer", "y", "ies"));
+    parts.push_back(countOf(*result.membershipQueries, "membership query", "membership queries") + ", " +
+                    countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
   bool isSpecial = result.method != "direct" && result.method != "auto" &&
@@ -113,18 +113,18 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
   for (const std::string &line : lines.take_front(ListedPlaces))
     os << "  at " << line << '\n';
   if (lines.size() > ListedPlaces)
-    os << "  and at " << plural(lines.size() - ListedPlaces, "more place") << '\n';
+    os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
 /// What a rule found, where that does not fit the first line, and what it did.
 static void writeEffort(const Answer &result, raw_ostream &os) {
   if (result.assumptions.size() > ListedAssumptions)
     for (const AssumptionReport &assumption : result.assumptions)
-      os << "  " << plural(assumption.automaton.states, "state") << " about " << assumption.about << '\n';
+      os << "  " << countOf(assumption.automaton.states, "state") << " about " << assumption.about << '\n';
   std::vector<std::string> parts;
   auto add = [&](const std::optional<uint64_t> &count, StringRef one, StringRef many) {
     if (count)
-      parts.push_back((Twine(*count) + " " + (*count == 1 ? one : many)).str());
+      parts.push_back(countOf(*count, one, many));
   };
   add(result.iterations, "conjecture", "conjectures");
   add(result.membershipQueries, "membership query", "membership queries");
@@ -165,7 +165,7 @@ static void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOp
     // Both ends of a very long trace say more than its middle; JSON has all of it.
     bool shortened = !options.verbose && steps.size() > LongTrace;
     if (shortened && number == LongTrace / 2)
-      os << "     ...  " << plural(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
+      os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
     if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
       continue;
     os << formatv("    {0,4}  ", number + 1);
@@ -243,13 +243,13 @@ static void writeTerminalSets(const Answer &result, PrintedRuns &printed, const 
     else if (set.actions.empty())
       title += ", where nothing happens any more";
     else
-      title += ", " + plural(set.states, "state") + " with actions " + compactSet(set.actions);
+      title += ", " + countOf(set.states, "state") + " with actions " + compactSet(set.actions);
     if (!set.missing.empty())
       title += ", without " + compactSet(set.missing);
     writeRun(set.run, title, printed.find(set.run, result), /*isAboutEnd=*/true, options, os);
     // The first is the easiest to read; the others are most often like it.
     if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
-      os << "  " << plural(count - ListedSets, "more terminal set") << " (--verbose and --format=json show more)\n";
+      os << "  " << countOf(count - ListedSets, "more terminal set") << " (--verbose and --format=json show more)\n";
       break;
     }
   }
@@ -314,11 +314,6 @@ static void writeBranches(ArrayRef<ActionTree> branches, const std::string &inde
   }
 }
 
-static void writeTree(ArrayRef<ActionTree> branches, raw_ostream &os) {
-  os << "  tree" << (branches.empty() ? ": no action at all\n" : ":\n");
-  writeBranches(branches, "    ", true, os);
-}
-
 /// The diffs stand behind a bar, so that `patch` applies none of them with the repair that is taken.
 static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
   for (auto [number, alternative] : enumerate(alternatives)) {
@@ -344,19 +339,11 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   for (const Answer &result : report.results) {
     if (options.quiet && result.asWanted())
       continue;
-    auto pad = [&](StringRef text, size_t width) {
-      os << text;
-      os.indent(static_cast<unsigned>(width > text.size() ? width - text.size() : 0) + 2);
-    };
-    pad(result.system, systemWidth);
-    pad(question(result), questionWidth);
-    std::string rest = remark(result, options);
-    if (rest.empty())
+    os << left_justify(result.system, systemWidth) << "  " << left_justify(question(result), questionWidth) << "  ";
+    if (std::string rest = remark(result, options); rest.empty())
       os << result.word() << '\n';
-    else {
-      pad(result.word(), 8);
-      os << rest << '\n';
-    }
+    else
+      os << left_justify(result.word(), 8) << "  " << rest << '\n';
     if (result.interface())
       writeInterface(*result.interface(), os);
     for (const std::string &note : result.notes)
@@ -373,17 +360,18 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     }
     if (result.counterexample)
       writeCounterexample(result, printed, options, os);
-    if (result.tree && result.control()) {
+    if (!result.tree)
+      continue;
+    if (result.control())
       os << "  how the environment wins (`!` marks what cannot be forbidden):\n";
-      writeBranches(*result.tree, "    ", true, os);
-    } else if (result.tree) {
-      writeTree(*result.tree, os);
-    }
+    else
+      os << (result.tree->empty() ? "  tree: no action at all\n" : "  tree:\n");
+    writeBranches(*result.tree, "    ", true, os);
   }
 }
 
 std::string warningTally(const ReportOptions &options) {
-  return options.warnings == 0 ? "" : "; " + plural(options.warnings, "warning");
+  return options.warnings == 0 ? "" : "; " + countOf(options.warnings, "warning");
 }
 
 static void writeRunLine(double seconds, raw_ostream &os) {
@@ -397,7 +385,7 @@ static void writeAsSource(ArrayRef<FileReport> reports, const ReportOptions &opt
     for (const FileReport &file : reports)
       writeFile(file, options, reportStream);
     if (options.warnings != 0)
-      reportStream << plural(options.warnings, "warning") << '\n';
+      reportStream << countOf(options.warnings, "warning") << '\n';
     if (options.verbose)
       writeRunLine(seconds, reportStream);
     for (StringRef line : split(StringRef(report).rtrim(), '\n'))
@@ -441,14 +429,14 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
     return;
   std::vector<std::string> parts;
   if (holds)
-    parts.push_back((Twine(holds) + (holds == 1 ? " holds" : " hold")).str());
+    parts.push_back(countOf(holds, "holds", "hold"));
   if (vacuous)
     parts.push_back((Twine(vacuous) + " vacuous").str());
   if (violated)
     parts.push_back((Twine(violated) + " violated").str());
   if (unknown)
     parts.push_back((Twine(unknown) + " unknown").str());
-  os << plural(holds + vacuous + violated + unknown, "goal") << ": " << join(parts, ", ");
+  os << countOf(holds + vacuous + violated + unknown, "goal") << ": " << join(parts, ", ");
   if (blind)
     os << "; " << blind << " checked nothing";
   if ((violated || vacuous) && !unwanted)
@@ -462,15 +450,11 @@ void writeStatisticsText(ArrayRef<DefinitionStatistics> rows, raw_ostream &os) {
   size_t width = 10;
   for (const DefinitionStatistics &row : rows)
     width = std::max(width, row.name.size());
-  auto name = [&](StringRef text) {
-    os << text;
-    os.indent(static_cast<unsigned>(width - text.size()) + 2);
-  };
-  name("definition");
+  os << left_justify("definition", width + 2);
   os << formatv("{0,-10} {1,12} {2,12} {3,9} {4,10} {5,12}\n", "kind", "states", "transitions", "alphabet", "deadlocks",
                 "into ERROR");
   for (const DefinitionStatistics &row : rows) {
-    name(row.name);
+    os << left_justify(row.name, width + 2);
     if (row.known)
       os << formatv("{0,-10} {1,12} {2,12} {3,9} {4,10} {5,12}\n", row.kind, row.states, row.transitions, row.alphabet,
                     row.deadlockStates, row.errorTransitions);

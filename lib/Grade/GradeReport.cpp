@@ -2,7 +2,6 @@
 
 #include "tenon/Grade/Grade.h"
 
-#include "tenon/Config/Version.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
@@ -18,13 +17,9 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::string validText(StringRef text) {
-  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
-}
-
 /// Names of files and their contents must not break a row, or steer a terminal.
 static std::string oneLine(StringRef text) {
-  std::string line = validText(text);
+  std::string line = utf8(text);
   std::ranges::replace_if(
       line, [](char c) { return isASCII(c) && !isPrint(c); }, ' ');
   return line;
@@ -39,10 +34,6 @@ static double mostPoints(const Gradebook &book) {
   for (const Criterion &criterion : book.criteria)
     sum += criterion.points;
   return sum;
-}
-
-static std::string countOf(size_t count, StringRef noun) {
-  return formatv("{0} {1}{2}", count, noun, count == 1 ? "" : "s");
 }
 
 static std::string groupTitle(const Gradebook &book, size_t number) {
@@ -170,7 +161,7 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
 static void writeSubmission(const Gradebook &book, const Submission &submission, size_t group, json::OStream &json) {
   auto text = [&](StringRef name, StringRef value) {
     if (!value.empty())
-      json.attribute(name, validText(value));
+      json.attribute(name, utf8(value));
   };
   text("file", submission.file);
   json.attribute("group", group);
@@ -184,34 +175,28 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
       text("name", criterion.name);
       text("verdict", mark.verdict);
       if (!runText(mark).empty())
-        json.attribute("trace", json::Array(map_range(mark.trace, validText)));
+        writeTexts(json, "trace", mark.trace);
       if (!mark.cycle.empty())
-        json.attribute("cycle", json::Array(map_range(mark.cycle, validText)));
+        writeTexts(json, "cycle", mark.cycle);
       text("reason", mark.reason);
       json.objectEnd();
     }
   });
-  json.attributeArray("hints", [&] {
-    for (const GradeHint &hint : submission.hints)
-      json.object([&] {
-        json.attribute("line", hint.line);
-        text("edit", hint.edit);
-      });
+  writeObjects(json, "hints", submission.hints, [&](const GradeHint &hint) {
+    json.attribute("line", hint.line);
+    text("edit", hint.edit);
   });
   text("diff", submission.diff);
   writeDiagnostics(submission.diagnostics, json);
 }
 
 void writeGradeJson(const Gradebook &book, raw_ostream &os) {
-  json::OStream json(os, 2);
-  json.object([&] {
-    json.attribute("tool", "tenon");
-    json.attribute("version", TENON_VERSION_STRING);
-    json.attribute("exercise", validText(book.exercise));
+  writeDocument(os, [&](json::OStream &json) {
+    json.attribute("exercise", utf8(book.exercise));
     json.attribute("system", book.system);
     json.attributeArray("goals", [&] {
       for (const Criterion &criterion : book.criteria)
-        json.value(json::Object{{"name", validText(criterion.name)}, {"points", criterion.points}});
+        json.value(json::Object{{"name", utf8(criterion.name)}, {"points", criterion.points}});
     });
     json.attributeArray("submissions", [&] {
       for (size_t number = 0; number < book.groups.size(); ++number)
@@ -220,10 +205,9 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
     });
     json.attributeArray("skipped", [&] {
       for (const auto &[file, reason] : book.skipped)
-        json.value(json::Object{{"file", validText(file)}, {"reason", validText(reason)}});
+        json.value(json::Object{{"file", utf8(file)}, {"reason", utf8(reason)}});
     });
   });
-  os << '\n';
 }
 
 //===----------------------------------------------------------------------===//
@@ -249,7 +233,7 @@ code, pre { font: 15px/1.5 monospace; white-space: pre-wrap; overflow-wrap: anyw
 static std::string html(StringRef text) {
   std::string escaped;
   raw_string_ostream os(escaped);
-  printHTMLEscaped(validText(text), os);
+  printHTMLEscaped(utf8(text), os);
   return escaped;
 }
 

@@ -46,7 +46,7 @@ static json::Object diagnosticJson(const Snapshot &snapshot, const Diagnostic &d
   std::string message = diagnostic.message;
   json::Array related;
   if (range.isValid() && !parsed.isMain(range.Start)) {
-    related.push_back(json::Object{{"location", snapshot.locator.location(range)}, {"message", jsonText(message)}});
+    related.push_back(json::Object{{"location", snapshot.locator.location(range)}, {"message", utf8(message)}});
     message = placeIn(parsed, range.Start) + ": " + message;
     const ast::IncludeDefinition *include = parsed.includeOf(range.Start);
     range = include ? include->file.range : SMRange();
@@ -54,13 +54,13 @@ static json::Object diagnosticJson(const Snapshot &snapshot, const Diagnostic &d
   for (const Diagnostic &note : diagnostic.notes)
     if (note.range.isValid())
       related.push_back(
-          json::Object{{"location", snapshot.locator.location(note.range)}, {"message", jsonText(note.message)}});
+          json::Object{{"location", snapshot.locator.location(note.range)}, {"message", utf8(note.message)}});
     else
       message += "\nnote: " + note.message;
   json::Object result{{"range", snapshot.locator.range(range)},
                       {"severity", severityOf(diagnostic.severity)},
                       {"source", "tenon"},
-                      {"message", jsonText(message)}};
+                      {"message", utf8(message)}};
   if (!diagnostic.name.empty())
     result["code"] = diagnostic.name;
   if (!related.empty())

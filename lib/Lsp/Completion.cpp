@@ -98,10 +98,10 @@ private:
   void add(StringRef label, int64_t kind, StringRef detail, char rank) {
     if (label.empty() || !seen.insert(label).second)
       return;
-    items.push_back(json::Object{{"label", jsonText(label)},
+    items.push_back(json::Object{{"label", utf8(label)},
                                  {"kind", kind},
-                                 {"detail", jsonText(detail)},
-                                 {"sortText", jsonText((Twine(rank) + label).str())}});
+                                 {"detail", utf8(detail)},
+                                 {"sortText", utf8((Twine(rank) + label).str())}});
   }
   void addWords(std::initializer_list<StringRef> words) {
     for (StringRef word : words)

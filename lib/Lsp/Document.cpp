@@ -47,10 +47,6 @@ std::string uriOfPath(StringRef path) {
   return uri;
 }
 
-json::Value jsonText(StringRef text) {
-  return json::isUTF8(text) ? json::Value(text.str()) : json::Value(json::fixUTF8(text));
-}
-
 //===----------------------------------------------------------------------===//
 // Texts
 //===----------------------------------------------------------------------===//
@@ -210,7 +206,7 @@ std::string Locator::uri(SMLoc place) const {
 json::Object Locator::location(SMRange where) const {
   if (parsed.isInLibrary(where.Start))
     where = parsed.includeOf(where.Start)->file.range;
-  return json::Object{{"uri", jsonText(uri(where.Start))}, {"range", range(where)}};
+  return json::Object{{"uri", utf8(uri(where.Start))}, {"range", range(where)}};
 }
 
 } // namespace tenon::lsp

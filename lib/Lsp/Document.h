@@ -8,10 +8,9 @@
 #include "tenon/CProgram/CFrontend.h"
 #include "tenon/CProgram/CSymbols.h"
 #include "tenon/Edit/Symbols.h"
+#include "tenon/Emit/Report.h"
 #include "tenon/Lsp/Positions.h"
 #include "tenon/Sema/Frontend.h"
-
-#include "llvm/Support/JSON.h"
 
 #include <functional>
 #include <memory>
@@ -26,9 +25,6 @@ using Overlay = std::function<std::optional<std::string>(llvm::StringRef path)>;
 /// The path of a `file:` URI; other URIs are taken for names.
 std::string pathOfUri(llvm::StringRef uri);
 std::string uriOfPath(llvm::StringRef path);
-
-/// A string for JSON, which has to be UTF-8.
-llvm::json::Value jsonText(llvm::StringRef text);
 
 /// A text in the format of another tool. Only what its importer says of it is known.
 struct ForeignText {

@@ -91,7 +91,7 @@ void Session::didClose(const Params &params) {
   std::string uri = open->document->uri, path = open->document->path;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::RequestCancelled, "the document was closed");
   documents.erase(uri);
-  notify("textDocument/publishDiagnostics", json::Object{{"uri", jsonText(uri)}, {"diagnostics", json::Array()}});
+  notify("textDocument/publishDiagnostics", json::Object{{"uri", utf8(uri)}, {"diagnostics", json::Array()}});
   touchIncluders(path);
 }
 
@@ -170,7 +170,7 @@ void Session::analyze(OpenDocument &open, bool lower) {
 }
 
 void Session::publish(OpenDocument &open, json::Value diagnostics) {
-  notify("textDocument/publishDiagnostics", json::Object{{"uri", jsonText(open.document->uri)},
+  notify("textDocument/publishDiagnostics", json::Object{{"uri", utf8(open.document->uri)},
                                                          {"version", open.document->version},
                                                          {"diagnostics", std::move(diagnostics)}});
 }

@@ -61,7 +61,7 @@ private:
   void finish() {
     if (first != last || !added.empty())
       edits.push_back(json::Object{{"range", snapshot.locator.range(offset + starts[first], offset + starts[last])},
-                                   {"newText", jsonText(added)}});
+                                   {"newText", utf8(added)}});
     first = last;
     added.clear();
   }
@@ -101,7 +101,7 @@ json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
   if ((oldRest.count('\n') + 1) * (newRest.count('\n') + 1) <= MaxProduct)
     return HunkReader(snapshot, begin, oldRest).read(unifiedDiff(oldRest, newRest, "text"));
   return json::Array{
-      json::Object{{"range", snapshot.locator.range(begin, begin + oldRest.size())}, {"newText", jsonText(newRest)}}};
+      json::Object{{"range", snapshot.locator.range(begin, begin + oldRest.size())}, {"newText", utf8(newRest)}}};
 }
 
 } // namespace tenon::lsp

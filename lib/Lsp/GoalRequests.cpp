@@ -31,7 +31,7 @@ void Session::refreshLenses() {
 
 void Session::show(int64_t type, const Twine &message) {
   if (showsMessages)
-    notify("window/showMessage", json::Object{{"type", type}, {"message", jsonText(message.str())}});
+    notify("window/showMessage", json::Object{{"type", type}, {"message", utf8(message.str())}});
 }
 
 //===----------------------------------------------------------------------===//
@@ -45,9 +45,9 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
             Position start = open.document->lines().positionOf(snapshot.parsed.offsetOf(range.Start));
             lenses.push_back(json::Object{
                 {"range", json::Object{{"start", toJson(start)}, {"end", toJson(start)}}},
-                {"command", json::Object{{"title", jsonText(title)},
+                {"command", json::Object{{"title", utf8(title)},
                                          {"command", command},
-                                         {"arguments", json::Array{jsonText(open.document->uri), goalJson(goal)}}}}});
+                                         {"arguments", json::Array{utf8(open.document->uri), goalJson(goal)}}}}});
           };
           auto addPair = [&](SMRange range, std::optional<GoalNumber> goal, bool canRepair) {
             const GoalState &state = open.goals[goal];
@@ -231,8 +231,8 @@ void Session::offerRepair(OpenDocument &open, std::optional<GoalNumber>, const j
 }
 
 void Session::apply(StringRef uri, StringRef label, json::Value edits) {
-  ask("workspace/applyEdit", json::Object{{"label", jsonText(label)},
-                                          {"edit", json::Object{{"changes", json::Object{{uri, std::move(edits)}}}}}});
+  ask("workspace/applyEdit",
+      json::Object{{"label", utf8(label)}, {"edit", json::Object{{"changes", json::Object{{uri, std::move(edits)}}}}}});
 }
 
 //===----------------------------------------------------------------------===//
@@ -281,14 +281,14 @@ void Session::codeAction(OpenDocument &open, const Params &params, const Request
     if (state == open.goals.end() || !state->second.isViolated)
       return;
     std::string title = "Look for a repair: " + what.str();
-    json::Object action{{"title", jsonText(title)}, {"kind", "quickfix"}, {"diagnostics", std::move(about)}};
-    json::Array arguments{jsonText(open.document->uri), goalJson(goal)};
+    json::Object action{{"title", utf8(title)}, {"kind", "quickfix"}, {"diagnostics", std::move(about)}};
+    json::Array arguments{utf8(open.document->uri), goalJson(goal)};
     if (canResolveEdits) {
       action["data"] = json::Object{{"arguments", std::move(arguments)}};
     } else {
       arguments.push_back(true);
       action["command"] =
-          json::Object{{"title", jsonText(title)}, {"command", "tenon.repair"}, {"arguments", std::move(arguments)}};
+          json::Object{{"title", utf8(title)}, {"command", "tenon.repair"}, {"arguments", std::move(arguments)}};
     }
     actions.push_back(std::move(action));
   };

@@ -43,10 +43,8 @@ static std::string titleOf(const Answer &result) {
     title += ", as expected";
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
     title += ", but expected: violated";
-  if (result.verdict == Verdict::Violated && result.counterexample) {
-    size_t steps = result.counterexample->trace.size();
-    title += " after " + std::to_string(steps) + (steps == 1 ? " step" : " steps");
-  }
+  if (result.verdict == Verdict::Violated && result.counterexample)
+    title += " after " + countOf(result.counterexample->trace.size(), "step");
   return title;
 }
 
@@ -86,16 +84,16 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
                      {"range", json::Object(where)},
                      {"kind", checkKindName(result.kind)},
-                     {"system", jsonText(result.system)},
-                     {"property", jsonText(result.property)},
+                     {"system", utf8(result.system)},
+                     {"property", utf8(result.property)},
                      {"verdict", verdictName(result.verdict)},
                      {"wanted", result.asWanted()},
                      {"title", title},
-                     {"text", jsonText(text)}};
+                     {"text", utf8(text)}};
   if (result.counterexample) {
     json::Array trace;
     for (const Run::Step &step : result.counterexample->trace)
-      trace.push_back(jsonText(step.shown()));
+      trace.push_back(utf8(step.shown()));
     entry["trace"] = std::move(trace);
   }
   if (result.vacuous)
@@ -107,7 +105,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
                           {"severity", isUnknown ? 3 : 1},
                           {"source", "tenon check"},
                           {"code", isUnknown ? "unknown" : "verdict"},
-                          {"message", jsonText(text)}};
+                          {"message", utf8(text)}};
   if (place.goal)
     diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*place.goal)}};
   entry["diagnostic"] = std::move(diagnostic);
@@ -156,13 +154,13 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
 static json::Value failed(const Twine &message) {
-  return json::Object{{"title", "? no repair"}, {"text", jsonText(message.str())}, {"fixes", json::Array()}};
+  return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
 }
 
 static json::Object fix(const Snapshot &snapshot, std::string title, StringRef text, ArrayRef<std::string> costs) {
   if (!costs.empty())
     title += " (but " + join(costs, "; ") + ")";
-  return json::Object{{"title", jsonText(title)}, {"edits", editsBetween(snapshot, text)}};
+  return json::Object{{"title", utf8(title)}, {"edits", editsBetween(snapshot, text)}};
 }
 
 static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
@@ -170,7 +168,7 @@ static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fix
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";
-  return json::Object{{"title", title}, {"text", jsonText(text)}, {"fixes", std::move(fixes)}};
+  return json::Object{{"title", title}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
 }
 
 static seq::MutationRepairOptions mutationOptions() {

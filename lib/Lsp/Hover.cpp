@@ -13,10 +13,6 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-static std::string counted(uint64_t count, StringRef noun) {
-  return std::to_string(count) + " " + noun.str() + (count == 1 ? "" : "s");
-}
-
 /// Long sets are cut.
 static std::string shortened(std::string text) {
   constexpr size_t Longest = 600;
@@ -29,7 +25,7 @@ static std::string shortened(std::string text) {
 }
 
 static std::string alphabetText(const std::vector<std::string> &labels) {
-  return "Alphabet, " + counted(labels.size(), "label") + ": `" + shortened(compactSet(labels)) + "`";
+  return "Alphabet, " + countOf(labels.size(), "label") + ": `" + shortened(compactSet(labels)) + "`";
 }
 
 static std::vector<std::string> labelsOf(const Alphabet &alphabet) {
@@ -64,11 +60,11 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   std::optional<Network> network = lowering.network(definition);
   LtsRef lts = network ? lowering.lts(definition) : nullptr;
   if (lts) {
-    std::string text = counted(lts->stateCount(), "state") + ", " + counted(lts->transitionCount(), "transition");
+    std::string text = countOf(lts->stateCount(), "state") + ", " + countOf(lts->transitionCount(), "transition");
     if (size_t errors = lts->errorTransitionCount())
       text += ", " + std::to_string(errors) + " of them to ERROR";
     if (size_t deadlocks = lts->deadlockCount())
-      text += ", " + counted(deadlocks, "dead end");
+      text += ", " + countOf(deadlocks, "dead end");
     return text + "\n\n" + alphabetText(labelsOf(lts->alphabet()));
   }
   if (ignored.hasErrors())
@@ -77,10 +73,10 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();
-  std::string text = reason + "\n\n" + counted(network->components.size(), "component") + ":";
+  std::string text = reason + "\n\n" + countOf(network->components.size(), "component") + ":";
   for (const Component &component : network->components) {
     if (text.size() < 400)
-      text += " `" + component.name + "` (" + counted(component.lts->stateCount(), "state") + ")";
+      text += " `" + component.name + "` (" + countOf(component.lts->stateCount(), "state") + ")";
   }
   return text + "\n\n" + alphabetText(labelsOf(Alphabet(network->table, labels)));
 }
@@ -146,7 +142,7 @@ static std::string valueOf(const Symbol &symbol, const NamedValues &values) {
       return "= " + std::to_string(value->second.first) + ".." + std::to_string(value->second.second);
   if (symbol.kind == SymbolKind::Set)
     if (auto value = values.sets.find(symbol.name); value != values.sets.end())
-      return counted(value->second.size(), "label") + ": `" + shortened("{" + join(value->second, ", ") + "}") + "`";
+      return countOf(value->second.size(), "label") + ": `" + shortened("{" + join(value->second, ", ") + "}") + "`";
   return "";
 }
 
@@ -188,7 +184,7 @@ json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
   }
   if (!more.empty())
     text += "\n\n" + more;
-  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", jsonText(text)}}},
+  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", utf8(text)}}},
                       {"range", snapshot.locator.range(occurrence.range)}};
 }
 

@@ -148,8 +148,8 @@ static json::Object outlineEntry(const Snapshot &snapshot, StringRef name, Strin
   auto notAfter = std::less_equal<const char *>();
   bool isWithin = notAfter(whole.Start.getPointer(), selection.Start.getPointer()) &&
                   notAfter(selection.End.getPointer(), whole.End.getPointer());
-  return json::Object{{"name", jsonText(name)},
-                      {"detail", jsonText(detail)},
+  return json::Object{{"name", utf8(name)},
+                      {"detail", utf8(detail)},
                       {"kind", kind},
                       {"range", snapshot.locator.range(whole)},
                       {"selectionRange", snapshot.locator.range(isWithin ? selection : whole)}};

@@ -96,7 +96,7 @@ static unsigned errorsOf(const Snapshot &snapshot) {
 
 json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, StringRef newName,
                        const Overlay &overlay) {
-  auto refused = [](const Twine &why) { return json::Object{{"refused", jsonText(why.str())}}; };
+  auto refused = [](const Twine &why) { return json::Object{{"refused", utf8(why.str())}}; };
   const SymbolTable &table = snapshot.parsed.symbols;
   const Symbol &symbol = table[occurrence.symbol];
   if (std::string problem = problemWith(newName, symbol, snapshot.parsed.isC()); !problem.empty())
@@ -132,7 +132,7 @@ json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, S
   std::map<std::string, json::Array> edits;
   for (const Occurrence &use : uses)
     edits[snapshot.locator.uri(use.range.Start)].push_back(
-        json::Object{{"range", snapshot.locator.range(use.range)}, {"newText", jsonText(newName)}});
+        json::Object{{"range", snapshot.locator.range(use.range)}, {"newText", utf8(newName)}});
   json::Object changes;
   for (auto &[uri, list] : edits)
     changes[uri] = std::move(list);

@@ -106,7 +106,7 @@ void Session::prepareRename(OpenDocument &open, const Params &params, const Requ
     return reply(request, nullptr);
   reply(request, with(open, [&](const Snapshot &snapshot) -> json::Value {
           return json::Object{{"range", snapshot.locator.range(name->range)},
-                              {"placeholder", jsonText(snapshot.parsed.symbols[name->symbol].name)}};
+                              {"placeholder", utf8(snapshot.parsed.symbols[name->symbol].name)}};
         }));
 }
 

@@ -78,9 +78,8 @@ void Session::reply(const Request &request, json::Value result) {
 }
 
 void Session::fail(const Request &request, ErrorCode code, const Twine &message) {
-  send(json::Object{
-      {"id", request.id},
-      {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", jsonText(message.str())}}}});
+  send(json::Object{{"id", request.id},
+                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", utf8(message.str())}}}});
 }
 
 void Session::notify(StringRef method, json::Value params) {
@@ -93,7 +92,7 @@ void Session::ask(StringRef method, json::Value params, std::function<void(const
 }
 
 void Session::log(const Twine &message) {
-  notify("window/logMessage", json::Object{{"type", 2}, {"message", jsonText(message.str())}});
+  notify("window/logMessage", json::Object{{"type", 2}, {"message", utf8(message.str())}});
 }
 
 void Session::handle(json::Value message) {
@@ -267,7 +266,7 @@ void Session::start(Job job, const Twine &progressTitle) {
     ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}});
     notify("$/progress", json::Object{{"token", job.progressToken},
                                       {"value", json::Object{{"kind", "begin"},
-                                                             {"title", jsonText(progressTitle.str())},
+                                                             {"title", utf8(progressTitle.str())},
                                                              {"cancellable", true}}}});
   }
   jobs.push_back(std::move(job));

@@ -3,6 +3,7 @@
 #include "Automata.h"
 
 #include "tenon/Emit/Drawing.h"
+#include "tenon/Emit/Report.h"
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -35,10 +36,7 @@ static std::string object(function_ref<void(json::OStream &)> write) {
 
 static void writeNumbers(json::OStream &json, StringRef key, ArrayRef<uint32_t> numbers) {
   if (!numbers.empty())
-    json.attributeArray(key, [&] {
-      for (uint32_t number : numbers)
-        json.value(number);
-    });
+    json.attribute(key, json::Array(numbers));
 }
 
 namespace {
@@ -78,8 +76,7 @@ static void writeLts(const Lts &lts, json::OStream &json) {
   for (StateId s = 0; s < lts.stateCount(); ++s)
     if (lts.isIdle(s))
       idle.push_back(s);
-  if (!idle.empty())
-    writeNumbers(json, "idle", idle);
+  writeNumbers(json, "idle", idle);
 }
 
 static void writeDrawing(const Drawing &drawing, json::OStream &json) {
@@ -193,10 +190,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     rows.write(json);
     if (program.initial != 0 && program.initial != ErrorLocation)
       json.attribute("initial", program.initial);
-    json.attributeArray("labels", [&] {
-      for (const std::string &label : labels)
-        json.value(utf8(label));
-    });
+    writeTexts(json, "labels", labels);
     json.attributeArray("names", [&] {
       for (const ProgramLocation &location : program.locations)
         json.value(utf8(location.name));
@@ -205,8 +199,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       json.attribute("locals", json::Array(locals));
     writeNumbers(json, "ends", ends);
     writeNumbers(json, "rejecting", rejecting);
-    if (!idle.empty())
-      writeNumbers(json, "idle", idle);
+    writeNumbers(json, "idle", idle);
   });
   return addText(std::move(text), program.transitions.size());
 }

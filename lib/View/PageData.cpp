@@ -5,6 +5,7 @@
 #include "Automata.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Emit/Report.h"
 
 using namespace llvm;
 
@@ -19,13 +20,10 @@ std::string pageData(StringRef file, const SourceMgr &sources, ArrayRef<unsigned
     json.attribute("tool", "tenon");
     json.attribute("version", TENON_VERSION_STRING);
     json.attribute("file", utf8(file));
-    json.attributeArray("sources", [&] {
-      for (unsigned id : buffers)
-        json.object([&] {
-          const MemoryBuffer *buffer = sources.getMemoryBuffer(id);
-          json.attribute("name", utf8(buffer->getBufferIdentifier()));
-          json.attribute("text", utf8(buffer->getBuffer()));
-        });
+    writeObjects(json, "sources", buffers, [&](unsigned id) {
+      const MemoryBuffer *buffer = sources.getMemoryBuffer(id);
+      json.attribute("name", utf8(buffer->getBufferIdentifier()));
+      json.attribute("text", utf8(buffer->getBuffer()));
     });
     write(json);
   });

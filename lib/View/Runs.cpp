@@ -15,33 +15,26 @@ namespace tenon {
 
 static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string> names) {
   if (!names.empty())
-    json.attributeArray(key, [&] {
-      for (const std::string &name : names)
-        json.value(utf8(name));
-    });
+    writeTexts(json, key, names);
 }
 
 static void writeSteps(const Run &run, json::OStream &json) {
-  json.attributeArray("steps", [&] {
-    for (const std::vector<Run::Step> *part : {&run.trace, &run.cycle})
-      for (const Run::Step &step : *part)
-        json.object([&] {
-          json.attribute("action", utf8(step.shown()));
-          if (!step.hiddenAction.empty() && step.text.empty())
-            json.attribute("hidden", utf8(step.hiddenAction));
-          writeNames(json, "movers", step.movers);
-          if (step.isAlone)
-            json.attribute("alone", true);
-          writeNames(json, "fluents", step.fluents);
-          if (std::string lines = step.lines(); !lines.empty())
-            json.attribute("lines", utf8(lines));
-          if (step.values.empty())
-            return;
-          json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
-          json.attributeBegin("values");
-          writeJson(step.values, json);
-          json.attributeEnd();
-        });
+  writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
+    json.attribute("action", utf8(step.shown()));
+    if (!step.hiddenAction.empty() && step.text.empty())
+      json.attribute("hidden", utf8(step.hiddenAction));
+    writeNames(json, "movers", step.movers);
+    if (step.isAlone)
+      json.attribute("alone", true);
+    writeNames(json, "fluents", step.fluents);
+    if (std::string lines = step.lines(); !lines.empty())
+      json.attribute("lines", utf8(lines));
+    if (step.values.empty())
+      return;
+    json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
+    json.attributeBegin("values");
+    writeJson(step.values, json);
+    json.attributeEnd();
   });
   if (!run.cycle.empty())
     json.attribute("cycle", static_cast<int64_t>(run.trace.size()));

@@ -445,8 +445,8 @@ static bool readCommand(std::string &line) {
 
 bool Console::run() {
   bool isTerminal = sys::Process::StandardInIsUserInput();
-  os << system << ", " << static_cast<uint64_t>(animation->states().size()) << " component"
-     << (animation->states().size() == 1 ? "" : "s") << (isTerminal ? "; 'help' lists the commands" : "") << '\n';
+  os << system << ", " << countOf(animation->states().size(), "component")
+     << (isTerminal ? "; 'help' lists the commands" : "") << '\n';
   showMoves();
   std::string line;
   bool isGood = true;

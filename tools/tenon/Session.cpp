@@ -138,7 +138,7 @@ ExitCode Session::withWarnings(ExitCode code) const {
   size_t count = settings.strict && code != ExitCode::BadInput && code != ExitCode::Failure ? known.warningCount() : 0;
   if (count == 0)
     return code;
-  errs() << "tenon: --strict: the run fails because of " << count << (count == 1 ? " warning\n" : " warnings\n");
+  errs() << "tenon: --strict: the run fails because of " << countOf(count, "warning") << '\n';
   return ExitCode::Failure;
 }
 

@@ -40,8 +40,6 @@ struct MutationReport {
   bool isComponent() const { return !component.empty(); }
 };
 
-/// `2 changes`
-std::string countOf(size_t number, llvm::StringRef what);
 /// Adds `file:line` unless it is among the places.
 void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
 /// Says what is known of other repairs than those that were found. `limit` describes what ended the search, if

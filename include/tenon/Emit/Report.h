@@ -4,6 +4,7 @@
 #define TENON_EMIT_REPORT_H
 
 #include "tenon/Check/Answer.h"
+#include "tenon/Explore/Stepping.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/ArrayRef.h"
@@ -43,6 +44,9 @@ struct ReportOptions {
   size_t warnings = 0; ///< The closing line says how many warnings there were.
 };
 
+/// `1 change`, `2 changes`. `many` is the plural of a noun that does not just take an s.
+std::string countOf(uint64_t count, llvm::StringRef noun, llvm::StringRef many = "");
+
 /// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
 std::string warningTally(const ReportOptions &options);
 
@@ -59,6 +63,21 @@ void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnost
 void writeJson(const Answer &result, llvm::json::OStream &json);
 /// Writes variables and their values, as the results have them.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
+/// Writes a whole output in JSON: an object that names the tool and its version, and then has these members.
+void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
+
+/// Writes a member that is an array of texts, which may be in any encoding.
+void writeTexts(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<std::string> texts);
+
+/// Writes a member that is an array with an object for each item.
+template <typename Range, typename Write>
+void writeObjects(llvm::json::OStream &json, llvm::StringRef key, Range &&items, Write members) {
+  json.attributeArray(key, [&] {
+    for (const auto &item : items)
+      json.object([&] { members(item); });
+  });
+}
+
 /// Writes the member `diagnostics` of the object that is being written.
 void writeDiagnostics(llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::json::OStream &json);
 /// Writes a JSON object that has members already, with `diagnostics` as one more.
