@@ -62,8 +62,10 @@ static std::vector<StringRef> linesOf(StringRef text) {
   return lines;
 }
 
-/// By the longest common subsequence of what is between the common start and the common end.
-static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<StringRef> after) {
+/// By the longest common subsequence of what is between the common start and the common end. That takes time and
+/// memory in the product of those lines, so above `maxProduct` none of them is kept.
+static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<StringRef> after,
+                                          size_t maxProduct = SIZE_MAX) {
   std::vector<DiffLine> result;
   while (!before.empty() && !after.empty() && before.front() == after.front()) {
     result.push_back({' ', before.front()});
@@ -76,6 +78,9 @@ static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<S
     before = before.drop_back();
     after = after.drop_back();
   }
+  if ((before.size() + 1) * (after.size() + 1) > maxProduct)
+    for (StringRef line : std::exchange(before, {}))
+      result.push_back({'-', line});
   size_t rows = before.size(), columns = after.size();
   std::vector<std::vector<uint32_t>> common(rows + 1, std::vector<uint32_t>(columns + 1));
   for (size_t i = rows; i-- > 0;)
@@ -94,6 +99,25 @@ static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<S
   for (StringRef line : reverse(tail))
     result.push_back({' ', line});
   return result;
+}
+
+std::vector<SourceEdit> lineEdits(StringRef before, StringRef after) {
+  constexpr size_t MaxProduct = 4'000'000;
+  std::vector<SourceEdit> edits;
+  size_t offset = 0;
+  char previous = ' ';
+  for (const DiffLine &line : compareLines(linesOf(before), linesOf(after), MaxProduct)) {
+    if (previous == ' ' && line.kind != ' ')
+      edits.push_back({offset, 0, ""});
+    if (line.kind == '-')
+      edits.back().length += line.text.size();
+    if (line.kind == '+')
+      edits.back().text += line.text;
+    else
+      offset += line.text.size();
+    previous = line.kind;
+  }
+  return edits;
 }
 
 static std::string headerRange(size_t start, size_t count) {

@@ -4,6 +4,7 @@
 
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/RepairReport.h"
+#include "tenon/Edit/SourceEdit.h"
 #include "tenon/Emit/Report.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -152,6 +153,14 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 
 /// As many as a person looks through.
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
+
+json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
+  json::Array edits;
+  for (const SourceEdit &edit : lineEdits(snapshot.parsed.text(), after))
+    edits.push_back(json::Object{{"range", snapshot.locator.range(edit.offset, edit.offset + edit.length)},
+                                 {"newText", utf8(edit.text)}});
+  return edits;
+}
 
 static json::Value failed(const Twine &message) {
   return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
