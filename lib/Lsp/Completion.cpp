@@ -25,47 +25,6 @@ std::vector<KnownName> namesOf(const ParsedText &parsed) {
   return names;
 }
 
-/// The protocol's CompletionItemKind.
-static int64_t itemKind(SymbolKind kind) {
-  switch (kind) {
-  case SymbolKind::Constant:
-  case SymbolKind::Parameter:
-    return 21; // Constant
-  case SymbolKind::Range:
-  case SymbolKind::Set:
-    return 13; // Enum
-  case SymbolKind::Variable:
-  case SymbolKind::DataVariable:
-    return 6;
-  case SymbolKind::Process:
-  case SymbolKind::Component:
-  case SymbolKind::Import:
-    return 7; // Class
-  case SymbolKind::LocalProcess:
-    return 20; // EnumMember
-  case SymbolKind::Composite:
-    return 9; // Module
-  case SymbolKind::Property:
-  case SymbolKind::Assertion:
-  case SymbolKind::Progress:
-  case SymbolKind::Fluent:
-  case SymbolKind::Spec:
-  case SymbolKind::Menu:
-    return 8; // Interface
-  case SymbolKind::Record:
-    return 22; // Struct
-  case SymbolKind::Member:
-    return 5; // Field
-  case SymbolKind::Operation:
-  case SymbolKind::Function:
-    return 3;
-  case SymbolKind::Channel:
-  case SymbolKind::Action:
-    return 23; // Event
-  }
-  llvm_unreachable("all kinds are covered");
-}
-
 namespace {
 
 /// What the tokens before the cursor say about the place.
@@ -111,7 +70,8 @@ private:
     auto offer = [&](const KnownName &name) {
       bool isVisible = name.parent.empty() || name.parent == definitionName || name.kind == SymbolKind::Member;
       if (isVisible && wanted(name.kind))
-        add(name.name, itemKind(name.kind), (symbolKindName(name.kind) + "  " + name.detail).str(), rank);
+        add(name.name, protocolKindsOf(name.kind).completion, (symbolKindName(name.kind) + "  " + name.detail).str(),
+            rank);
     };
     for (const KnownName &name : current)
       offer(name);
@@ -373,36 +333,33 @@ Place Completer::placeFromTokens() const {
 //===----------------------------------------------------------------------===//
 
 void Completer::offerDefinitions() {
-  struct Snippet {
-    StringRef word, detail;
-  };
-  for (const Snippet &snippet : std::initializer_list<Snippet>{{"const", "const N = 3"},
-                                                               {"range", "range R = 0..N"},
-                                                               {"set", "set S = {a, b}"},
-                                                               {"property", "property P = (a -> b -> P)."},
-                                                               {"progress", "progress P = {a}"},
-                                                               {"fluent", "fluent F = <{a}, {b}>"},
-                                                               {"assert", "assert A = [](a -> <>b)"},
-                                                               {"constraint", "constraint C = []!a"},
-                                                               {"controller", "controller ||C = (P)~{G}."},
-                                                               {"controllerSpec", "controllerSpec G = { … }"},
-                                                               {"menu", "menu M = {a, b}"},
-                                                               {"minimal", "minimal ||S = (P || Q)."},
-                                                               {"deterministic", "deterministic P = …"},
-                                                               {"compose", "compose P = …"},
-                                                               {"animation", "animation A = \"file\""},
-                                                               {"import", "import P = \"file.aut\""},
-                                                               {"include", "include \"file.fsp\""},
-                                                               {"channel", "channel c : int;"},
-                                                               {"component", "component C { … }"},
-                                                               {"struct", "struct Packet { 0..9 id; }"},
-                                                               {"operation", "operation bool swap(int, int);"},
-                                                               {"given", "given component C { … }"},
-                                                               {"observer", "observer P = …"},
-                                                               {"check", "check S satisfies P;"},
-                                                               {"repair", "repair M in S for P;"},
-                                                               {"interface", "interface M for P;"}})
-    add(snippet.word, 14, snippet.detail, '1');
+  for (StringRef example : {"const N = 3",
+                            "range R = 0..N",
+                            "set S = {a, b}",
+                            "property P = (a -> b -> P).",
+                            "progress P = {a}",
+                            "fluent F = <{a}, {b}>",
+                            "assert A = [](a -> <>b)",
+                            "constraint C = []!a",
+                            "controller ||C = (P)~{G}.",
+                            "controllerSpec G = { … }",
+                            "menu M = {a, b}",
+                            "minimal ||S = (P || Q).",
+                            "deterministic P = …",
+                            "compose P = …",
+                            "animation A = \"file\"",
+                            "import P = \"file.aut\"",
+                            "include \"file.fsp\"",
+                            "channel c : int;",
+                            "component C { … }",
+                            "struct Packet { 0..9 id; }",
+                            "operation bool swap(int, int);",
+                            "given component C { … }",
+                            "observer P = …",
+                            "check S satisfies P;",
+                            "repair M in S for P;",
+                            "interface M for P;"})
+    add(example.split(' ').first, 14, example, '1');
 }
 
 /// The words of a goal in their order.

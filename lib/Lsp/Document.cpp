@@ -34,11 +34,8 @@ std::string pathOfUri(StringRef uri) {
 }
 
 std::string uriOfPath(StringRef path) {
-  SmallString<128> absolute(path);
-  sys::fs::make_absolute(absolute);
-  sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
   std::string uri = "file://";
-  for (char c : absolute) {
+  for (char c : normalized(path)) {
     if (isAlnum(c) || StringRef("/-_.~").contains(c))
       uri += c;
     else

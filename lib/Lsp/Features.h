@@ -42,6 +42,15 @@ std::vector<KnownName> namesOf(const ParsedText &parsed);
 llvm::json::Value completionsAt(const Document &document, const ParsedText &parsed, size_t offset,
                                 llvm::ArrayRef<KnownName> known);
 
+/// The protocol's CompletionItemKind and SymbolKind for a kind of name.
+struct ProtocolKinds {
+  int64_t completion, outline;
+};
+ProtocolKinds protocolKindsOf(SymbolKind kind);
+
+/// Cuts a text that has more bytes, between two characters, and marks the cut.
+std::string shortened(std::string text, size_t longest);
+
 /// The text of a definition or declaration on one line, cut where it is long.
 std::string summaryOf(const Symbol &symbol);
 

@@ -114,21 +114,18 @@ void Session::executeCommand(const Params &params, const Request &request) {
     return check(*open, goal, request);
   if (command == StringRef("tenon.repair")) {
     bool applies = arguments->size() > 2 && (*arguments)[2].getAsBoolean().value_or(false);
-    return repair(*open, goal, request, [this, goal, request, applies](OpenDocument &document, json::Object answer) {
+    return repair(*open, goal, request, [this, request, applies](OpenDocument &document, json::Object answer) {
       const json::Array *fixes = answer.getArray("fixes");
       if (applies && fixes && !fixes->empty())
         apply(document.document->uri, "Repair", *fixes->front().getAsObject()->get("edits"));
       else
-        offerRepair(document, goal, answer);
+        offerRepair(document, answer);
       reply(request, std::move(answer));
     });
   }
   if (command == StringRef("tenon.cancel")) {
     abandonAll(
-        [&](const Job &job) {
-          bool isHeavy = job.kind == JobKind::Check || job.kind == JobKind::Repair;
-          return isHeavy && job.uri == *uri && (!goal || job.goal == goal || !job.goal);
-        },
+        [&](const Job &job) { return job.isHeavy() && job.uri == *uri && (!goal || job.goal == goal || !job.goal); },
         ErrorCode::RequestCancelled, "cancelled");
     return reply(request, nullptr);
   }
@@ -210,7 +207,7 @@ void Session::repair(OpenDocument &open, std::optional<GoalNumber> goal, const R
 }
 
 /// The person is asked; the quick fix is there as well.
-void Session::offerRepair(OpenDocument &open, std::optional<GoalNumber>, const json::Object &answer) {
+void Session::offerRepair(OpenDocument &open, const json::Object &answer) {
   const json::Array &fixes = *answer.getArray("fixes");
   std::string title = answer.getString("title")->str();
   if (fixes.empty()) {

@@ -113,9 +113,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   return entry;
 }
 
-static json::Value checkProgram(const Snapshot &snapshot) {
-  Budget budget;
-  limit(budget, snapshot.options);
+static json::Value checkProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
@@ -128,10 +126,10 @@ static json::Value checkProgram(const Snapshot &snapshot) {
 }
 
 json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted) {
-  if (snapshot.parsed.isC())
-    return checkProgram(snapshot);
   Budget budget;
   limit(budget, snapshot.options);
+  if (snapshot.parsed.isC())
+    return checkProgram(snapshot, budget);
   json::Array results;
   if (std::unique_ptr<Workspace> workspace = snapshot.open(budget)) {
     for (const Goal &goal : workspace->model().goals)
@@ -199,9 +197,7 @@ static json::Value mutationAnswer(const Snapshot &snapshot, const MutationReport
   return repairAnswer(report.verdict, text, std::move(fixes));
 }
 
-static json::Value repairProgram(const Snapshot &snapshot) {
-  Budget budget;
-  limit(budget, snapshot.options);
+static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   if (!frontend.analyze(/*isMath=*/false))
     return failed("the program has errors");
@@ -217,10 +213,10 @@ static json::Value repairProgram(const Snapshot &snapshot) {
 }
 
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
-  if (snapshot.parsed.isC())
-    return repairProgram(snapshot);
   Budget budget;
   limit(budget, snapshot.options);
+  if (snapshot.parsed.isC())
+    return repairProgram(snapshot, budget);
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
   if (!workspace)
     return failed("the model has errors");

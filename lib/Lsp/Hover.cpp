@@ -13,26 +13,17 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-/// Long sets are cut.
-static std::string shortened(std::string text) {
+/// A set is cut if it is long.
+static std::string labelsText(size_t count, std::string set) {
   constexpr size_t Longest = 600;
-  if (text.size() <= Longest)
-    return text;
-  text.resize(Longest);
-  while (!json::isUTF8(text))
-    text.pop_back();
-  return text + " …";
+  return countOf(count, "label") + ": `" + shortened(std::move(set), Longest) + "`";
 }
 
-static std::string alphabetText(const std::vector<std::string> &labels) {
-  return "Alphabet, " + countOf(labels.size(), "label") + ": `" + shortened(compactSet(labels)) + "`";
-}
-
-static std::vector<std::string> labelsOf(const Alphabet &alphabet) {
+static std::string alphabetText(const Alphabet &alphabet) {
   std::vector<std::string> labels;
   for (Action action = 1; action <= alphabet.size(); ++action)
     labels.push_back(alphabet.text(action).str());
-  return labels;
+  return "Alphabet, " + labelsText(labels.size(), compactSet(labels));
 }
 
 /// In an editor there is no option to raise it.
@@ -65,7 +56,7 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
       text += ", " + std::to_string(errors) + " of them to ERROR";
     if (size_t deadlocks = lts->deadlockCount())
       text += ", " + countOf(deadlocks, "dead end");
-    return text + "\n\n" + alphabetText(labelsOf(lts->alphabet()));
+    return text + "\n\n" + alphabetText(lts->alphabet());
   }
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
@@ -78,7 +69,7 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
     if (text.size() < 400)
       text += " `" + component.name + "` (" + countOf(component.lts->stateCount(), "state") + ")";
   }
-  return text + "\n\n" + alphabetText(labelsOf(Alphabet(network->table, labels)));
+  return text + "\n\n" + alphabetText(Alphabet(network->table, labels));
 }
 
 static std::string dataOf(const Model &model, StringRef name) {
@@ -142,7 +133,7 @@ static std::string valueOf(const Symbol &symbol, const NamedValues &values) {
       return "= " + std::to_string(value->second.first) + ".." + std::to_string(value->second.second);
   if (symbol.kind == SymbolKind::Set)
     if (auto value = values.sets.find(symbol.name); value != values.sets.end())
-      return countOf(value->second.size(), "label") + ": `" + shortened("{" + join(value->second, ", ") + "}") + "`";
+      return labelsText(value->second.size(), "{" + join(value->second, ", ") + "}");
   return "";
 }
 

@@ -2,6 +2,7 @@
 
 #include "Features.h"
 
+#include "tenon/Edit/ModelEdits.h"
 #include "tenon/Syntax/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -12,31 +13,28 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-static StringRef textOf(SMRange range) {
-  return range.isValid() ? StringRef(range.Start.getPointer(),
-                                     static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()))
-                         : StringRef();
+std::string shortened(std::string text, size_t longest) {
+  if (text.size() <= longest)
+    return text;
+  text.resize(longest);
+  while (!json::isUTF8(text))
+    text.pop_back();
+  return text + " …";
+}
+
+/// The words of a range on one line. Of a long range, only the beginning is read.
+static std::string oneLine(SMRange range, size_t longest = SIZE_MAX) {
+  std::string line;
+  for (StringRef word, rest = spellingOf(range).trim(); !rest.empty() && line.size() <= longest;) {
+    std::tie(word, rest) = getToken(rest);
+    line += (line.empty() ? "" : " ") + word.str();
+  }
+  return shortened(std::move(line), longest);
 }
 
 std::string summaryOf(const Symbol &symbol) {
   constexpr size_t Longest = 120;
-  StringRef rest = textOf(symbol.extent);
-  std::string line;
-  while (!rest.empty() && line.size() <= Longest) {
-    StringRef word;
-    std::tie(word, rest) = getToken(rest);
-    if (!line.empty() && !word.empty())
-      line += ' ';
-    line += word;
-    rest = rest.ltrim();
-  }
-  if (line.size() > Longest) {
-    line.resize(Longest);
-    while (!json::isUTF8(line))
-      line.pop_back();
-    line += " …";
-  }
-  return line;
+  return oneLine(symbol.extent, Longest);
 }
 
 //===----------------------------------------------------------------------===//
@@ -98,47 +96,47 @@ std::optional<std::string> formatted(const ParsedText &parsed) {
 // The outline
 //===----------------------------------------------------------------------===//
 
-/// The protocol's SymbolKind.
-static int64_t outlineKind(SymbolKind kind) {
+ProtocolKinds protocolKindsOf(SymbolKind kind) {
   switch (kind) {
   case SymbolKind::Constant:
-    return 14;
-  case SymbolKind::Range:
-    return 10; // Enum
-  case SymbolKind::Set:
-    return 18; // Array
+    return {21, 14}; // Constant
   case SymbolKind::Parameter:
-    return 26; // TypeParameter
+    return {21, 26}; // Constant, TypeParameter
+  case SymbolKind::Range:
+    return {13, 10}; // Enum
+  case SymbolKind::Set:
+    return {13, 18}; // Enum, Array
   case SymbolKind::Variable:
   case SymbolKind::DataVariable:
-    return 13;
+    return {6, 13}; // Variable
   case SymbolKind::Process:
   case SymbolKind::Component:
-    return 5; // Class
+    return {7, 5}; // Class
+  case SymbolKind::Import:
+    return {7, 1}; // Class, File
   case SymbolKind::LocalProcess:
-    return 22; // EnumMember: a state
+    return {20, 22}; // EnumMember: a state
   case SymbolKind::Composite:
-    return 2; // Module
+    return {9, 2}; // Module
   case SymbolKind::Property:
   case SymbolKind::Assertion:
   case SymbolKind::Spec:
   case SymbolKind::Progress:
-    return 11; // Interface
+    return {8, 11}; // Interface
   case SymbolKind::Menu:
-  case SymbolKind::Import:
-    return 1; // File
+    return {8, 1}; // Interface, File
   case SymbolKind::Fluent:
-    return 17; // Boolean
+    return {8, 17}; // Interface, Boolean
   case SymbolKind::Record:
-    return 23; // Struct
+    return {22, 23}; // Struct
   case SymbolKind::Member:
-    return 8; // Field
+    return {5, 8}; // Field
   case SymbolKind::Operation:
   case SymbolKind::Function:
-    return 12;
+    return {3, 12}; // Function
   case SymbolKind::Channel:
   case SymbolKind::Action:
-    return 24; // Event
+    return {23, 24}; // Event
   }
   llvm_unreachable("all kinds are covered");
 }
@@ -166,8 +164,8 @@ json::Value outlineOf(const Snapshot &snapshot) {
     if (!symbol.definition.isValid() || !snapshot.parsed.isMain(symbol.definition.Start) ||
         symbol.kind == SymbolKind::Variable || symbol.kind == SymbolKind::Action)
       continue;
-    json::Object entry = outlineEntry(snapshot, symbol.name, symbolKindName(symbol.kind), outlineKind(symbol.kind),
-                                      symbol.extent, symbol.definition);
+    json::Object entry = outlineEntry(snapshot, symbol.name, symbolKindName(symbol.kind),
+                                      protocolKindsOf(symbol.kind).outline, symbol.extent, symbol.definition);
     if (symbol.parent) {
       children[*symbol.parent].push_back(std::move(entry));
     } else {
@@ -210,25 +208,13 @@ static void collectParts(const ast::CompositeBody *body, std::set<StringRef> &pa
   }
 }
 
-static std::string goalText(const ast::GoalDefinition &goal) {
-  StringRef text = textOf(goal.range);
-  std::string line;
-  while (!text.empty()) {
-    StringRef word;
-    std::tie(word, text) = getToken(text);
-    line += (line.empty() || word.empty() ? "" : " ") + word.str();
-    text = text.ltrim();
-  }
-  return StringRef(line).rtrim("; ").str();
-}
-
 std::vector<Question> questionsOf(const ParsedText &parsed) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   std::vector<Question> questions;
   for (GoalNumber i = 0; i < definitions.size(); ++i)
     if (const auto *goal = dyn_cast<ast::GoalDefinition>(definitions[i])) {
       bool canRepair = goal->goal != ast::GoalDefinition::GoalKind::Interface;
-      questions.push_back({i, goal->range, canRepair, goalText(*goal)});
+      questions.push_back({i, goal->range, canRepair, StringRef(oneLine(goal->range)).rtrim("; ").str()});
     }
   if (!questions.empty())
     return questions;

@@ -63,15 +63,10 @@ static std::map<unsigned, std::string> changedTexts(const Snapshot &snapshot, Ar
 
 /// By file and place: buffers may lie in memory in any order.
 static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
-  std::vector<std::pair<unsigned, Occurrence>> uses;
-  for (const Occurrence &use : parsed.symbols.occurrences())
-    uses.emplace_back(parsed.sources().FindBufferContainingLoc(use.range.Start), use);
-  stable_sort(uses, [](const auto &a, const auto &b) { return a.first < b.first; });
-  std::vector<Occurrence> ordered;
-  ordered.reserve(uses.size());
-  for (const auto &[buffer, use] : uses)
-    ordered.push_back(use);
-  return ordered;
+  std::vector<Occurrence> uses = parsed.symbols.occurrences();
+  std::ranges::stable_sort(
+      uses, {}, [&](const Occurrence &use) { return parsed.sources().FindBufferContainingLoc(use.range.Start); });
+  return uses;
 }
 
 /// A place where the new name is confused with another; empty if it is not.
@@ -122,7 +117,7 @@ json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, S
   if (!changed.diagnostics().hasErrors())
     if (std::string problem = collision(snapshot.parsed, changed, newName); !problem.empty())
       return refused(problem);
-  Snapshot after{snapshot.document, changed, snapshot.locator, snapshot.options, snapshot.encoding};
+  Snapshot after{snapshot.document, changed, snapshot.locator, snapshot.options};
   unsigned errors = errorsOf(snapshot);
   if (errorsOf(after) > errors) {
     for (const Diagnostic &diagnostic : changed.diagnostics().all())

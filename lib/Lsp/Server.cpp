@@ -260,8 +260,7 @@ Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task
 }
 
 void Session::start(Job job, const Twine &progressTitle) {
-  bool isHeavy = job.kind == JobKind::Check || job.kind == JobKind::Repair;
-  if (isHeavy && canShowProgress) {
+  if (job.isHeavy() && canShowProgress) {
     job.progressToken = "tenon/" + std::to_string(++lastId);
     ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}});
     notify("$/progress", json::Object{{"token", job.progressToken},
@@ -281,14 +280,12 @@ static void limitMemory(double gib) {
 }
 
 void Session::startWaiting() {
-  auto isHeavy = [](const Job &job) { return job.kind == JobKind::Check || job.kind == JobKind::Repair; };
+  auto runsHeavily = [](const Job &job) { return job.worker && job.isHeavy(); };
   for (auto job = jobs.begin(); job != jobs.end();) {
     auto current = job++;
-    if (current->worker || (isHeavy(*current) && count_if(jobs, [&](const Job &other) {
-                                                   return other.worker && isHeavy(other);
-                                                 }) >= MaxHeavy))
+    if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
       continue;
-    double seconds = isHeavy(*current) ? options.checkSeconds : options.lookSeconds + 5;
+    double seconds = current->isHeavy() ? options.checkSeconds : options.lookSeconds + 5;
     current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
     noteShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {
@@ -313,7 +310,7 @@ void Session::abandon(std::list<Job>::iterator job, ErrorCode code, const Twine 
   endProgress(ended);
   if (ended.request)
     fail(*ended.request, code, why);
-  if (ended.kind == JobKind::Check || ended.kind == JobKind::Repair)
+  if (ended.isHeavy())
     refreshLenses();
 }
 

@@ -64,6 +64,8 @@ private:
     Clock::time_point deadline;     ///< Then it is abandoned.
     std::string progressToken;
     std::optional<GoalNumber> goal;
+
+    bool isHeavy() const { return kind == JobKind::Check || kind == JobKind::Repair; }
   };
   using Task = std::function<llvm::json::Value(const Snapshot &)>;
   /// A job that does the task with the document as it is then. What is to be done with the answer is left open.
@@ -116,7 +118,7 @@ private:
   template <typename Function> auto with(OpenDocument &open, Function function) {
     ParsedText &text = parsed(open);
     Locator locator(*open.document, text, encoding, [this](llvm::StringRef path) { return uriOf(path); });
-    Snapshot snapshot{*open.document, text, locator, options, encoding};
+    Snapshot snapshot{*open.document, text, locator, options};
     return function(snapshot);
   }
   /// Starts what is due; how long until more is, in milliseconds, or -1.
@@ -156,7 +158,7 @@ private:
   void repair(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request,
               std::function<void(OpenDocument &, llvm::json::Object)> then);
   void takeCheck(OpenDocument &open, llvm::json::Object answer, const Request &request);
-  void offerRepair(OpenDocument &open, std::optional<GoalNumber> goal, const llvm::json::Object &answer);
+  void offerRepair(OpenDocument &open, const llvm::json::Object &answer);
   void apply(llvm::StringRef uri, llvm::StringRef label, llvm::json::Value edits);
   void refreshLenses();
   void show(int64_t type, const llvm::Twine &message);

@@ -20,7 +20,6 @@ struct Snapshot {
   ParsedText &parsed;
   const Locator &locator;
   const ServerOptions &options;
-  PositionEncoding encoding;
 
   /// A workspace of the model, analyzed; null if it has errors, and for C.
   std::unique_ptr<Workspace> open(const Budget &budget) const;

@@ -37,8 +37,6 @@ public:
   /// the line break. One past the last line maps to the end of the text, and one inside a character to its first byte.
   size_t offsetOf(Position position) const;
 
-  size_t lineCount() const { return starts.size(); }
-
 private:
   /// Returns the offset at which a line ends, before its line break.
   size_t endOf(size_t line) const;

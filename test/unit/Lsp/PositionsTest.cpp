@@ -24,12 +24,10 @@ TEST(Positions, CountsUnitsOfTheEncoding) {
 
 TEST(Positions, LineEndsAreNoPartOfALine) {
   LineIndex lines(Text, PositionEncoding::Utf16);
-  EXPECT_EQ(lines.lineCount(), 3u);
   EXPECT_EQ(lines.offsetOf({1, 100}), Text.find('\r'));
   EXPECT_EQ(lines.positionOf(Text.find('\r') + 1), (Position{1, 4})); // Between \r and \n.
   EXPECT_EQ(lines.offsetOf({2, 0}), Text.find("last"));
   LineIndex old("a\rb\n\rc", PositionEncoding::Utf16);
-  EXPECT_EQ(old.lineCount(), 4u);
   EXPECT_EQ(old.positionOf(5), (Position{3, 0}));
   EXPECT_EQ(LineIndex("", PositionEncoding::Utf16).positionOf(0), (Position{0, 0}));
   EXPECT_EQ(LineIndex("a\n", PositionEncoding::Utf16).positionOf(2), (Position{1, 0}));
