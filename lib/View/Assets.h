@@ -3,18 +3,16 @@
 #ifndef TENON_LIB_VIEW_ASSETS_H
 #define TENON_LIB_VIEW_ASSETS_H
 
-#include "llvm/ADT/StringRef.h"
-
-namespace tenon::assets {
+// Assets.cpp ends each of these with a zero, and no file has one.
+extern "C" {
 
 /// The page, with marks `{{…}}` where the rest goes.
-llvm::StringRef page();
-llvm::StringRef style();
+extern const char TenonAssetPage[];
+extern const char TenonAssetStyle[];
 /// All of page/*.js, in the order in which they use each other.
-llvm::StringRef script();
+extern const char TenonAssetScript[];
 /// Graphviz for the browser, a module.
-llvm::StringRef layoutLibrary();
-
-} // namespace tenon::assets
+extern const char TenonAssetLayout[];
+}
 
 #endif // TENON_LIB_VIEW_ASSETS_H
