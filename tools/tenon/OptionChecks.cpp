@@ -63,7 +63,7 @@ static bool checkRuleOptions(const Options &options) {
 }
 
 static bool checkMutations(const Options &options) {
-  if (options.level < 1 || options.level > 3)
+  if (options.mutation.mutations.level < 1 || options.mutation.mutations.level > 3)
     return usageError("--level is 1, 2 or 3");
   return true;
 }

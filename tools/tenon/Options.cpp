@@ -3,6 +3,7 @@
 #include "Options.h"
 
 #include "OptionChecks.h"
+#include "Session.h"
 
 #include "tenon/Config/Build.h"
 #include "tenon/Config/Revision.h"
@@ -55,26 +56,27 @@ cl::OptionCategory category("Options");
 
 struct CommandRow {
   Command command;
+  ExitCode (*run)(Session &);
   CommandEntry entry;
 };
 
 /// Every command, in the order of manuals.
 ArrayRef<CommandRow> commandTable() {
   static const CommandRow rows[] = {
-      {Command::Check, {&checkCommand, "FILE...", ""}},
-      {Command::Verify, {&verifyCommand, "FILE --system S --property P", ""}},
-      {Command::Interface, {&interfaceCommand, "FILE --component M", ""}},
-      {Command::Repair, {&repairCommand, "FILE | PROGRAM.c...", ""}},
-      {Command::Synthesize, {&synthesizeCommand, "FILE [CONTROLLER]", ""}},
-      {Command::Lts, {&ltsCommand, "FILE [DEFINITION]", ""}},
-      {Command::Compare, {&compareCommand, "FILE P Q | FILE FILE [--system NAME]", ""}},
-      {Command::Animate, {&animateCommand, "FILE [SYSTEM]", ""}},
-      {Command::View, {&viewCommand, "FILE | PROGRAM.c...", ""}},
-      {Command::Grade, {&gradeCommand, "EXERCISE SUBMISSION...", ""}},
-      {Command::Fmt, {&fmtCommand, "FILE...", ""}},
-      {Command::Lsp, {&lspCommand, "", ""}},
-      {Command::Completion, {&completionCommand, "SHELL", "bash zsh fish"}},
-      {Command::Man, {&manCommand, "[COMMAND]", "COMMAND"}},
+      {Command::Check, runCheck, {&checkCommand, "FILE...", ""}},
+      {Command::Verify, runVerify, {&verifyCommand, "FILE --system S --property P", ""}},
+      {Command::Interface, runInterface, {&interfaceCommand, "FILE --component M", ""}},
+      {Command::Repair, runRepair, {&repairCommand, "FILE | PROGRAM.c...", ""}},
+      {Command::Synthesize, runSynthesize, {&synthesizeCommand, "FILE [CONTROLLER]", ""}},
+      {Command::Lts, runLts, {&ltsCommand, "FILE [DEFINITION]", ""}},
+      {Command::Compare, runCompare, {&compareCommand, "FILE P Q | FILE FILE [--system NAME]", ""}},
+      {Command::Animate, runAnimate, {&animateCommand, "FILE [SYSTEM]", ""}},
+      {Command::View, runView, {&viewCommand, "FILE | PROGRAM.c...", ""}},
+      {Command::Grade, runGrade, {&gradeCommand, "EXERCISE SUBMISSION...", ""}},
+      {Command::Fmt, runFmt, {&fmtCommand, "FILE...", ""}},
+      {Command::Lsp, runLsp, {&lspCommand, "", ""}},
+      {Command::Completion, runCompletion, {&completionCommand, "SHELL", "bash zsh fish"}},
+      {Command::Man, runMan, {&manCommand, "[COMMAND]", "COMMAND"}},
   };
   return rows;
 }
@@ -387,11 +389,6 @@ cl::opt<bool> checkFormat("check",
 // From what was given to Options
 //===----------------------------------------------------------------------===//
 
-Command selectedCommand() {
-  const auto *selected = find_if(commandTable(), [](const CommandRow &row) { return bool(*row.entry.command); });
-  return selected == commandTable().end() ? Command::None : selected->command;
-}
-
 bool parseDefinitions(Options &options) {
   for (const std::string &text : definitions) {
     auto [name, value] = StringRef(text).split('=');
@@ -408,29 +405,6 @@ void parseInterface(Options &options) {
   options.engines.interface.abstraction = abstraction;
   options.engines.interface.maxPredicates = maxPredicates;
   options.alphabet = interfaceAlphabet;
-}
-
-void chooseRelation(Options &options) {
-  switch (relation) {
-  case Relation::Trace:
-    options.relation = Equivalence::Trace;
-    break;
-  case Relation::Strong:
-    options.relation = Equivalence::Strong;
-    break;
-  case Relation::Weak:
-    options.relation = Equivalence::Weak;
-    break;
-  case Relation::Branching:
-    options.relation = Equivalence::Branching;
-    break;
-  case Relation::Simulation:
-    options.simulation = SimulationOptions{/*weak=*/false};
-    break;
-  case Relation::WeakSimulation:
-    options.simulation = SimulationOptions{/*weak=*/true};
-    break;
-  }
 }
 
 void printVersion(raw_ostream &os) {
@@ -486,7 +460,11 @@ static void noteRepairOptions(Options &options) {
 }
 
 static void readCommonOptions(Options &options) {
-  options.command = selectedCommand();
+  for (const CommandRow &row : commandTable())
+    if (*row.entry.command) {
+      options.command = row.command;
+      options.run = row.run;
+    }
   options.arguments.assign(arguments.begin(), arguments.end());
   options.json = format == OutputFormat::Json;
   options.quiet = quiet;
@@ -523,7 +501,6 @@ static void readCheckOptions(Options &options) {
   options.checkBounds = checkBounds;
   options.checkUndefined = undefinedBehavior == UndefinedBehavior::Error;
   options.headerFolders = headerFolders;
-  options.freeFunctions = freeFunctions;
   if (testFolder.getNumOccurrences())
     options.tests = testFolder;
 }
@@ -553,21 +530,28 @@ static void readProofOptions(Options &options) {
 }
 
 static void readRepairOptions(Options &options) {
-  options.level = testFolder.getNumOccurrences() && !level.getNumOccurrences() ? 3U : level;
-  options.first = firstRepair;
-  options.maxSize = allRepairs ? 0 : maxSize;
+  seq::MutationRepairOptions &mutation = options.mutation;
+  mutation.mutations = {testFolder.getNumOccurrences() && !level.getNumOccurrences() ? 3U : level, fixedFunctions,
+                        freeFunctions};
+  mutation.bound = options.unwind;
+  mutation.checkBounds = options.checkBounds;
+  mutation.checkUndefined = options.checkUndefined;
+  mutation.maxSize = allRepairs ? 0 : maxSize;
   if (options.command == Command::View && !maxSize.getNumOccurrences())
-    options.maxSize = 1; // Larger repairs take long, and a page has much else to show.
-  options.explain = explainRefutations;
-  options.localization = localization == OnOff::On;
-  options.replay = replay == OnOff::On;
-  options.fixedFunctions.assign(fixedFunctions.begin(), fixedFunctions.end());
+    mutation.maxSize = 1; // Larger repairs take long, and a page has much else to show.
+  mutation.explain = explainRefutations;
+  mutation.localization = localization == OnOff::On;
+  mutation.replay = replay == OnOff::On;
   if (repairMethod.getNumOccurrences())
     options.repairMethod = repairMethod;
-  options.place = place;
-  options.allowTrivial = allowTrivial;
+  options.repair.place = place;
+  options.repair.allowTrivial = allowTrivial;
+  options.repair.alternatives = alternatives;
+  options.repair.needsAssumption = !emitAssumption.empty();
+  options.repair.learner = learner;
   if (alternatives.getNumOccurrences())
     options.alternatives = alternatives;
+  mutation.maxRepairs = firstRepair ? 1 : options.alternatives.value_or(0);
   options.diff = diff;
   options.emitSource = emitSource;
   if (options.command == Command::Repair)
@@ -581,7 +565,13 @@ static void readOutputOptions(Options &options) {
     options.minimize = minimize;
   options.labelStyle = labelStyle;
   options.stats = stats;
-  chooseRelation(options);
+  if (relation == Relation::Simulation || relation == Relation::WeakSimulation)
+    options.simulation = SimulationOptions{/*weak=*/relation == Relation::WeakSimulation};
+  else
+    options.relation = relation == Relation::Strong      ? Equivalence::Strong
+                       : relation == Relation::Weak      ? Equivalence::Weak
+                       : relation == Relation::Branching ? Equivalence::Branching
+                                                         : Equivalence::Trace;
   options.inPlace = inPlace;
   options.checkFormat = checkFormat;
   options.csv = format == OutputFormat::Csv;

@@ -4,9 +4,11 @@
 #define TENON_TOOLS_TENON_OPTIONS_H
 
 #include "tenon/Ask/Workspace.h"
+#include "tenon/CProgram/MutationRepair.h"
 #include "tenon/Formats/LabelNames.h"
 #include "tenon/Lts/Minimize.h"
 #include "tenon/Lts/Simulation.h"
+#include "tenon/Support/ExitCode.h"
 #include "tenon/Support/InputFormat.h"
 
 #include <algorithm>
@@ -20,6 +22,8 @@ struct ProgramEntry;
 } // namespace tenon
 
 namespace tenon::driver {
+
+class Session;
 
 enum class Command {
   None,
@@ -43,7 +47,8 @@ enum class EmitFormat { Fsp, Aut, Dot, Hoa, Svg, Json, Promela };
 /// The command line, parsed and checked.
 struct Options {
   Command command = Command::None;
-  std::vector<std::string> arguments; ///< Files, then names, as the command takes them.
+  ExitCode (*run)(Session &) = nullptr; ///< What carries the command out.
+  std::vector<std::string> arguments;   ///< Files, then names, as the command takes them.
 
   bool json = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";
@@ -64,18 +69,15 @@ struct Options {
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
-  std::vector<std::string> headerFolders, freeFunctions;
+  std::vector<std::string> headerFolders;
   std::optional<std::string> tests; ///< The folder.
 
-  unsigned level = 2; ///< Repair: which mutations there are.
-  bool first = false, explain = false, localization = true, replay = true;
-  unsigned maxSize = 2; ///< 0: any.
+  seq::MutationRepairOptions mutation;
   /// Repair: those that were given of the options that only mutations, C programs or components have, as they are
   /// typed.
   std::string forMutations, forPrograms, forComponents;
   bool hasPlace = false;   ///< Repair: --place was given.
   bool hasNoNames = false; ///< Repair: a name was given that is empty.
-  std::vector<std::string> fixedFunctions;
 
   std::string property;
   std::string assumptionFile, emitAssumption;
@@ -95,9 +97,9 @@ struct Options {
 
   std::optional<RepairMethod> repairMethod; ///< None: the goal's, or the best.
 
-  Placement place = Placement::Early;
+  RepairSettings repair;
   std::optional<unsigned> alternatives;
-  bool allowTrivial = false, diff = false;
+  bool diff = false;
   std::string emitSource;
 
   unsigned hints = 1;

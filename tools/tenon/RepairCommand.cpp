@@ -101,24 +101,13 @@ static ExitCode writeRepairs(const Session &session, const FileReport &report, S
 // The command
 //===----------------------------------------------------------------------===//
 
-static RepairSettings settingsOf(const Options &options) {
-  RepairSettings settings;
-  settings.place = options.place;
-  settings.allowTrivial = options.allowTrivial;
-  settings.alternatives = options.alternatives.value_or(1);
-  settings.needsAssumption = !options.emitAssumption.empty();
-  settings.learner = options.engines.rules.learning.learner;
-  return settings;
-}
-
 /// By mutations: each task is about the file as it is.
 static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
   std::vector<MutationReport> reports;
   for (const RepairTask &task : tasks) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), "mutation");
-    if (Error error =
-            workspace.mutate(task, settingsOf(options), mutationOptions(options)).moveInto(reports.emplace_back()))
+    if (Error error = workspace.mutate(task, options.repair, options.mutation).moveInto(reports.emplace_back()))
       return session.fail(std::move(error));
   }
   session.printDiagnostics(workspace);
@@ -127,6 +116,8 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
 
 ExitCode runRepair(Session &session) {
   const Options &options = session.options();
+  if (options.isProgramRepair())
+    return runRepairProgram(session);
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
@@ -170,7 +161,7 @@ ExitCode runRepair(Session &session) {
   std::string text = workspace->text().str();
   auto repair = [&](const RepairTask &task) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
-    Expected<Answer> result = workspace->repair(task, settingsOf(options), text);
+    Expected<Answer> result = workspace->repair(task, options.repair, text);
     if (result && !result->repair()->source.empty())
       text = result->repair()->source;
     return result;

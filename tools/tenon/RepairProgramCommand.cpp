@@ -13,22 +13,6 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-seq::MutationRepairOptions mutationOptions(const Options &options) {
-  seq::MutationRepairOptions result;
-  result.mutations.level = options.level;
-  result.mutations.fixedFunctions = options.fixedFunctions;
-  result.bound = options.unwind;
-  result.checkBounds = options.checkBounds;
-  result.checkUndefined = options.checkUndefined;
-  result.mutations.freeFunctions = options.freeFunctions;
-  result.maxSize = options.maxSize;
-  result.maxRepairs = options.first ? 1 : options.alternatives.value_or(0);
-  result.localization = options.localization;
-  result.replay = options.replay;
-  result.explain = options.explain;
-  return result;
-}
-
 static ExitCode exitCodeOf(const MutationReport &report) {
   if (report.isVacuous || report.verdict == Verdict::Violated)
     return ExitCode::Failure;
@@ -120,12 +104,12 @@ ExitCode runRepairProgram(Session &session) {
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
   seq::Program &program = frontend.program();
-  if (Error unknown = checkNames(program, "--mutate", options.freeFunctions))
+  if (Error unknown = checkNames(program, "--mutate", options.mutation.mutations.freeFunctions))
     return session.fail(std::move(unknown));
-  if (Error unknown = checkNames(program, "--no-mutate", options.fixedFunctions))
+  if (Error unknown = checkNames(program, "--no-mutate", options.mutation.mutations.fixedFunctions))
     return session.fail(std::move(unknown));
   std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
-  seq::MutationRepairOptions search = mutationOptions(options);
+  seq::MutationRepairOptions search = options.mutation;
   search.write = [&](ArrayRef<seq::Mutation> mutations, const seq::ProgramRepair &repair) {
     return seq::writeRepair(program, mutations, repair, files, reading, session.budget());
   };

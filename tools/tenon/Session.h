@@ -7,8 +7,6 @@
 #include "Outcome.h"
 
 #include "tenon/CProgram/CFrontend.h"
-#include "tenon/CProgram/MutationRepair.h"
-#include "tenon/Support/ExitCode.h"
 
 namespace tenon::driver {
 
@@ -87,8 +85,6 @@ ExitCode runMan(Session &session);
 /// wrong printed and the exit code in `problem`.
 LtsRef loadGiven(Session &session, llvm::StringRef file, llvm::StringRef wanted, ExitCode &problem);
 
-/// What the command line says of mutations.
-seq::MutationRepairOptions mutationOptions(const Options &options);
 /// Prints what was found by mutation. 0 if everything is repaired, 1 if something is not, 3 if it is not known.
 ExitCode writeMutations(const Session &session, llvm::ArrayRef<MutationReport> reports);
 

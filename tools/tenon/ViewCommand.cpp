@@ -30,7 +30,7 @@ static ModelPageOptions optionsOf(const Options &options) {
   page.system = options.system;
 
   page.repair.alternatives = options.alternatives.value_or(3);
-  page.mutation = mutationOptions(options);
+  page.mutation = options.mutation;
   return page;
 }
 
@@ -39,8 +39,7 @@ static ExitCode viewProgram(const Session &session) {
   CFrontend frontend(options.definitions, options.headerFolders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
-  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined},
-                          mutationOptions(options)};
+  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined}, options.mutation};
   return write(session, programPage(frontend, options.arguments, page, session.budget()));
 }
 

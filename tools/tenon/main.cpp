@@ -12,43 +12,6 @@
 using namespace tenon;
 using namespace tenon::driver;
 
-static ExitCode run(Session &session) {
-  const Options &options = session.options();
-  switch (options.command) {
-  case Command::Check:
-    return runCheck(session);
-  case Command::Interface:
-    return runInterface(session);
-  case Command::Verify:
-    return runVerify(session);
-  case Command::Repair:
-    return options.isProgramRepair() ? runRepairProgram(session) : runRepair(session);
-  case Command::Synthesize:
-    return runSynthesize(session);
-  case Command::Lts:
-    return runLts(session);
-  case Command::Compare:
-    return runCompare(session);
-  case Command::Fmt:
-    return runFmt(session);
-  case Command::Animate:
-    return runAnimate(session);
-  case Command::Lsp:
-    return runLsp(session);
-  case Command::View:
-    return runView(session);
-  case Command::Grade:
-    return runGrade(session);
-  case Command::Completion:
-    return runCompletion(session);
-  case Command::Man:
-    return runMan(session);
-  case Command::None:
-    break;
-  }
-  return ExitCode::BadInput;
-}
-
 /// Help and the version are printed by LLVM, whose stream aborts at exit if it could not write.
 static void reportUnwrittenOutput() {
   llvm::outs().flush();
@@ -68,5 +31,5 @@ int main(int argc, char **argv) {
   if (!options)
     return exitCode;
   Session session(*options);
-  supervise(session, run);
+  supervise(session, options->run);
 }
