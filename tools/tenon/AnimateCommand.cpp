@@ -23,7 +23,12 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-llvm::Expected<size_t> parseCount(llvm::StringRef text, size_t otherwise);
+static Expected<size_t> parseCount(StringRef text, size_t otherwise) {
+  size_t count = otherwise;
+  if (!text.empty() && text.getAsInteger(10, count))
+    return problem("'" + text + "' is no number");
+  return count;
+}
 
 /// A step or a move, with what it was before it was hidden.
 template <typename Event> std::string describe(const Event &event) {
@@ -518,13 +523,6 @@ ExitCode runAnimate(Session &session) {
 //===----------------------------------------------------------------------===//
 // Runs that are loaded and saved
 //===----------------------------------------------------------------------===//
-
-Expected<size_t> parseCount(StringRef text, size_t otherwise) {
-  size_t count = otherwise;
-  if (!text.empty() && text.getAsInteger(10, count))
-    return problem("'" + text + "' is no number");
-  return count;
-}
 
 /// Those of the goals of the file; if there are none, of the default checks.
 static std::vector<Answer> violationsOf(Workspace &workspace, StringRef system) {

@@ -13,13 +13,8 @@ namespace tenon::driver {
 
 static ExitCode exitCodeOf(ArrayRef<FileReport> reports) {
   ExitCode worst = ExitCode::Success;
-  for (const FileReport &report : reports) {
-    ExitCode code = exitCodeOf(report.results);
-    if (code == ExitCode::Failure)
-      return code;
-    if (code != ExitCode::Success)
-      worst = code;
-  }
+  for (const FileReport &report : reports)
+    worst = worseOf(worst, exitCodeOf(report.results));
   return worst;
 }
 

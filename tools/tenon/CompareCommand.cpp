@@ -6,7 +6,6 @@
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Search/SimulationSearch.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -160,13 +159,6 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
   return costs;
 }
 
-/// The report, and the exit code.
-static ExitCode write(const Session &session, ArrayRef<std::string> paths, Answer result) {
-  FileReport report{join(paths, " "), {std::move(result)}};
-  Error failure = writeReport(session, report);
-  return failure ? session.fail(std::move(failure)) : exitCodeOf(report.results);
-}
-
 /// The left is not composed where it need not be. Null: what is wrong was printed.
 static std::optional<Answer> simulate(const Session &session, std::deque<LoadedFile> &files, const Side &left,
                                       const Side &right) {
@@ -193,7 +185,7 @@ ExitCode runCompare(Session &session) {
     warnOfDroppedAcceptance(side->file->workspace->lowering(), side->name);
   if (options.simulation) {
     std::optional<Answer> result = simulate(session, files, left, right);
-    return result ? write(session, paths, std::move(*result)) : ExitCode::BadInput;
+    return result ? conclude(session, {join(paths, " "), {std::move(*result)}}) : ExitCode::BadInput;
   }
   session.outcome().ask(CheckKind::Equivalence, left.title, right.title, equivalenceName(options.relation));
   // There will be no verdict on unbounded data, but its runs can be compared.
@@ -208,17 +200,14 @@ ExitCode runCompare(Session &session) {
       return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);
   }
   printDiagnostics(session, files);
-  Expected<ComparisonResult> comparison =
-      options.relation == Equivalence::Simulation
-          ? compareBySimulation(*systems[0], *systems[1], session.budget())
-          : compareLts(*systems[0], *systems[1], options.relation, session.budget());
+  Expected<ComparisonResult> comparison = compareLts(*systems[0], *systems[1], options.relation, session.budget());
   if (!comparison)
     return session.fail(comparison.takeError(), ExitCode::Undecided);
   Answer result = describe(*comparison, options.relation, left, right);
   // Systems with the same traces may still differ in their deadlocks.
   if (!comparison->equivalent || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());
-  return write(session, paths, std::move(result));
+  return conclude(session, {join(paths, " "), {std::move(result)}});
 }
 
 } // namespace tenon::driver

@@ -46,14 +46,13 @@ ExitCode runGrade(Session &session) {
     errs() << "tenon: " << note << '\n';
   if (Error error = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
     return session.fail(std::move(error));
-  Error error = session.outcome().write([&](raw_ostream &os) {
+  Error error = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeGradeJson(*book, os);
     else if (options.csv)
       writeGradeCsv(*book, os);
     else
       writeGradeText(*book, options.quiet, os);
-    return Error::success();
   });
   if (error)
     return session.fail(std::move(error));

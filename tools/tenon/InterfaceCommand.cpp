@@ -37,13 +37,6 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
 // The command
 //===----------------------------------------------------------------------===//
 
-static ExitCode report(Session &session, Answer result) {
-  const Options &options = session.options();
-  FileReport file{options.arguments[0], {std::move(result)}};
-  Error problem = writeReport(session, file, /*asSource=*/options.given.empty());
-  return problem ? session.fail(std::move(problem)) : exitCodeOf(file.results);
-}
-
 ExitCode runInterface(Session &session) {
   const Options &options = session.options();
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
@@ -67,7 +60,7 @@ ExitCode runInterface(Session &session) {
   if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
 
-  return report(session, std::move(*result));
+  return conclude(session, {options.arguments[0], {std::move(*result)}}, /*asSource=*/options.given.empty());
 }
 
 } // namespace tenon::driver

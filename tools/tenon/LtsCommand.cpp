@@ -48,16 +48,15 @@ static ExitCode runStatistics(Session &session, Workspace &workspace) {
   bool errors = session.printDiagnostics(workspace);
   if (rows.empty())
     errs() << "tenon: the model has no process\n";
-  Error problem = session.outcome().write([&](raw_ostream &os) {
+  Error written = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeStatisticsJson(options.arguments[0], rows, session.outcome().diagnostics(), os);
     else
       writeStatisticsText(rows, os);
-    return Error::success();
   });
-  if (problem)
-    return session.fail(std::move(problem));
-  return errors ? ExitCode::BadInput : undecided ? ExitCode::Undecided : ExitCode::Success;
+  return session.finish(std::move(written), errors      ? ExitCode::BadInput
+                                            : undecided ? ExitCode::Undecided
+                                                        : ExitCode::Success);
 }
 
 //===----------------------------------------------------------------------===//
@@ -97,19 +96,14 @@ static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef na
     return ExitCode::BadInput;
   if (!network)
     return session.undecided(lowering, name);
-  Error problem = session.outcome().write([&](raw_ostream &os) { return writePromela(*network, os); });
-  return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+  return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(*network, os); }));
 }
 
 /// A benchmark as the source that it is read as.
 static ExitCode emitSource(Session &session, Workspace &workspace) {
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
-  Error problem = session.outcome().write([&](raw_ostream &os) {
-    os << workspace.text();
-    return Error::success();
-  });
-  return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+  return session.finish(session.outcome().print([&](raw_ostream &os) { os << workspace.text(); }));
 }
 
 /// Where no definition is named: the only one.
@@ -118,9 +112,8 @@ static Expected<StringRef> onlyName(const Model &model) {
     return problem("the model has no process");
   if (model.definitions.size() == 1)
     return model.definitionName(model.definitions.front());
-  return createStringError(make_error_code(std::errc::invalid_argument),
-                           "the name of a definition is needed, since the file has " + Twine(model.definitions.size()) +
-                               " (or --stats)");
+  return problem("the name of a definition is needed, since the file has " + Twine(model.definitions.size()) +
+                 " (or --stats)");
 }
 
 ExitCode runLts(Session &session) {
@@ -170,7 +163,7 @@ ExitCode runLts(Session &session) {
     writeWithDiagnostics(object, warnings, os);
     return Error::success();
   });
-  return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+  return session.finish(std::move(problem));
 }
 
 } // namespace tenon::driver

@@ -77,12 +77,19 @@ void Outcome::protectOutput() {
   isOutputRead = true;
 }
 
-Error Outcome::write(function_ref<Error(raw_ostream &)> print) {
+Error Outcome::write(function_ref<Error(raw_ostream &)> content) {
   std::unique_lock lock(mutex);
   isWritten = true;
   std::string path = isOutputRead ? "-" : options.output;
   lock.unlock();
-  return writeOutput(path, print);
+  return writeOutput(path, content);
+}
+
+Error Outcome::print(function_ref<void(raw_ostream &)> content) {
+  return write([&](raw_ostream &os) {
+    content(os);
+    return Error::success();
+  });
 }
 
 /// There is one for each input of the call, named as the command would name it.
@@ -127,14 +134,13 @@ Error Outcome::close(double seconds) {
     return Error::success();
   if (!mayReplaceOutput())
     protectOutput();
-  return write([&](raw_ostream &os) {
+  return print([&](raw_ostream &os) {
     if (!hasJson)
       writeText(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);
     else
       writeJson(knownReports(), diagnostics(), seconds, os);
-    return Error::success();
   });
 }
 

@@ -33,7 +33,9 @@ public:
   /// The file of -o has turned out to be an input, so standard output takes its place.
   void protectOutput();
   /// Writes the output of the command, after which close() adds nothing.
-  llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> print);
+  llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
+  /// The same for output that can fail only in being written.
+  llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
   /// Tells what is known, if the command has not. Every other thread that comes here later waits for ever.
   llvm::Error close(double seconds);
 

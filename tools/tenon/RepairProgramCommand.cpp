@@ -30,24 +30,20 @@ static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> r
   bool isRepaired = any_of(reports, [](const MutationReport &r) { return !r.repairs.empty(); });
   if (!isRepaired && !(isFine && options.output != "-"))
     return Error::success();
-  return session.outcome().write([&](raw_ostream &os) {
+  return session.outcome().print([&](raw_ostream &os) {
     for (const MutationReport &report : reports)
       if (!report.repairs.empty())
         os << report.repairs.front().diff;
-    return Error::success();
   });
 }
 
 static Error writeAll(const Session &session, ArrayRef<MutationReport> reports) {
   const Options &options = session.options();
-  return session.outcome().write([&](raw_ostream &os) {
-    if (options.json) {
-      writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
-      return Error::success();
-    }
+  return session.outcome().print([&](raw_ostream &os) {
+    if (options.json)
+      return writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
     for (const MutationReport &report : reports)
       writeText(report, session.outcome().style(), os);
-    return Error::success();
   });
 }
 
@@ -75,11 +71,9 @@ static Error writeFirstAsSource(const Options &options, ArrayRef<MutationReport>
 ExitCode writeMutations(const Session &session, ArrayRef<MutationReport> reports) {
   const Options &options = session.options();
   bool isOneDiff = options.diff && !options.json;
-  // What cannot be repaired counts before what is not known.
   ExitCode all = ExitCode::Success;
   for (const MutationReport &report : reports)
-    if (ExitCode code = exitCodeOf(report); all == ExitCode::Success || code == ExitCode::Failure)
-      all = code;
+    all = worseOf(all, exitCodeOf(report));
   auto report = [&] { return isOneDiff ? writeFirstAsDiff(session, reports) : writeAll(session, reports); };
   return writeWithFiles(session, all, report, [&] { return writeFirstAsSource(options, reports, all); });
 }
@@ -88,8 +82,7 @@ ExitCode writeMutations(const Session &session, ArrayRef<MutationReport> reports
 static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<std::string> functions) {
   for (const std::string &name : functions)
     if (!program.findFunction(name))
-      return createStringError(std::make_error_code(std::errc::invalid_argument),
-                               option + ": there is no function '" + name + "'");
+      return problem(option + ": there is no function '" + name + "'");
   return Error::success();
 }
 

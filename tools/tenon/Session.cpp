@@ -5,6 +5,7 @@
 #include "OptionChecks.h"
 
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
@@ -81,9 +82,9 @@ static void clearProgressLine() {
     errs() << "\r\033[K";
 }
 
-void Session::logProgress(void (*watch)(const SearchProgress &)) {
-  limits.onProgress = [this, watch, line = ProgressLine()](const SearchProgress &p) mutable {
-    watch(p);
+void Session::logProgress(void (*listener)(const SearchProgress &)) {
+  limits.onProgress = [this, listener, line = ProgressLine()](const SearchProgress &p) mutable {
+    listener(p);
     if (!settings.quiet)
       line.show(p);
   };
@@ -140,10 +141,6 @@ ExitCode Session::withWarnings(ExitCode code) const {
     return code;
   errs() << "tenon: --strict: the run fails because of " << countOf(count, "warning") << '\n';
   return ExitCode::Failure;
-}
-
-double Session::seconds() const {
-  return std::chrono::duration<double>(Budget::Clock::now() - start).count();
 }
 
 WorkspaceOptions Session::workspaceOptions() const {
@@ -237,23 +234,23 @@ void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
 }
 
 Error checkIsProperty(const Model &model, StringRef name) {
-  const ProcessModel *process = model.findProcess(name);
-  const CompositeModel *composite = model.findComposite(name);
-  if (process ? process->modifiers.property : composite && composite->modifiers.property)
+  if (isDeclaredProperty(name, model))
     return Error::success();
-  return createStringError(make_error_code(std::errc::invalid_argument),
-                           "'" + name + "' is not a property: 'property' is missing in front of its definition");
+  return problem("'" + name + "' is not a property: 'property' is missing in front of its definition");
 }
 
 Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asSource) {
   const Options &options = session.options();
-  return session.outcome().write([&](raw_ostream &os) {
+  return session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
     else
       writeText(reports, session.outcome().style(asSource), session.seconds(), os);
-    return Error::success();
   });
+}
+
+ExitCode conclude(const Session &session, const FileReport &report, bool asSource) {
+  return session.finish(writeReport(session, report, asSource), exitCodeOf(report.results));
 }
 
 ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Error()> report,
@@ -264,8 +261,7 @@ ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Erro
     code = session.fail(std::move(error));
   if (Error error = report())
     return session.fail(std::move(error));
-  Error error = isReportLast ? Error::success() : files();
-  return error ? session.fail(std::move(error)) : code;
+  return isReportLast ? code : session.finish(files(), code);
 }
 
 Error writeSource(const Options &options, StringRef path, StringRef text) {
@@ -286,6 +282,10 @@ ExitCode exitCodeOf(ArrayRef<Answer> results) {
   return undecided ? ExitCode::Undecided : ExitCode::Success;
 }
 
+ExitCode worseOf(ExitCode first, ExitCode second) {
+  return first == ExitCode::Success || second == ExitCode::Failure ? second : first;
+}
+
 Expected<DefinitionRef> findDefinition(const Model &model, StringRef name) {
   if (std::optional<DefinitionRef> definition = model.findDefinition(name))
     return *definition;
@@ -294,8 +294,7 @@ Expected<DefinitionRef> findDefinition(const Model &model, StringRef name) {
   std::vector<StringRef> known;
   for (const DefinitionRef &definition : model.definitions)
     known.push_back(model.definitionName(definition));
-  return createStringError(make_error_code(std::errc::invalid_argument),
-                           "no process named '" + name + "'" + suggestion(name, known));
+  return problem("no process named '" + name + "'" + suggestion(name, known));
 }
 
 Error checkSystemName(const Model &model, StringRef name) {

@@ -21,11 +21,11 @@ public:
   const Budget &budget() const { return limits; }
   /// What the command line says of reading and asking.
   WorkspaceOptions workspaceOptions() const;
-  double seconds() const;
+  double seconds() const { return watch.seconds(); }
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }
-  /// Shows the progress of searches also where standard error is no terminal, and passes it on to `watch`.
-  void logProgress(void (*watch)(const SearchProgress &));
+  /// Shows the progress of searches also where standard error is no terminal, and passes it on to `listener`.
+  void logProgress(void (*listener)(const SearchProgress &));
   /// Called by the supervisor as soon as an ending signal has come; may be null.
   void (*onInterrupt)() = nullptr;
 
@@ -44,6 +44,10 @@ public:
   ExitCode withWarnings(ExitCode code) const;
   /// Prints `tenon: message` to standard error, and keeps it for the JSON.
   ExitCode fail(llvm::Error error, ExitCode code = ExitCode::BadInput) const;
+  /// Returns `code` if the output was written, and else fails.
+  ExitCode finish(llvm::Error written, ExitCode code = ExitCode::Success) const {
+    return written ? fail(std::move(written)) : code;
+  }
   /// The end of a run whose only answer did not fit the budget.
   ExitCode undecided(const Lowering &lowering, llvm::StringRef what) const;
   ExitCode undecided(const std::string &reason, llvm::StringRef what = "") const;
@@ -54,7 +58,7 @@ private:
   const Options &settings;
   Budget limits;
   mutable Outcome known;
-  Budget::Clock::time_point start = Budget::Clock::now();
+  Stopwatch watch;
 };
 
 /// Most of the machine's memory or of `grantedBytes`, in GiB, so that a run ends with a verdict of its own rather than
@@ -91,8 +95,13 @@ ExitCode writeMutations(const Session &session, llvm::ArrayRef<MutationReport> r
 /// 0 if every result is as wanted, 1 if one is not or was not certified, 3 if one is unknown.
 ExitCode exitCodeOf(llvm::ArrayRef<Answer> results);
 
+/// The code of a run with two such parts. A failure counts before what is not known.
+ExitCode worseOf(ExitCode first, ExitCode second);
+
 /// In the format that was asked for, to where the output goes.
 llvm::Error writeReport(const Session &session, llvm::ArrayRef<FileReport> reports, bool asSource = false);
+/// Writes the report, and returns the exit code for its results.
+ExitCode conclude(const Session &session, const FileReport &report, bool asSource = false);
 /// Writes a report and the files that options ask for beside it. The result is `code`, unless one of the two fails.
 ExitCode writeWithFiles(const Session &session, ExitCode code, llvm::function_ref<llvm::Error()> report,
                         llvm::function_ref<llvm::Error()> files);

@@ -63,8 +63,7 @@ ExitCode runSynthesize(Session &session) {
     outs().flush();
     return exitCodeOf(file.results);
   }
-  Error error = writeReport(session, file, hasSource);
-  return error ? session.fail(std::move(error)) : exitCodeOf(file.results);
+  return conclude(session, file, hasSource);
 }
 
 } // namespace tenon::driver

@@ -83,9 +83,7 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
     result->assumptions.front().automaton.source = (*given)->getBuffer().str();
   workspace.review(Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
   session.printDiagnostics(workspace);
-  FileReport report{options.arguments[0], {std::move(*result)}};
-  Error failure = writeReport(session, report);
-  return failure ? session.fail(std::move(failure)) : exitCodeOf(report.results);
+  return conclude(session, {options.arguments[0], {std::move(*result)}});
 }
 
 ExitCode runVerify(Session &session) {

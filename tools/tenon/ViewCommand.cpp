@@ -13,14 +13,12 @@ static ExitCode write(const Session &session, Page page) {
   raw_string_ostream stream(data);
   writeWithDiagnostics(page.data, session.outcome().diagnostics(), stream);
   page.data = StringRef(data).rtrim().str();
-  Error problem = session.outcome().write([&](raw_ostream &os) {
+  return session.finish(session.outcome().print([&](raw_ostream &os) {
     if (session.options().json)
       os << page.data << '\n';
     else
       writePage(page, os);
-    return Error::success();
-  });
-  return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+  }));
 }
 
 static ModelPageOptions optionsOf(const Options &options) {
