@@ -42,39 +42,13 @@ struct GeneralizedAutomaton {
 
 void GeneralizedAutomaton::reduceByBisimulation() {
   std::vector<uint32_t> blockOf(size(), 0);
-  uint32_t blockCount = 0;
-  for (;;) {
-    std::map<std::pair<uint32_t, std::vector<Edge>>, uint32_t> signatures;
-    std::vector<uint32_t> refined(size());
-    for (StateId s = 0; s < size(); ++s) {
-      std::vector<Edge> signature = rows[s];
-      for (Edge &e : signature)
-        e.target = blockOf[e.target];
-      llvm::sort(signature);
-      signature.erase(std::unique(signature.begin(), signature.end()), signature.end());
-      auto number = static_cast<uint32_t>(signatures.size());
-      refined[s] = signatures.try_emplace({blockOf[s], std::move(signature)}, number).first->second;
-    }
-    blockOf = std::move(refined);
-    bool stable = signatures.size() == blockCount;
-    blockCount = static_cast<uint32_t>(signatures.size());
-    if (stable)
-      break;
-  }
-  if (blockCount == size())
+  if (refineBlocks(rows, blockOf) == size())
     return;
   // Blocks are numbered in the order of their least states: the initial state stays first.
   std::vector<std::vector<Edge>> quotient;
-  for (StateId s = 0; s < size(); ++s) {
-    if (blockOf[s] != quotient.size())
-      continue;
-    std::vector<Edge> row = std::move(rows[s]);
-    for (Edge &e : row)
-      e.target = blockOf[e.target];
-    llvm::sort(row);
-    row.erase(std::unique(row.begin(), row.end()), row.end());
-    quotient.push_back(std::move(row));
-  }
+  for (StateId s = 0; s < size(); ++s)
+    if (blockOf[s] == quotient.size())
+      quotient.push_back(toBlocks(std::move(rows[s]), blockOf));
   rows = std::move(quotient);
 }
 

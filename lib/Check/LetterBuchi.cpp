@@ -129,35 +129,12 @@ static void quotient(LetterBuchi &automaton, const std::vector<uint32_t> &blockO
   automaton = std::move(result);
 }
 
-static uint32_t bisimilarity(const LetterBuchi &automaton, std::vector<uint32_t> &blockOf) {
-  blockOf.assign(automaton.size(), 0);
-  for (StateId s = 0; s < automaton.size(); ++s)
-    blockOf[s] = automaton.accepting[s];
-  for (uint32_t blockCount = 0;;) {
-    std::map<std::pair<uint32_t, std::vector<LetterBuchi::Edge>>, uint32_t> signatures;
-    std::vector<uint32_t> refined(automaton.size());
-    for (StateId s = 0; s < automaton.size(); ++s) {
-      std::vector<LetterBuchi::Edge> signature = automaton.rows[s];
-      for (LetterBuchi::Edge &e : signature)
-        e.target = blockOf[e.target];
-      llvm::sort(signature);
-      signature.erase(std::unique(signature.begin(), signature.end()), signature.end());
-      auto number = static_cast<uint32_t>(signatures.size());
-      refined[s] = signatures.try_emplace({blockOf[s], std::move(signature)}, number).first->second;
-    }
-    blockOf = std::move(refined);
-    if (signatures.size() == blockCount)
-      return blockCount;
-    blockCount = static_cast<uint32_t>(signatures.size());
-  }
-}
-
 void reduceByBisimulation(LetterBuchi &automaton) {
   for (StateId before = ~StateId(0); automaton.size() < before;) {
     trim(automaton);
     before = automaton.size();
-    std::vector<uint32_t> blockOf;
-    uint32_t blocks = bisimilarity(automaton, blockOf);
+    std::vector<uint32_t> blockOf(automaton.accepting.begin(), automaton.accepting.end());
+    uint32_t blocks = refineBlocks(automaton.rows, blockOf);
     if (blocks < automaton.size())
       quotient(automaton, blockOf, blocks);
   }

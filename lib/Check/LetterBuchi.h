@@ -13,6 +13,8 @@
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 
+#include <map>
+
 namespace tenon {
 
 struct LetterBuchi {
@@ -34,6 +36,33 @@ struct LetterBuchi {
   void sortRow(StateId s);
   Components components() const;
 };
+
+/// The edges of a row with blocks for their targets, sorted and without duplicates.
+template <typename Edge> std::vector<Edge> toBlocks(std::vector<Edge> row, const std::vector<uint32_t> &blockOf) {
+  for (Edge &e : row)
+    e.target = blockOf[e.target];
+  llvm::sort(row);
+  row.erase(llvm::unique(row), row.end());
+  return row;
+}
+
+/// Refines the blocks of states to bisimilarity, and returns how many there are. They are numbered in the order of
+/// their least states.
+template <typename Edge>
+uint32_t refineBlocks(const std::vector<std::vector<Edge>> &rows, std::vector<uint32_t> &blockOf) {
+  for (uint32_t blockCount = 0;;) {
+    std::map<std::pair<uint32_t, std::vector<Edge>>, uint32_t> signatures;
+    std::vector<uint32_t> refined(rows.size());
+    for (StateId s = 0; s < rows.size(); ++s) {
+      auto number = static_cast<uint32_t>(signatures.size());
+      refined[s] = signatures.try_emplace({blockOf[s], toBlocks(rows[s], blockOf)}, number).first->second;
+    }
+    blockOf = std::move(refined);
+    if (signatures.size() == blockCount)
+      return blockCount;
+    blockCount = static_cast<uint32_t>(signatures.size());
+  }
+}
 
 /// Keeps the reachable states from which an accepting cycle can be reached, and the initial state; numbers them breadth
 /// first. Marks are changed where they do not matter: none where no accepting cycle is, all in components all of whose
