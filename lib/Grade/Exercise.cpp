@@ -5,6 +5,7 @@
 #include "SavedFiles.h"
 
 #include "tenon/Lower/SafetyMonitor.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Lts/Relations.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Syntax/Tokens.h"
@@ -121,9 +122,7 @@ void Exercise::chooseSystems() {
                                               !means.contains(name) && written->definitionOf(name))
       cover(systems.emplace_back().name = name);
   for (GradedSystem &system : systems) {
-    const ProcessModel *process = model.findProcess(system.name);
-    const CompositeModel *composite = model.findComposite(system.name);
-    system.isProperty = process ? process->modifiers.property : composite && composite->modifiers.property;
+    system.isProperty = isDeclaredProperty(system.name, model);
     system.labels = model.labels;
   }
 }

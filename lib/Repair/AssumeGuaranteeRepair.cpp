@@ -314,8 +314,7 @@ bool AgrLoop::hasConstraints(ArrayRef<SystemStep> run) const {
 bool AgrLoop::remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep &step) {
   if (options.method == SyntacticMethod::Exact &&
       none_of(result.repairs, [](const RepairStep &done) { return done.constraint.empty(); }))
-    if (std::optional<PumpableCycle> cycle = findPumpableCycle(system, component)) {
-      result.cycle = std::move(cycle);
+    if (result.cycle = findPumpableCycle(system, component); !result.cycle.empty()) {
       stop(AgrResult::Outcome::Diverges);
       return false;
     }

@@ -25,7 +25,7 @@ public:
 
   /// False if there are more than so many.
   bool explore(size_t maxPlaces);
-  std::optional<PumpableCycle> findCycle();
+  std::vector<std::string> findCycle();
 
 private:
   struct Edge {
@@ -160,7 +160,7 @@ std::vector<std::string> UnconstrainedGraph::describe(const std::vector<uint32_t
   return steps;
 }
 
-std::optional<PumpableCycle> UnconstrainedGraph::findCycle() {
+std::vector<std::string> UnconstrainedGraph::findCycle() {
   std::vector<bool> leads = leadingToViolation();
   auto successor = [&](uint32_t place, size_t i) {
     return i < outgoing[place].size() ? std::optional(edges[outgoing[place][i]].to) : std::nullopt;
@@ -182,26 +182,16 @@ std::optional<PumpableCycle> UnconstrainedGraph::findCycle() {
       behind.emplace();
     else
       behind = path(edge.from, isBad);
-    if (!behind || !isPumpable(cycle, *behind))
-      continue;
-    PumpableCycle result;
-    if (edge.from != 0)
-      result.before = describe(*path(0, [&](uint32_t place) { return place == edge.from; }));
-    result.cycle = describe(cycle);
-    result.behind = describe(*behind);
-    for (uint32_t i : cycle)
-      if (transitionIn(edges[i].step, component))
-        result.locations.push_back(system.components[component].locations[places[edges[i].from][component]].name);
-    return result;
+    if (behind && isPumpable(cycle, *behind))
+      return describe(cycle);
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<PumpableCycle> findPumpableCycle(const ProgramSystem &system, uint32_t component, size_t maxPlaces) {
+std::vector<std::string> findPumpableCycle(const ProgramSystem &system, uint32_t component) {
+  constexpr size_t MaxPlaces = 100'000;
   UnconstrainedGraph graph(system, component);
-  if (!graph.explore(maxPlaces))
-    return std::nullopt;
-  return graph.findCycle();
+  return graph.explore(MaxPlaces) ? graph.findCycle() : std::vector<std::string>();
 }
 
 } // namespace tenon

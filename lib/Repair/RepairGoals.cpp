@@ -158,7 +158,6 @@ private:
     AgrOptions options;
     options.method = static_cast<SyntacticMethod>(loopMethod());
     options.place = settings.place;
-    options.goal = settings.goal;
     options.learner = settings.learner;
     options.check.jobs = settings.check.jobs;
     if (&limits != &budget)
@@ -212,9 +211,9 @@ private:
   static void takeSteps(RepairAttempt &attempt, const AgrResult &result) {
     attempt.outcome = result.outcome;
     attempt.result.reason = result.reason;
-    if (result.cycle) {
-      attempt.report.cycle = result.cycle->cycle;
-      attempt.result.reason = "exact removal does not end, as error traces repeat " + join(result.cycle->cycle, ", ") +
+    if (!result.cycle.empty()) {
+      attempt.report.cycle = result.cycle;
+      attempt.result.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") +
                               " (--method=approximate or aggressive may)";
     }
     for (const RepairStep &step : result.repairs) {
@@ -273,7 +272,7 @@ private:
     if (!repair || (repair->counts && repair->certified != true))
       return undecided(attempt, "the repaired text could not be proved and certified");
     for (const std::string &change : written.changes)
-      repair->changes.push_back({attempt.report.component, change, 0, 0, "", ""});
+      repair->changes.push_back({attempt.report.component, change});
     if (written.rejects)
       repair->costs.emplace_back(
           "runs that end in a state marked `reject` still happen, and only do not count any more");

@@ -618,10 +618,8 @@ private:
     Candidate child;
     child.repair.text = applyEdits(text, edit.changes);
     child.repair.changes = parent.repair.changes;
-    child.repair.changes.push_back({edit.definition.str(), edit.description,
-                                    static_cast<unsigned>(head.count('\n') + 1),
-                                    static_cast<unsigned>(head.size() - head.rfind('\n')),
-                                    text.substr(first.offset, first.length).str(), first.text, edit.condition});
+    child.repair.changes.push_back(
+        {edit.definition.str(), edit.description, static_cast<unsigned>(head.count('\n') + 1), edit.condition});
     child.kind = std::max(parent.kind, edit.kind);
     child.familiarity = parent.familiarity + edit.familiarity;
     child.place = parent.place + " " +

@@ -5,6 +5,7 @@
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"
 
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PrintedDiagnostics.h"
@@ -50,8 +51,7 @@ const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
     for (const ast::Definition *definition : file.definitions)
       if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
           definition->name.name == name &&
-          (isa<ast::ProcessDefinition>(definition) || isa<ast::ComponentDefinition>(definition) ||
-           isa<ast::CompositeDefinition>(definition)))
+          isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition>(definition))
         return definition;
   return nullptr;
 }
@@ -85,9 +85,8 @@ Error checkNames(const RepairQuestion &question, const Model &model) {
     return Error::success();
   if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
     return problem("there is no property '" + question.property + "'");
-  const ProcessModel *process = model.findProcess(question.property);
-  const CompositeModel *composite = model.findComposite(question.property);
-  if (process ? !process->modifiers.property : composite && !composite->modifiers.property)
+  if ((model.findProcess(question.property) || model.findComposite(question.property)) &&
+      !isDeclaredProperty(question.property, model))
     return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
   return Error::success();
 }
@@ -159,9 +158,7 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
 
 /// A system without data: its components as programs without variables.
 Error TargetFinder::addNetwork() {
-  std::optional<DefinitionRef> definition = model.findDefinition(question.system);
-  std::optional<Network> network =
-      definition ? loaded.lowering().network(*definition) : loaded.lowering().defaultNetwork();
+  std::optional<Network> network = loaded.lowering().networkNamed(question.system);
   bool isMonitored = !question.property.empty();
   LtsRef property = network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
   if (!network || (isMonitored && !property))

@@ -77,7 +77,7 @@ struct AgrResult {
   std::shared_ptr<const TraceAlphabet> alphabet; ///< Of the assumption.
   bool isWeakest = false;                        ///< Whether the learner aimed at AssumptionGoal::Weakest.
   LearningStatistics statistics;
-  std::optional<PumpableCycle> cycle;
+  std::vector<std::string> cycle; ///< The steps that error traces repeat, if there is no end to them.
   std::string reason;
 
   /// Counts the rounds of verification and repair, as the published table does.

@@ -92,19 +92,11 @@ private:
 /// A condition, with the names that the component itself has for the variables of its system.
 std::string printWithin(const Program &component, Term condition, llvm::ArrayRef<ProgramVariable> variables);
 
-/// A cycle on which error traces without constraints can be pumped.
-struct PumpableCycle {
-  std::vector<std::string> before, cycle,
-      behind;                         ///< Steps as they print: the trace is before cycle^i behind, for all i.
-  std::vector<std::string> locations; ///< The component's locations on the cycle, where it moves.
-};
-
 /// Whether infinitely many error traces of the component have no constraints (Lemma 9), so that removing one after the
-/// other does not end. The lemma wants a trace longer than the product has states; the cycle is looked for in the
-/// product instead, before any such trace is known. Returns nullopt also if the product has more than `maxPlaces`
-/// places.
-std::optional<PumpableCycle> findPumpableCycle(const ProgramSystem &system, uint32_t component,
-                                               size_t maxPlaces = 100'000);
+/// other does not end. If so, it returns the steps of a cycle on which they can be pumped, as they print. The lemma
+/// wants a trace longer than the product has states; the cycle is looked for in the product instead, before any such
+/// trace is known. Returns nothing also if the product has more than 100,000 places.
+std::vector<std::string> findPumpableCycle(const ProgramSystem &system, uint32_t component);
 
 /// Whether a violation at this place stays one whatever follows: a component or the monitor is in ERROR.
 bool isFinalViolation(const ProgramSystem &system, const Place &place);

@@ -50,7 +50,6 @@ struct RepairSettings {
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
   LearnerKind learner = LearnerKind::ObservationTable;
-  AssumptionGoal goal = AssumptionGoal::Auto;
   SemaOptions sema;
   CheckOptions check; ///< How each version of the model is checked.
 };

@@ -25,9 +25,8 @@ struct FoundRepair {
   std::string text; ///< The whole file. Its goals expect what holds now.
   struct Change {
     std::string definition, description;
-    unsigned line = 0, column = 0; ///< From 1.
-    std::string before, after;     ///< The text that is replaced there.
-    std::string condition = {};    ///< As in ModelEdit.
+    unsigned line = 0;          ///< From 1.
+    std::string condition = {}; ///< As in ModelEdit.
   };
   std::vector<Change> changes;
   std::vector<std::string> costs; ///< Whole sentences.

@@ -133,9 +133,7 @@ TEST(AssumeGuaranteeRepair, KnowsThatExactRemovalDoesNotEnd) {
   EndlessBugs example;
   AgrResult result = repairComponent(example.system, 1, optionsFor(SyntacticMethod::Exact, Placement::End), Budget());
   ASSERT_EQ(result.outcome, Outcome::Diverges);
-  ASSERT_TRUE(result.cycle);
-  EXPECT_EQ(result.cycle->before, (std::vector<std::string>{"a!y", "c?y", "a!y"}));
-  EXPECT_EQ(result.cycle->cycle, (std::vector<std::string>{"b!y", "c?y", "a!y"}));
+  EXPECT_EQ(result.cycle, (std::vector<std::string>{"b!y", "c?y", "a!y"}));
 }
 
 // Row #22.
