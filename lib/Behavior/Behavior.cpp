@@ -52,7 +52,6 @@ public:
     findCycles();
     result.partners = space.partners;
     result.isSampled = space.isSampled;
-    result.states = queue.size();
     return std::move(result);
   }
 

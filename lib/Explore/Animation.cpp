@@ -349,13 +349,12 @@ private:
 
   bool isPossible(const SystemStep &step) const {
     constexpr uint64_t FewValues = 64;
-    auto holds = [&](Term condition, ArrayRef<DataValue> inputs) {
-      return !condition || valueIn(recorder.state(), inputs, condition).scalar() != Rational();
-    };
+    const ConcreteState &now = recorder.state();
     if (countValues(step.inputs) > FewValues)
-      return holds(!mentionsInputs(step.guard) ? step.guard : enabling ? enabling(step) : nullptr, {});
+      return holdsIn(now, !mentionsInputs(step.guard) ? step.guard : enabling ? enabling(step) : nullptr);
     bool isFound = false;
-    forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) { isFound = isFound || holds(step.guard, inputs); });
+    forEachValue(step.inputs,
+                 [&](ArrayRef<DataValue> inputs) { isFound = isFound || holdsIn(now, step.guard, inputs); });
     return isFound;
   }
 

@@ -13,10 +13,6 @@ namespace tenon {
 
 using Standing = Run::Leaf::Standing;
 
-static bool holdsIn(const ConcreteState &state, Term condition, ArrayRef<DataValue> inputs = {}) {
-  return !condition || valueIn(state, inputs, condition).scalar() != Rational();
-}
-
 static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
   llvm::sort(offers, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
   offers.erase(llvm::unique(offers), offers.end());

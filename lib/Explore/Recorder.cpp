@@ -15,6 +15,10 @@ DataValue valueIn(const ConcreteState &state, ArrayRef<DataValue> inputs, Term t
   return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
 }
 
+bool holdsIn(const ConcreteState &state, Term condition, ArrayRef<DataValue> inputs) {
+  return !condition || valueIn(state, inputs, condition).scalar() != Rational();
+}
+
 std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, ArrayRef<DataValue> inputs) {
   std::vector<DataValue> message;
   for (Term value : step.message)
@@ -24,7 +28,7 @@ std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &s
 
 std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,
                                          ArrayRef<DataValue> inputs) {
-  if (valueIn(state, inputs, step.guard).scalar() == Rational())
+  if (!holdsIn(state, step.guard, inputs))
     return std::nullopt;
   ConcreteState next{step.target, state.values};
   for (const SystemStep::Update &update : step.updates)

@@ -11,6 +11,8 @@ namespace tenon {
 
 /// The value of a term of a step, in the state before it.
 DataValue valueIn(const ConcreteState &state, llvm::ArrayRef<DataValue> inputs, Term term);
+/// A null condition holds.
+bool holdsIn(const ConcreteState &state, Term condition, llvm::ArrayRef<DataValue> inputs = {});
 std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
 /// The state after a step, or nothing if its guard does not hold.
 std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,

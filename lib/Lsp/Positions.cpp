@@ -23,22 +23,12 @@ size_t LineIndex::endOf(size_t line) const {
   return end;
 }
 
-void LineIndex::measure(size_t offset, size_t end, int64_t &units, size_t &bytes) const {
+std::pair<int64_t, size_t> LineIndex::measure(size_t offset, size_t end) const {
   const auto *begin = reinterpret_cast<const UTF8 *>(text.data());
-  bytes = getNumBytesForUTF8(begin[offset]);
+  size_t bytes = getNumBytesForUTF8(begin[offset]);
   if (offset + bytes > end || !isLegalUTF8Sequence(begin + offset, begin + end))
     bytes = 1;
-  switch (encoding) {
-  case PositionEncoding::Utf8:
-    units = static_cast<int64_t>(bytes);
-    return;
-  case PositionEncoding::Utf16:
-    units = bytes == 4 ? 2 : 1;
-    return;
-  case PositionEncoding::Utf32:
-    units = 1;
-    return;
-  }
+  return {encoding == PositionEncoding::Utf8 ? static_cast<int64_t>(bytes) : bytes == 4 ? 2 : 1, bytes};
 }
 
 Position LineIndex::positionOf(size_t offset) const {
@@ -47,9 +37,7 @@ Position LineIndex::positionOf(size_t offset) const {
   Position position{static_cast<int64_t>(line), 0};
   size_t end = endOf(line);
   for (size_t i = starts[line]; i < std::min(offset, end);) {
-    int64_t units = 0;
-    size_t bytes = 0;
-    measure(i, end, units, bytes);
+    auto [units, bytes] = measure(i, end);
     i += bytes;
     if (i > offset)
       break;
@@ -66,9 +54,7 @@ size_t LineIndex::offsetOf(Position position) const {
     return text.size();
   size_t end = endOf(line), offset = starts[line];
   for (int64_t left = position.character; left > 0 && offset < end;) {
-    int64_t units = 0;
-    size_t bytes = 0;
-    measure(offset, end, units, bytes);
+    auto [units, bytes] = measure(offset, end);
     left -= units;
     if (left < 0)
       break;

@@ -34,7 +34,7 @@ private:
   };
   uint32_t numberOf(const Place &place);
   std::vector<bool> leadingToViolation() const;
-  /// Edges of a shortest path that has at least one edge; nullopt if there is none.
+  /// Edges of a shortest path; nullopt if there is none.
   std::optional<std::vector<uint32_t>> path(uint32_t from, function_ref<bool(uint32_t)> isTarget) const;
   bool isPumpable(const std::vector<uint32_t> &cycle, const std::vector<uint32_t> &behind) const;
   Word wordOfPath(const std::vector<uint32_t> &path) const;
@@ -69,11 +69,8 @@ bool UnconstrainedGraph::explore(size_t maxPlaces) {
     if (isFinalViolation(system, places[i]))
       continue;
     for (SystemStep &step : stepsFrom(system, Place(places[i]))) {
-      bool isConstraint =
-          step.movers.front().first == system.components.size() ||
-          system.components[step.movers.front().first].transitions[step.movers.front().second].action.kind ==
-              ActionKind::Constraint;
-      if (step.guard != truth || isConstraint)
+      if (step.guard != truth || step.movers.front().first == system.components.size() ||
+          transitionAt(system, step.movers.front()).action.kind == ActionKind::Constraint)
         continue;
       outgoing[i].push_back(static_cast<uint32_t>(edges.size()));
       uint32_t to = numberOf(step.target);
@@ -108,6 +105,8 @@ std::vector<bool> UnconstrainedGraph::leadingToViolation() const {
 
 std::optional<std::vector<uint32_t>> UnconstrainedGraph::path(uint32_t from,
                                                               function_ref<bool(uint32_t)> isTarget) const {
+  if (isTarget(from))
+    return std::vector<uint32_t>();
   std::vector<uint32_t> order{from};
   std::map<uint32_t, uint32_t> by; // The edge that a place was first reached by.
   for (size_t i = 0; i < order.size(); ++i)
@@ -171,17 +170,9 @@ std::vector<std::string> UnconstrainedGraph::findCycle() {
   for (const Edge &edge : edges) {
     if (!leads[edge.to] || part[edge.from] != part[edge.to] || !transitionIn(edge.step, component))
       continue;
-    std::optional<std::vector<uint32_t>> back;
-    if (edge.to != edge.from)
-      back = path(edge.to, [&](uint32_t place) { return place == edge.from; });
     std::vector<uint32_t> cycle{static_cast<uint32_t>(&edge - edges.data())};
-    if (back)
-      append_range(cycle, *back);
-    std::optional<std::vector<uint32_t>> behind;
-    if (isBad(edge.from))
-      behind.emplace();
-    else
-      behind = path(edge.from, isBad);
+    append_range(cycle, *path(edge.to, [&](uint32_t place) { return place == edge.from; }));
+    std::optional<std::vector<uint32_t>> behind = path(edge.from, isBad);
     if (behind && isPumpable(cycle, *behind))
       return describe(cycle);
   }

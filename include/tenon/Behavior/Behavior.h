@@ -18,8 +18,7 @@ struct Behavior {
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
-  bool canEnd = false; ///< The system can end other than in a deadlock.
-  uint64_t states = 0;
+  bool canEnd = false;    ///< The system can end other than in a deadlock.
   bool isComplete = true; ///< All states of the space were seen.
   bool isSampled = false;
 };

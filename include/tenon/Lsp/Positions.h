@@ -16,7 +16,7 @@
 
 namespace tenon::lsp {
 
-enum class PositionEncoding { Utf8, Utf16, Utf32 };
+enum class PositionEncoding { Utf8, Utf16 };
 
 struct Position {
   int64_t line = 0;
@@ -41,7 +41,7 @@ private:
   /// Returns the offset at which a line ends, before its line break.
   size_t endOf(size_t line) const;
   /// How many units the character at `offset` has, and how many bytes.
-  void measure(size_t offset, size_t end, int64_t &units, size_t &bytes) const;
+  std::pair<int64_t, size_t> measure(size_t offset, size_t end) const;
 
   llvm::StringRef text;
   PositionEncoding encoding;

@@ -18,7 +18,6 @@ TEST(Positions, CountsUnitsOfTheEncoding) {
   size_t exclamation = Text.find('!');
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf8).positionOf(exclamation), (Position{1, 7}));
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf16).positionOf(exclamation), (Position{1, 3}));
-  EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf32).positionOf(exclamation), (Position{1, 2}));
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf16).positionOf(Text.find('z')), (Position{0, 2}));
 }
 
@@ -60,7 +59,7 @@ RC_GTEST_PROP(Positions, RoundTrip, ()) {
       starts.push_back(text.size());
     text += Pieces[piece];
   }
-  for (PositionEncoding encoding : {PositionEncoding::Utf8, PositionEncoding::Utf16, PositionEncoding::Utf32}) {
+  for (PositionEncoding encoding : {PositionEncoding::Utf8, PositionEncoding::Utf16}) {
     LineIndex lines(text, encoding);
     for (size_t start : starts)
       RC_ASSERT(lines.offsetOf(lines.positionOf(start)) == start);
