@@ -63,6 +63,7 @@ void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnost
 void writeJson(const Answer &result, llvm::json::OStream &json);
 /// Writes variables and their values, as the results have them.
 void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
+
 /// Writes a whole output in JSON: an object that names the tool and its version, and then has these members.
 void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
 
