@@ -34,21 +34,14 @@ std::string pathOfUri(StringRef uri) {
 }
 
 std::string uriOfPath(StringRef path) {
-  SmallString<128> absolute(path);
-  sys::fs::make_absolute(absolute);
-  sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
   std::string uri = "file://";
-  for (char c : absolute) {
+  for (char c : normalized(path)) {
     if (isAlnum(c) || StringRef("/-_.~").contains(c))
       uri += c;
     else
       uri += "%" + toHex(StringRef(&c, 1));
   }
   return uri;
-}
-
-json::Value jsonText(StringRef text) {
-  return json::isUTF8(text) ? json::Value(text.str()) : json::Value(json::fixUTF8(text));
 }
 
 //===----------------------------------------------------------------------===//
@@ -210,7 +203,7 @@ std::string Locator::uri(SMLoc place) const {
 json::Object Locator::location(SMRange where) const {
   if (parsed.isInLibrary(where.Start))
     where = parsed.includeOf(where.Start)->file.range;
-  return json::Object{{"uri", jsonText(uri(where.Start))}, {"range", range(where)}};
+  return json::Object{{"uri", utf8(uri(where.Start))}, {"range", range(where)}};
 }
 
 } // namespace tenon::lsp

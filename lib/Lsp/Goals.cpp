@@ -4,6 +4,7 @@
 
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/RepairReport.h"
+#include "tenon/Edit/SourceEdit.h"
 #include "tenon/Emit/Report.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -43,10 +44,8 @@ static std::string titleOf(const Answer &result) {
     title += ", as expected";
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
     title += ", but expected: violated";
-  if (result.verdict == Verdict::Violated && result.counterexample) {
-    size_t steps = result.counterexample->trace.size();
-    title += " after " + std::to_string(steps) + (steps == 1 ? " step" : " steps");
-  }
+  if (result.verdict == Verdict::Violated && result.counterexample)
+    title += " after " + countOf(result.counterexample->trace.size(), "step");
   return title;
 }
 
@@ -86,16 +85,16 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
                      {"range", json::Object(where)},
                      {"kind", checkKindName(result.kind)},
-                     {"system", jsonText(result.system)},
-                     {"property", jsonText(result.property)},
+                     {"system", utf8(result.system)},
+                     {"property", utf8(result.property)},
                      {"verdict", verdictName(result.verdict)},
                      {"wanted", result.asWanted()},
                      {"title", title},
-                     {"text", jsonText(text)}};
+                     {"text", utf8(text)}};
   if (result.counterexample) {
     json::Array trace;
     for (const Run::Step &step : result.counterexample->trace)
-      trace.push_back(jsonText(step.shown()));
+      trace.push_back(utf8(step.shown()));
     entry["trace"] = std::move(trace);
   }
   if (result.vacuous)
@@ -107,16 +106,14 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
                           {"severity", isUnknown ? 3 : 1},
                           {"source", "tenon check"},
                           {"code", isUnknown ? "unknown" : "verdict"},
-                          {"message", jsonText(text)}};
+                          {"message", utf8(text)}};
   if (place.goal)
     diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*place.goal)}};
   entry["diagnostic"] = std::move(diagnostic);
   return entry;
 }
 
-static json::Value checkProgram(const Snapshot &snapshot) {
-  Budget budget;
-  limit(budget, snapshot.options);
+static json::Value checkProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
@@ -129,10 +126,10 @@ static json::Value checkProgram(const Snapshot &snapshot) {
 }
 
 json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted) {
-  if (snapshot.parsed.isC())
-    return checkProgram(snapshot);
   Budget budget;
   limit(budget, snapshot.options);
+  if (snapshot.parsed.isC())
+    return checkProgram(snapshot, budget);
   json::Array results;
   if (std::unique_ptr<Workspace> workspace = snapshot.open(budget)) {
     for (const Goal &goal : workspace->model().goals)
@@ -155,14 +152,22 @@ json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted
 /// As many as a person looks through.
 static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
 
+json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
+  json::Array edits;
+  for (const SourceEdit &edit : lineEdits(snapshot.parsed.text(), after))
+    edits.push_back(json::Object{{"range", snapshot.locator.range(edit.offset, edit.offset + edit.length)},
+                                 {"newText", utf8(edit.text)}});
+  return edits;
+}
+
 static json::Value failed(const Twine &message) {
-  return json::Object{{"title", "? no repair"}, {"text", jsonText(message.str())}, {"fixes", json::Array()}};
+  return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
 }
 
 static json::Object fix(const Snapshot &snapshot, std::string title, StringRef text, ArrayRef<std::string> costs) {
   if (!costs.empty())
     title += " (but " + join(costs, "; ") + ")";
-  return json::Object{{"title", jsonText(title)}, {"edits", editsBetween(snapshot, text)}};
+  return json::Object{{"title", utf8(title)}, {"edits", editsBetween(snapshot, text)}};
 }
 
 static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
@@ -170,7 +175,7 @@ static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fix
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";
-  return json::Object{{"title", title}, {"text", jsonText(text)}, {"fixes", std::move(fixes)}};
+  return json::Object{{"title", title}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
 }
 
 static seq::MutationRepairOptions mutationOptions() {
@@ -192,9 +197,7 @@ static json::Value mutationAnswer(const Snapshot &snapshot, const MutationReport
   return repairAnswer(report.verdict, text, std::move(fixes));
 }
 
-static json::Value repairProgram(const Snapshot &snapshot) {
-  Budget budget;
-  limit(budget, snapshot.options);
+static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   if (!frontend.analyze(/*isMath=*/false))
     return failed("the program has errors");
@@ -210,10 +213,10 @@ static json::Value repairProgram(const Snapshot &snapshot) {
 }
 
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
-  if (snapshot.parsed.isC())
-    return repairProgram(snapshot);
   Budget budget;
   limit(budget, snapshot.options);
+  if (snapshot.parsed.isC())
+    return repairProgram(snapshot, budget);
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
   if (!workspace)
     return failed("the model has errors");

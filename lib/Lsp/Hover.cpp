@@ -13,30 +13,17 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
-static std::string counted(uint64_t count, StringRef noun) {
-  return std::to_string(count) + " " + noun.str() + (count == 1 ? "" : "s");
-}
-
-/// Long sets are cut.
-static std::string shortened(std::string text) {
+/// A set is cut if it is long.
+static std::string labelsText(size_t count, std::string set) {
   constexpr size_t Longest = 600;
-  if (text.size() <= Longest)
-    return text;
-  text.resize(Longest);
-  while (!json::isUTF8(text))
-    text.pop_back();
-  return text + " …";
+  return countOf(count, "label") + ": `" + shortened(std::move(set), Longest) + "`";
 }
 
-static std::string alphabetText(const std::vector<std::string> &labels) {
-  return "Alphabet, " + counted(labels.size(), "label") + ": `" + shortened(compactSet(labels)) + "`";
-}
-
-static std::vector<std::string> labelsOf(const Alphabet &alphabet) {
+static std::string alphabetText(const Alphabet &alphabet) {
   std::vector<std::string> labels;
   for (Action action = 1; action <= alphabet.size(); ++action)
     labels.push_back(alphabet.text(action).str());
-  return labels;
+  return "Alphabet, " + labelsText(labels.size(), compactSet(labels));
 }
 
 /// In an editor there is no option to raise it.
@@ -64,12 +51,12 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   std::optional<Network> network = lowering.network(definition);
   LtsRef lts = network ? lowering.lts(definition) : nullptr;
   if (lts) {
-    std::string text = counted(lts->stateCount(), "state") + ", " + counted(lts->transitionCount(), "transition");
+    std::string text = countOf(lts->stateCount(), "state") + ", " + countOf(lts->transitionCount(), "transition");
     if (size_t errors = lts->errorTransitionCount())
       text += ", " + std::to_string(errors) + " of them to ERROR";
     if (size_t deadlocks = lts->deadlockCount())
-      text += ", " + counted(deadlocks, "dead end");
-    return text + "\n\n" + alphabetText(labelsOf(lts->alphabet()));
+      text += ", " + countOf(deadlocks, "dead end");
+    return text + "\n\n" + alphabetText(lts->alphabet());
   }
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
@@ -77,12 +64,12 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();
-  std::string text = reason + "\n\n" + counted(network->components.size(), "component") + ":";
+  std::string text = reason + "\n\n" + countOf(network->components.size(), "component") + ":";
   for (const Component &component : network->components) {
     if (text.size() < 400)
-      text += " `" + component.name + "` (" + counted(component.lts->stateCount(), "state") + ")";
+      text += " `" + component.name + "` (" + countOf(component.lts->stateCount(), "state") + ")";
   }
-  return text + "\n\n" + alphabetText(labelsOf(Alphabet(network->table, labels)));
+  return text + "\n\n" + alphabetText(Alphabet(network->table, labels));
 }
 
 static std::string dataOf(const Model &model, StringRef name) {
@@ -146,7 +133,7 @@ static std::string valueOf(const Symbol &symbol, const NamedValues &values) {
       return "= " + std::to_string(value->second.first) + ".." + std::to_string(value->second.second);
   if (symbol.kind == SymbolKind::Set)
     if (auto value = values.sets.find(symbol.name); value != values.sets.end())
-      return counted(value->second.size(), "label") + ": `" + shortened("{" + join(value->second, ", ") + "}") + "`";
+      return labelsText(value->second.size(), "{" + join(value->second, ", ") + "}");
   return "";
 }
 
@@ -188,7 +175,7 @@ json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
   }
   if (!more.empty())
     text += "\n\n" + more;
-  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", jsonText(text)}}},
+  return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", utf8(text)}}},
                       {"range", snapshot.locator.range(occurrence.range)}};
 }
 

@@ -63,15 +63,10 @@ static std::map<unsigned, std::string> changedTexts(const Snapshot &snapshot, Ar
 
 /// By file and place: buffers may lie in memory in any order.
 static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
-  std::vector<std::pair<unsigned, Occurrence>> uses;
-  for (const Occurrence &use : parsed.symbols.occurrences())
-    uses.emplace_back(parsed.sources().FindBufferContainingLoc(use.range.Start), use);
-  stable_sort(uses, [](const auto &a, const auto &b) { return a.first < b.first; });
-  std::vector<Occurrence> ordered;
-  ordered.reserve(uses.size());
-  for (const auto &[buffer, use] : uses)
-    ordered.push_back(use);
-  return ordered;
+  std::vector<Occurrence> uses = parsed.symbols.occurrences();
+  std::ranges::stable_sort(
+      uses, {}, [&](const Occurrence &use) { return parsed.sources().FindBufferContainingLoc(use.range.Start); });
+  return uses;
 }
 
 /// A place where the new name is confused with another; empty if it is not.
@@ -96,7 +91,7 @@ static unsigned errorsOf(const Snapshot &snapshot) {
 
 json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, StringRef newName,
                        const Overlay &overlay) {
-  auto refused = [](const Twine &why) { return json::Object{{"refused", jsonText(why.str())}}; };
+  auto refused = [](const Twine &why) { return json::Object{{"refused", utf8(why.str())}}; };
   const SymbolTable &table = snapshot.parsed.symbols;
   const Symbol &symbol = table[occurrence.symbol];
   if (std::string problem = problemWith(newName, symbol, snapshot.parsed.isC()); !problem.empty())
@@ -122,7 +117,7 @@ json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, S
   if (!changed.diagnostics().hasErrors())
     if (std::string problem = collision(snapshot.parsed, changed, newName); !problem.empty())
       return refused(problem);
-  Snapshot after{snapshot.document, changed, snapshot.locator, snapshot.options, snapshot.encoding};
+  Snapshot after{snapshot.document, changed, snapshot.locator, snapshot.options};
   unsigned errors = errorsOf(snapshot);
   if (errorsOf(after) > errors) {
     for (const Diagnostic &diagnostic : changed.diagnostics().all())
@@ -132,7 +127,7 @@ json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, S
   std::map<std::string, json::Array> edits;
   for (const Occurrence &use : uses)
     edits[snapshot.locator.uri(use.range.Start)].push_back(
-        json::Object{{"range", snapshot.locator.range(use.range)}, {"newText", jsonText(newName)}});
+        json::Object{{"range", snapshot.locator.range(use.range)}, {"newText", utf8(newName)}});
   json::Object changes;
   for (auto &[uri, list] : edits)
     changes[uri] = std::move(list);

@@ -78,9 +78,8 @@ void Session::reply(const Request &request, json::Value result) {
 }
 
 void Session::fail(const Request &request, ErrorCode code, const Twine &message) {
-  send(json::Object{
-      {"id", request.id},
-      {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", jsonText(message.str())}}}});
+  send(json::Object{{"id", request.id},
+                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", utf8(message.str())}}}});
 }
 
 void Session::notify(StringRef method, json::Value params) {
@@ -93,7 +92,7 @@ void Session::ask(StringRef method, json::Value params, std::function<void(const
 }
 
 void Session::log(const Twine &message) {
-  notify("window/logMessage", json::Object{{"type", 2}, {"message", jsonText(message.str())}});
+  notify("window/logMessage", json::Object{{"type", 2}, {"message", utf8(message.str())}});
 }
 
 void Session::handle(json::Value message) {
@@ -261,13 +260,12 @@ Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task
 }
 
 void Session::start(Job job, const Twine &progressTitle) {
-  bool isHeavy = job.kind == JobKind::Check || job.kind == JobKind::Repair;
-  if (isHeavy && canShowProgress) {
+  if (job.isHeavy() && canShowProgress) {
     job.progressToken = "tenon/" + std::to_string(++lastId);
     ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}});
     notify("$/progress", json::Object{{"token", job.progressToken},
                                       {"value", json::Object{{"kind", "begin"},
-                                                             {"title", jsonText(progressTitle.str())},
+                                                             {"title", utf8(progressTitle.str())},
                                                              {"cancellable", true}}}});
   }
   jobs.push_back(std::move(job));
@@ -282,14 +280,12 @@ static void limitMemory(double gib) {
 }
 
 void Session::startWaiting() {
-  auto isHeavy = [](const Job &job) { return job.kind == JobKind::Check || job.kind == JobKind::Repair; };
+  auto runsHeavily = [](const Job &job) { return job.worker && job.isHeavy(); };
   for (auto job = jobs.begin(); job != jobs.end();) {
     auto current = job++;
-    if (current->worker || (isHeavy(*current) && count_if(jobs, [&](const Job &other) {
-                                                   return other.worker && isHeavy(other);
-                                                 }) >= MaxHeavy))
+    if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
       continue;
-    double seconds = isHeavy(*current) ? options.checkSeconds : options.lookSeconds + 5;
+    double seconds = current->isHeavy() ? options.checkSeconds : options.lookSeconds + 5;
     current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
     noteShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {
@@ -314,7 +310,7 @@ void Session::abandon(std::list<Job>::iterator job, ErrorCode code, const Twine 
   endProgress(ended);
   if (ended.request)
     fail(*ended.request, code, why);
-  if (ended.kind == JobKind::Check || ended.kind == JobKind::Repair)
+  if (ended.isHeavy())
     refreshLenses();
 }
 

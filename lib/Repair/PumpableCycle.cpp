@@ -25,7 +25,7 @@ public:
 
   /// False if there are more than so many.
   bool explore(size_t maxPlaces);
-  std::optional<PumpableCycle> findCycle();
+  std::vector<std::string> findCycle();
 
 private:
   struct Edge {
@@ -34,7 +34,7 @@ private:
   };
   uint32_t numberOf(const Place &place);
   std::vector<bool> leadingToViolation() const;
-  /// Edges of a shortest path that has at least one edge; nullopt if there is none.
+  /// Edges of a shortest path; nullopt if there is none.
   std::optional<std::vector<uint32_t>> path(uint32_t from, function_ref<bool(uint32_t)> isTarget) const;
   bool isPumpable(const std::vector<uint32_t> &cycle, const std::vector<uint32_t> &behind) const;
   Word wordOfPath(const std::vector<uint32_t> &path) const;
@@ -69,11 +69,8 @@ bool UnconstrainedGraph::explore(size_t maxPlaces) {
     if (isFinalViolation(system, places[i]))
       continue;
     for (SystemStep &step : stepsFrom(system, Place(places[i]))) {
-      bool isConstraint =
-          step.movers.front().first == system.components.size() ||
-          system.components[step.movers.front().first].transitions[step.movers.front().second].action.kind ==
-              ActionKind::Constraint;
-      if (step.guard != truth || isConstraint)
+      if (step.guard != truth || step.movers.front().first == system.components.size() ||
+          transitionAt(system, step.movers.front()).action.kind == ActionKind::Constraint)
         continue;
       outgoing[i].push_back(static_cast<uint32_t>(edges.size()));
       uint32_t to = numberOf(step.target);
@@ -108,6 +105,8 @@ std::vector<bool> UnconstrainedGraph::leadingToViolation() const {
 
 std::optional<std::vector<uint32_t>> UnconstrainedGraph::path(uint32_t from,
                                                               function_ref<bool(uint32_t)> isTarget) const {
+  if (isTarget(from))
+    return std::vector<uint32_t>();
   std::vector<uint32_t> order{from};
   std::map<uint32_t, uint32_t> by; // The edge that a place was first reached by.
   for (size_t i = 0; i < order.size(); ++i)
@@ -160,7 +159,7 @@ std::vector<std::string> UnconstrainedGraph::describe(const std::vector<uint32_t
   return steps;
 }
 
-std::optional<PumpableCycle> UnconstrainedGraph::findCycle() {
+std::vector<std::string> UnconstrainedGraph::findCycle() {
   std::vector<bool> leads = leadingToViolation();
   auto successor = [&](uint32_t place, size_t i) {
     return i < outgoing[place].size() ? std::optional(edges[outgoing[place][i]].to) : std::nullopt;
@@ -171,37 +170,19 @@ std::optional<PumpableCycle> UnconstrainedGraph::findCycle() {
   for (const Edge &edge : edges) {
     if (!leads[edge.to] || part[edge.from] != part[edge.to] || !transitionIn(edge.step, component))
       continue;
-    std::optional<std::vector<uint32_t>> back;
-    if (edge.to != edge.from)
-      back = path(edge.to, [&](uint32_t place) { return place == edge.from; });
     std::vector<uint32_t> cycle{static_cast<uint32_t>(&edge - edges.data())};
-    if (back)
-      append_range(cycle, *back);
-    std::optional<std::vector<uint32_t>> behind;
-    if (isBad(edge.from))
-      behind.emplace();
-    else
-      behind = path(edge.from, isBad);
-    if (!behind || !isPumpable(cycle, *behind))
-      continue;
-    PumpableCycle result;
-    if (edge.from != 0)
-      result.before = describe(*path(0, [&](uint32_t place) { return place == edge.from; }));
-    result.cycle = describe(cycle);
-    result.behind = describe(*behind);
-    for (uint32_t i : cycle)
-      if (transitionIn(edges[i].step, component))
-        result.locations.push_back(system.components[component].locations[places[edges[i].from][component]].name);
-    return result;
+    append_range(cycle, *path(edge.to, [&](uint32_t place) { return place == edge.from; }));
+    std::optional<std::vector<uint32_t>> behind = path(edge.from, isBad);
+    if (behind && isPumpable(cycle, *behind))
+      return describe(cycle);
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<PumpableCycle> findPumpableCycle(const ProgramSystem &system, uint32_t component, size_t maxPlaces) {
+std::vector<std::string> findPumpableCycle(const ProgramSystem &system, uint32_t component) {
+  constexpr size_t MaxPlaces = 100'000;
   UnconstrainedGraph graph(system, component);
-  if (!graph.explore(maxPlaces))
-    return std::nullopt;
-  return graph.findCycle();
+  return graph.explore(MaxPlaces) ? graph.findCycle() : std::vector<std::string>();
 }
 
 } // namespace tenon

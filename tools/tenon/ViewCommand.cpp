@@ -13,14 +13,12 @@ static ExitCode write(const Session &session, Page page) {
   raw_string_ostream stream(data);
   writeWithDiagnostics(page.data, session.outcome().diagnostics(), stream);
   page.data = StringRef(data).rtrim().str();
-  Error problem = session.outcome().write([&](raw_ostream &os) {
+  return session.finish(session.outcome().print([&](raw_ostream &os) {
     if (session.options().json)
       os << page.data << '\n';
     else
       writePage(page, os);
-    return Error::success();
-  });
-  return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+  }));
 }
 
 static ModelPageOptions optionsOf(const Options &options) {
@@ -30,7 +28,7 @@ static ModelPageOptions optionsOf(const Options &options) {
   page.system = options.system;
 
   page.repair.alternatives = options.alternatives.value_or(3);
-  page.mutation = mutationOptions(options);
+  page.mutation = options.mutation;
   return page;
 }
 
@@ -39,8 +37,7 @@ static ExitCode viewProgram(const Session &session) {
   CFrontend frontend(options.definitions, options.headerFolders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
-  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined},
-                          mutationOptions(options)};
+  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined}, options.mutation};
   return write(session, programPage(frontend, options.arguments, page, session.budget()));
 }
 

@@ -16,7 +16,7 @@
 
 namespace tenon::lsp {
 
-enum class PositionEncoding { Utf8, Utf16, Utf32 };
+enum class PositionEncoding { Utf8, Utf16 };
 
 struct Position {
   int64_t line = 0;
@@ -37,13 +37,11 @@ public:
   /// the line break. One past the last line maps to the end of the text, and one inside a character to its first byte.
   size_t offsetOf(Position position) const;
 
-  size_t lineCount() const { return starts.size(); }
-
 private:
   /// Returns the offset at which a line ends, before its line break.
   size_t endOf(size_t line) const;
   /// How many units the character at `offset` has, and how many bytes.
-  void measure(size_t offset, size_t end, int64_t &units, size_t &bytes) const;
+  std::pair<int64_t, size_t> measure(size_t offset, size_t end) const;
 
   llvm::StringRef text;
   PositionEncoding encoding;

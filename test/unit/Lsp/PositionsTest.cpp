@@ -18,18 +18,15 @@ TEST(Positions, CountsUnitsOfTheEncoding) {
   size_t exclamation = Text.find('!');
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf8).positionOf(exclamation), (Position{1, 7}));
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf16).positionOf(exclamation), (Position{1, 3}));
-  EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf32).positionOf(exclamation), (Position{1, 2}));
   EXPECT_EQ(LineIndex(Text, PositionEncoding::Utf16).positionOf(Text.find('z')), (Position{0, 2}));
 }
 
 TEST(Positions, LineEndsAreNoPartOfALine) {
   LineIndex lines(Text, PositionEncoding::Utf16);
-  EXPECT_EQ(lines.lineCount(), 3u);
   EXPECT_EQ(lines.offsetOf({1, 100}), Text.find('\r'));
   EXPECT_EQ(lines.positionOf(Text.find('\r') + 1), (Position{1, 4})); // Between \r and \n.
   EXPECT_EQ(lines.offsetOf({2, 0}), Text.find("last"));
   LineIndex old("a\rb\n\rc", PositionEncoding::Utf16);
-  EXPECT_EQ(old.lineCount(), 4u);
   EXPECT_EQ(old.positionOf(5), (Position{3, 0}));
   EXPECT_EQ(LineIndex("", PositionEncoding::Utf16).positionOf(0), (Position{0, 0}));
   EXPECT_EQ(LineIndex("a\n", PositionEncoding::Utf16).positionOf(2), (Position{1, 0}));
@@ -62,7 +59,7 @@ RC_GTEST_PROP(Positions, RoundTrip, ()) {
       starts.push_back(text.size());
     text += Pieces[piece];
   }
-  for (PositionEncoding encoding : {PositionEncoding::Utf8, PositionEncoding::Utf16, PositionEncoding::Utf32}) {
+  for (PositionEncoding encoding : {PositionEncoding::Utf8, PositionEncoding::Utf16}) {
     LineIndex lines(text, encoding);
     for (size_t start : starts)
       RC_ASSERT(lines.offsetOf(lines.positionOf(start)) == start);
