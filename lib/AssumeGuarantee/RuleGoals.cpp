@@ -5,6 +5,7 @@
 #include "RuleReport.h"
 
 #include "tenon/AssumeGuarantee/DataRule.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/Problem.h"
 
@@ -141,6 +142,8 @@ public:
       return "nobody has asked to divide the system";
     if (takesData(task))
       return "";
+    if (task.lowering->theModel().findObserver(question->property))
+      return "the property has constraints on data";
     if ((question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
         !task.lowering->theModel().findDefinition(question->property))
       return "it is for safety properties that are processes";
@@ -163,6 +166,7 @@ public:
     std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, own);
     if (!system)
       return Finding();
+    own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
     if (question.assumption)
       own.assumption = withRules(*question.assumption, system->network);
     if (task.method.engine != this) // The direct search has had its own turn.

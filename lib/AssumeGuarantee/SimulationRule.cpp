@@ -82,7 +82,7 @@ Error SimulationRule::composeSides() {
   Network both = decomposition.whole;
   both.components = first.components;
   append_range(both.components, rest.components);
-  if (RestRule rule = both.restRule(); rule.canEnd()) {
+  if (RestRule rule = both.restRule(); rule.canEnd() && !options.allowsEnd) {
     LabelId end = decomposition.whole.table->intern("END");
     size_t number = 0;
     for (Component &component : concat<Component>(first.components, rest.components)) {

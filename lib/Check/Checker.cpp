@@ -177,7 +177,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
     const Network &network = *task.network;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
-    result.method = finding.engine->name;
+    result.method = options.engines->labelOf(*finding.engine);
     result.statistics = search->statistics;
     result.searched = !task.method.mayDivide || search->statistics.states != 0;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
@@ -229,7 +229,7 @@ void Checker::addUnknown(const Question &question, CheckKind kind, StringRef pro
   result.property = property;
   result.reason = std::move(reason);
   if (question.method.isBinding)
-    result.method = question.method.engine->name;
+    result.method = options.engines->labelOf(*question.method.engine);
   add(question, std::move(result));
 }
 

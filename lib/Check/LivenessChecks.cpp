@@ -164,7 +164,7 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
     result.answeredBy = finding.engine;
-    result.method = finding.engine->name;
+    result.method = options.engines->labelOf(*finding.engine);
     result.notes = finding.notes;
     if (isDecided)
       result.reason = "because of the deadlock";
@@ -342,7 +342,7 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   const auto &search = std::get<AcceptanceSearch>(finding.found);
   Answer result;
   if ((result.answeredBy = finding.engine))
-    result.method = finding.engine->name;
+    result.method = options.engines->labelOf(*finding.engine);
   result.notes = finding.notes;
   result.statistics = search.statistics;
   result.searched = search.statistics.states != 0;

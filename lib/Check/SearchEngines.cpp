@@ -266,6 +266,8 @@ public:
     if (!task.network) {
       const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
       std::string why = data ? whyNotExplicit(*data) : "";
+      if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
+        return "the property has constraints on data";
       return why.empty() ? "the question is not about transition systems" : why;
     }
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);

@@ -31,7 +31,7 @@ static std::string question(const Answer &result) {
   case CheckKind::Refinement:
     return "refines " + result.property;
   case CheckKind::Simulation:
-    return (result.method == "direct" ? "simulates " : "simulated by ") + result.property;
+    return (result.method.empty() ? "simulates " : "simulated by ") + result.property;
   case CheckKind::Repair:
     return text + " " + (result.repair() ? result.repair()->component + " for " : "") + result.property;
   default:
@@ -81,9 +81,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
-  bool isSpecial = result.method != "direct" && result.method != "auto" &&
-                   (result.kind != CheckKind::Simulation || result.iterations);
-  if (isSpecial && (result.searched || result.iterations))
+  if (!result.method.empty() && result.engine.empty() &&
+      (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
     parts.push_back("by the " + result.method + " method");
   if (options.verbose && !result.engine.empty())
     parts.push_back("answered by " + result.engine);

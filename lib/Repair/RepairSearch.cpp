@@ -63,6 +63,12 @@ static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lower
                              (question.property.empty() || question.property == DefaultProgress);
   Checker checker(lowering, options);
   std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
+  asked.method = {};
+  for (Answer &result : results)
+    if (result.tree && result.answeredBy) // A repair starts from a run.
+      for (Answer &other : checker.ask(asked))
+        if (other.counterexample)
+          result = std::move(other);
   erase_if(results, [&](const Answer &result) { return isDefault && !asksTheSame(questionOf(result), question); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;

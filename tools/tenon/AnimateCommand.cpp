@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Characters.h"
@@ -524,16 +525,24 @@ ExitCode runAnimate(Session &session) {
 // Runs that are loaded and saved
 //===----------------------------------------------------------------------===//
 
-/// Those of the goals of the file; if there are none, of the default checks.
-static std::vector<Answer> violationsOf(Workspace &workspace, StringRef system) {
+/// Those of the goals of the file; if there are none, of the default checks. Fails with the reason if none has a run.
+static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRef system) {
+  std::string why;
   for (StringRef target : {StringRef(), system}) {
-
     std::vector<Answer> results = workspace.check(target);
-    erase_if(results, [&](const Answer &result) { return result.system != system || !result.counterexample; });
+    erase_if(results, [&](const Answer &result) { return result.system != system; });
+    for (const Answer &result : results)
+      if (why.empty() && result.verdict == Verdict::Unknown)
+        why = "no violation of " + system.str() + " was found, but a check is undecided: " + result.reason;
+      else if (why.empty() && result.verdict == Verdict::Violated)
+        why = "the violation of " + system.str() + " is no single run; tenon check shows it";
+    erase_if(results, [&](const Answer &result) { return !result.counterexample; });
     if (!results.empty())
       return results;
   }
-  return {};
+  if (workspace.lowering().theDiagnostics().hasErrors())
+    return problem("the goals of " + system + " have errors; tenon check shows them");
+  return problem(why.empty() ? "no violation of " + system.str() + " was found" : why);
 }
 
 /// Takes the steps of a run, and makes them the plan.
@@ -564,13 +573,12 @@ Error Console::loadViolation(StringRef text) {
   Expected<size_t> number = parseCount(text, 1);
   if (!number)
     return number.takeError();
-  std::vector<Answer> results = violationsOf(workspace, system);
+  Expected<std::vector<Answer>> found = violationsOf(workspace, system);
+  if (!found)
+    return found.takeError();
+  const std::vector<Answer> &results = *found;
   if (*number == 0 || *number > results.size())
-    return problem(results.empty()
-                       ? Twine("no violation of ") + system + " was found"
-                       : "there " + (results.size() == 1
-                                         ? Twine("is 1 violation")
-                                         : "are " + Twine(static_cast<uint64_t>(results.size())) + " violations"));
+    return problem((results.size() == 1 ? "there is " : "there are ") + countOf(results.size(), "violation"));
   const Answer &result = results[*number - 1];
   os << checkKindName(result.kind) << (result.property.empty() ? "" : " " + result.property) << ", "
      << static_cast<uint64_t>(*number) << " of " << static_cast<uint64_t>(results.size()) << '\n';

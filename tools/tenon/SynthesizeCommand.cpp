@@ -47,7 +47,7 @@ ExitCode runSynthesize(Session &session) {
   bool hasSource = false;
   for (const CompositeModel *composite : *wanted) {
     session.outcome().ask(composite->isController() ? CheckKind::Controller : CheckKind::Compatibility,
-                          composite->name.text, composite->spec.text, "direct");
+                          composite->name.text, composite->spec.text, "");
     if (std::optional<Answer> result = workspace->synthesize(*composite)) {
       hasSource |= result->control() && result->control()->automaton;
       session.outcome().keep(FileReport{file.file, {*result}});

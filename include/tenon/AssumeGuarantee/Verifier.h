@@ -44,6 +44,8 @@ struct VerifyOptions {
   SatEncoding encoding = SatEncoding::OneHot;
   /// A violation's trace is the shortest if the whole system has no more states than this.
   uint64_t shortestTraceStates = uint64_t(1) << 22;
+  /// Rule::Simulation: the specification is a `property`, which has no opinion on where the system ends.
+  bool allowsEnd = false;
   unsigned jobs = 1;
   bool certify = false;
 };

@@ -154,8 +154,8 @@ struct InvariantReport {
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
   std::string system;
-  std::string property; ///< Empty where the kind says it all.
-  std::string method = "direct";
+  std::string property;               ///< Empty where the kind says it all.
+  std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
   Verdict verdict = Verdict::Unknown;

@@ -111,6 +111,8 @@ public:
   /// The first engine. It takes every task about a network, and finds shortest runs.
   const Engine &direct() const { return *rows.front(); }
   const Schedule &schedule() const { return turns; }
+  /// Answer::method for an answer of this engine.
+  llvm::StringRef labelOf(const Engine &engine) const { return &engine == &direct() ? "" : engine.name; }
   /// The method of that name, for a question that names it. `auto` is one, too.
   std::optional<Method> findMethod(llvm::StringRef name) const;
   /// The names that findMethod() knows.

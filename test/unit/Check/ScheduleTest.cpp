@@ -61,7 +61,8 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   std::set<std::string> winners;
   forRandomModels(100, [&](LoweredText &text, uint64_t seed) {
     for (const char *property : {"", "P", "Safe", "Live"}) {
-      Answer result = ask(text, smallTurns(seed % 2 == 0 ? 4 : 1000), property);
+      CheckOptions options = smallTurns(seed % 2 == 0 ? 4 : 1000);
+      Answer result = ask(text, options, property);
       EXPECT_EQ(result.verdict, ask(text, optionsFor("direct"), property).verdict) << property << result.reason;
       EXPECT_NE(result.certified, false) << property;
       if (result.answeredBy)
@@ -137,7 +138,7 @@ TEST(Schedule, ANewEngineIsOneRow) {
   ASSERT_EQ(results.size(), 3U);
   EXPECT_EQ(results[0].method, "glancer");
   EXPECT_EQ(results[1].method, "glancer");
-  EXPECT_EQ(results[2].method, "direct");
+  EXPECT_EQ(results[2].method, "");
   EXPECT_EQ(results[2].notes, std::vector<std::string>{"the glancer method does not apply: it takes a search"});
 }
 

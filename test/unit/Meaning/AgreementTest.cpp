@@ -68,7 +68,10 @@ private:
       SCOPED_TRACE(property + " by " + name.str());
       Answer result = Checker(*text.lowering, options).ask(question).at(0);
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified == true);
-      EXPECT_TRUE(input == Engine::Input::Network || result.answeredBy == engine);
+      // Simulation leaves a system that has ERROR of its own to the others.
+      EXPECT_TRUE(input == Engine::Input::Network || result.answeredBy == engine ||
+                  (name == "simulation" &&
+                   llvm::any_of(network->components, [](const Component &c) { return c.lts->hasError(); })));
       first = first.value_or(result.verdict);
       EXPECT_EQ(verdictName(result.verdict).str(), verdictName(*first).str()) << result.reason;
       replay(result);
