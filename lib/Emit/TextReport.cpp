@@ -181,8 +181,8 @@ namespace {
 /// The runs of a report that have been printed, so that one cause is shown once.
 class PrintedRuns {
 public:
-  /// The earlier result with this run, or null, after which the run counts as printed. Systems that are made of each
-  /// other share their deadlocks; other runs are compared within one system.
+  /// The earlier result with a run that reads the same, or null, after which the run counts as printed. Systems that
+  /// are made of each other share their deadlocks; other runs are compared within one system.
   const Answer *find(const Run &run, const Answer &result) {
     bool rests = run.rests();
     bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
@@ -192,8 +192,10 @@ public:
     for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
       key += '\n';
       for (const Run::Step &step : steps)
-        key += step.shown() + " " + step.hiddenAction + " " + valuationText(step.values, /*withInner=*/true) + ";";
+        key += join_items(' ', step.shown(), step.hiddenAction, join(step.movers, ","),
+                          valuationText(step.values, /*withInner=*/true), step.lines(), ";");
     }
+    key += valuationText(run.initialValues, /*withInner=*/true) + join(run.describeEnding(/*complete=*/true), "\n");
     const Answer *owner = owners.try_emplace(key, &result).first->second;
     return owner == &result ? nullptr : owner;
   }
