@@ -7,6 +7,7 @@
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/SourceMgr.h"
 
@@ -136,6 +137,24 @@ void locate(Run::Step &step, Lowering &lowering) {
     locate(statement.source, lowering);
 }
 
+/// A function of the library has its variables in the component that calls it, so only their place tells them apart.
+static void markInnerVariables(Run &run, Lowering &lowering) {
+  StringSet<> inner;
+  for (const ProgramVariable &variable : run.programs->variables) {
+    SourcePlace place{variable.range};
+    locate(place, lowering);
+    if (place.isIncluded && place.file.starts_with('<'))
+      inner.insert(variable.name);
+  }
+  auto mark = [&](MutableArrayRef<Valuation> values) {
+    for (Valuation &value : values)
+      value.isInner |= inner.contains(value.variable);
+  };
+  mark(run.initialValues);
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
+    mark(step.values);
+}
+
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   constexpr size_t MaxNamedStates = 100'000;
   StringMap<std::vector<WrittenState>> processes;
@@ -143,6 +162,8 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   for (Run *run : runs) {
     for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       locate(step, lowering);
+    if (run->programs)
+      markInnerVariables(*run, lowering);
     if (run->failure)
       locate(run->failure->source, lowering);
     // A property lets everything happen.

@@ -204,6 +204,7 @@ private:
   std::vector<DataExprRef> constraints; ///< Of the automaton, by number.
   std::vector<LabelId> labels;
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
+  llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.
   bool substitutesArguments = true;
   bool isIdleCall = false;
   bool isAtomic = false, isOffering = false;                ///< Within one step; within an operation.

@@ -120,8 +120,10 @@ bool ComponentElaborator::checkResult(const ast::Identifier &callee, const std::
 ComponentElaborator::Flow ComponentElaborator::invoke(const ast::LabelElement &callee,
                                                       ArrayRef<const ast::Expr *> arguments, SMRange range,
                                                       const DataTarget *result) {
+  // The steps of a library function stand where it is called, since people know their call and not its body.
+  SaveAndRestore outerCall(ownCall, ownCall.isValid() && analyzer.isInLibrary(range) ? ownCall : range);
   if (isOperation(callee))
-    return callOperation(callee, arguments, range, result);
+    return callOperation(callee, arguments, ownCall, result);
   const ast::FunctionStatement *function = findFunction(callee);
   if (!function)
     return {};
