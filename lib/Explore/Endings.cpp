@@ -102,6 +102,15 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       wait.obstacle = obstacleTo(t.action, i, system, state, nameOf);
       wait.source.range = t.range;
     }
+    // A step whose condition is constantly false has no transition, but its location is at its statement. The location
+    // of a local process is at a mere name.
+    if (std::string quote = quoteOf(location.range);
+        leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
+      leaf.standing = Standing::Waits;
+      leaf.statement = quote;
+      leaf.obstacle = "its condition";
+      leaf.source.range = location.range;
+    }
     bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary);
     if (leaves.size() == before && !onlyServes)
       leaves.push_back(std::move(leaf));
