@@ -87,6 +87,7 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   Valuation result{variable.name, state.values[id], variable.enumeration, owner.isLibrary};
   if (!owner.isBuffer)
     return result;
+  result.isInner = variable.name == owner.name + ".twice"; // The step says that it has duplicated its message.
   VariableId length = id;
   while (length > 0 && variables[length - 1].component == variable.component)
     --length;
@@ -244,7 +245,9 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       if (!isTaken)
         continue;
       // What is written to the environment is in no variable, so only the label has the value.
-      if (described.text.empty() && (!described.values.empty() || candidate.message.empty()))
+      bool isReceived = any_of(drop_begin(candidate.movers),
+                               [&](auto mover) { return transitionAt(system, mover).action.kind == ActionKind::Read; });
+      if (described.text.empty() && (isReceived || !described.values.empty() || candidate.message.empty()))
         described.text = describeStep(system, candidate);
       if (described.text == described.action)
         described.text.clear();
