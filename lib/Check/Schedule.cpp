@@ -279,7 +279,7 @@ private:
 
 } // namespace
 
-Finding decide(Task task, const EngineTable &table, const Budget &budget) {
+Finding decide(const Task &task, const EngineTable &table, const Budget &budget) {
   const Engine *named = task.method.engine;
   if (!named)
     return Tournament(task, table, budget).run();

@@ -8,6 +8,7 @@
 #include "SyntaxErrors.h"
 
 #include "tenon/Support/NameSuggestion.h"
+#include "tenon/Syntax/Parser.h"
 
 #include "llvm/ADT/StringSwitch.h"
 

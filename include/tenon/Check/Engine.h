@@ -129,7 +129,7 @@ private:
 /// A race runs in worker processes if there are several jobs and the host has workers. Of its winner only the verdict,
 /// the certificate and the run are kept, and the run is that of the earliest turn that has one, so that the result does
 /// not depend on the number of jobs.
-Finding decide(Task task, const EngineTable &table, const Budget &budget);
+Finding decide(const Task &task, const EngineTable &table, const Budget &budget);
 
 } // namespace tenon
 
