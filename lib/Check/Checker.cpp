@@ -90,12 +90,15 @@ bool Checker::compileEverything() {
   StringSet<> used;
   for (const CompositeModel &composite : model.composites)
     collectUses(*composite.body, used);
-  // The outermost composites come first, because they spare us those that are nested in them.
+  // The outermost composites come first, because they spare us those that are nested in them. One with an error spares
+  // us nothing, and taking every level of a nest apart needs cubic time, so only a few are searched for more errors.
+  int retries = 20;
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
       if (StringRef name = model.definitionName(definition);
           used.contains(name) == isUsed && !model.hasData(name) &&
-          (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])))
+          (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])) &&
+          (!isUsed || lowering.theDiagnostics().errorCount() == errors || retries-- > 0))
         lowering.network(definition);
   for (const ComponentModel &component : lowering.theModel().components)
     if (TermContext terms; component.extended.isValid())

@@ -501,14 +501,17 @@ bool Analyzer::hasComponents(StringRef name) {
 
 /// Taking every level of a deep nest apart by itself needs cubic time. So after much work, a composite that was seen
 /// inside another is left until somebody asks for it, and its channels are checked only as those of the other.
+/// After many failures, which are errors, it is given up.
 void Analyzer::flattenComposites() {
-  constexpr size_t MuchWork = 100'000;
-  size_t work = 0;
+  constexpr size_t MuchWork = 100'000, ManyFailures = 20;
+  size_t work = 0, failures = 0;
   std::vector<CompositeModel *> left;
   auto flattenNow = [&](CompositeModel &composite) {
     SystemModel &system = model->systems[*composite.system];
     system.isPending = false;
-    if (!SystemFlattener(*this, system).run(composite)) {
+    if ((failures >= ManyFailures && !model->usersOf(composite).empty()) ||
+        !SystemFlattener(*this, system).run(composite)) {
+      ++failures;
       system = {};
       composite.system.reset();
       return;
