@@ -38,6 +38,35 @@ static std::vector<std::string> texts(const LabelTable &table, ArrayRef<LabelId>
   return result;
 }
 
+namespace {
+/// Goals that follow each other are often about one system, so what was last worked out about its actions is kept.
+class LastActions {
+public:
+  const LabelSpelling &spellingOf(const Alphabet &alphabet) {
+    if (spelt != alphabet)
+      spelling = LabelSpelling(spelt.emplace(alphabet));
+    return spelling;
+  }
+  const SystemActions &actionsOf(StringRef system, Lowering &lowering) {
+    if (!actions || actions->system != system)
+      actions = std::make_shared<const SystemActions>(system, lowering);
+    return *actions;
+  }
+  const std::vector<std::string> &textsOf(const LabelTable &table, const std::vector<LabelId> &labels) {
+    if (listed != labels)
+      list = texts(table, listed = labels);
+    return list;
+  }
+
+private:
+  std::optional<Alphabet> spelt;
+  LabelSpelling spelling;
+  std::shared_ptr<const SystemActions> actions;
+  std::vector<LabelId> listed;
+  std::vector<std::string> list;
+};
+} // namespace
+
 /// Whether some action or fluent stands in a formula under an even number of negations.
 static bool asksForSomething(const TemporalFormula &formula, bool isNegated) {
   using Op = TemporalFormula::Op;
@@ -64,7 +93,7 @@ void Checker::markIfVacuous(Answer &result, ArrayRef<LabelId> watched, const Alp
     return;
   if (!present.empty() && !review->neverDoes(result.system, present, &result))
     return;
-  SystemActions actions(result.system, lowering);
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
   // To ask whether a channel ever carries some value is to look at the channel.
   bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
   if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
@@ -209,7 +238,7 @@ Answer Checker::progressResult(const Network &network, const ProgressRequirement
     TerminalSetReport &report = sets.listed.emplace_back();
     report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
     report.states = set.states;
-    report.actions = texts(*network.table, set.actions);
+    report.actions = lowering.memo<LastActions>().textsOf(*network.table, set.actions);
     std::vector<LabelId> missing;
     for (LabelId label : requirement.labels)
       if (!is_contained(set.actions, label))
@@ -247,7 +276,7 @@ void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQ
   std::vector<std::string> absent = texts(*lowering.theModel().labels, labels);
   absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
   bool many = absent.size() > 1;
-  LabelSpelling spelling(occurring);
+  const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
   std::string text = spelling.mostTelling(absent);
   lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
                                     "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
@@ -258,11 +287,11 @@ void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQ
 
 /// A set of actions none of which occurs says nothing. It is warned about where it seems to be a slip.
 void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, const Alphabet &occurring) {
-  LabelSpelling spelling(occurring);
   for (const std::vector<LabelId> *labels : {&test.condition, &test.labels}) {
     if (labels->empty() ||
         any_of(lowering.overValues(*labels, occurring), [&](LabelId label) { return occurring.contains(label); }))
       continue;
+    const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
     std::string text = spelling.mostTelling(texts(*lowering.theModel().labels, *labels));
     if (!spelling.nearest(text).empty() && warned.insert("progress " + test.name).second)
       lowering.theDiagnostics().warning(Warning::AbsentAction, test.range,

@@ -124,9 +124,9 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
   }
   if (!hidden.empty())
     return "the system hides " + describe(hidden);
-  DenseMap<StringRef, std::vector<LabelId>> byVerb;
-  for (LabelId label : make_first_range(uses))
-    byVerb[verbOf(label)].push_back(label);
+  if (byVerb.empty())
+    for (LabelId label : make_first_range(uses))
+      byVerb[verbOf(label)].push_back(label);
   std::vector<std::string> sets;
   for (const auto &[verb, found] : likely)
     if (const std::vector<LabelId> &labels = found.empty() ? byVerb[verb] : found;

@@ -58,6 +58,7 @@ private:
   llvm::DenseSet<LabelId> channels;
   LabelSpelling spelling;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
+  mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< By their last names. It is filled when it is first needed.
 };
 
 /// A label without its numbers: `p.enter` for `p.1.enter`.

@@ -75,6 +75,8 @@ FAMILIES: dict[str, Family] = {
     "undefined-function": repeated("int fun#() { return 1; }\ncomponent D# { int x = fon#(); }"),
     "undefined-data": repeated("int value# = valve#;", "component D {\n", "}"),
     "undefined-action": repeated("assert A# = []<>actiom#\ncheck P satisfies A#;", "P = (action[0..9] -> P).\n"),
+    "undefined-progress": lambda n: repeated("progress G# = {actiom#}",
+                                             "P = (" + " | ".join(f"action{i + 1} -> P" for i in range(n)) + ").\n")(n),
     "undefined-hidden": lambda n: ("P = (" + " | ".join(f"action{i} -> P" for i in range(n)) + ").\n||S = (P) \\ {" +
                                    ", ".join(f"actiom{i}" for i in range(n)) + "}.\n"),
     "undefined-watched": lambda n: ("P = (" + " | ".join(f"action{i} -> P" for i in range(n)) + ").\nproperty Q = (" +
