@@ -53,10 +53,17 @@ void ComponentElaborator::run() {
 //===----------------------------------------------------------------------===//
 
 const ComponentElaborator::Symbol *ComponentElaborator::findSymbol(StringRef name) const {
+  if (!symbolNames.contains(name))
+    return nullptr;
   for (const Symbol &symbol : reverse(symbols))
     if (symbol.name == name)
       return &symbol;
   return nullptr;
+}
+
+void ComponentElaborator::addSymbol(const Symbol &symbol) {
+  symbolNames.insert(symbol.name);
+  symbols.push_back(symbol);
 }
 
 bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
@@ -87,19 +94,22 @@ bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
       good = false;
     }
   }
-  symbols.push_back(symbol);
+  addSymbol(symbol);
   return good;
 }
 
-std::string ComponentElaborator::freshName(StringRef name) const {
+std::string ComponentElaborator::freshName(StringRef name) {
   auto isTaken = [&](StringRef candidate) {
-    return any_of(component.variables,
-                  [&](const VariableModel &v) { return StringRef(v.name).split('.').first == candidate; });
+    // A trial reading of a function takes its variables back.
+    size_t number = variableNamed.try_emplace(candidate, SIZE_MAX).first->second;
+    return number < component.variables.size() &&
+           StringRef(component.variables[number].name).split('.').first == candidate;
   };
   std::string base = active.empty() ? name.str() : (active.back()->name.name + "_" + name).str();
   std::string candidate = base;
   for (unsigned i = 2; isTaken(candidate); ++i)
     candidate = base + "_" + std::to_string(i);
+  variableNamed[candidate] = component.variables.size();
   return candidate;
 }
 

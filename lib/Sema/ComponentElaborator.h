@@ -85,7 +85,8 @@ private:
     if (!component.extended.isValid())
       component.extended = where;
   }
-  std::string freshName(llvm::StringRef name) const;
+  std::string freshName(llvm::StringRef name);
+  void addSymbol(const Symbol &symbol);
   void declareFunctions();
   void finishAlphabet();
   /// `type`: of the values that it should hold, if that is known.
@@ -193,6 +194,8 @@ private:
   DataTyper typer;
 
   std::vector<Symbol> symbols;
+  llvm::StringSet<> symbolNames;                     ///< Of all that addSymbol() has added, in scope or not.
+  llvm::StringMap<size_t> variableNamed;             ///< The variable that freshName() last gave a name to.
   llvm::DenseMap<const void *, uint32_t> variableOf; ///< Of declarations that are read more than once, in functions.
   llvm::StringSet<> undeclared;                      ///< Names that were reported.
   llvm::StringMap<const ast::FunctionStatement *> functions;

@@ -183,8 +183,7 @@ ComponentElaborator::Flow ComponentElaborator::inlineBody(const ast::FunctionSta
   for (const auto &[i, value, formal] : enumerate(values, function.formals)) {
     std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
     if (type && !substituted.empty() && substituted[i])
-      symbols.push_back(
-          {formal.name.name, formal.name.range, 0, value, *type, /*isValue=*/true, false, /*isArgument=*/true});
+      addSymbol({formal.name.name, formal.name.range, 0, value, *type, /*isValue=*/true, false, /*isArgument=*/true});
     else
       statements.push_back(
           makeAssign(addVariable(&formal, formal.name, type, true), value, value ? value->range : range));
@@ -413,7 +412,8 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
     return nullptr;
   std::vector<Symbol> outer = symbols;
   symbols.resize(std::min(symbols.size(), visibleIn(*function)));
-  symbols.insert(symbols.end(), formals.begin(), formals.end());
+  for (const Symbol &formal : formals)
+    addSymbol(formal);
   DataExprRef value = evaluate(function->body->items, *function, *result);
   symbols = std::move(outer);
   active.pop_back();
@@ -468,7 +468,7 @@ DataExprRef ComponentElaborator::evaluate(ArrayRef<const ast::Statement *> items
       DataExprRef value = type ? typer.typeAs(*item.initial, *type, "variable '" + item.name.name + "'") : nullptr;
       if (!value)
         return nullptr;
-      symbols.push_back({item.name.name, item.name.range, 0, value, *type, true, false});
+      addSymbol({item.name.name, item.name.range, 0, value, *type, true, false});
     }
   } else if (const auto *statement = dyn_cast<ast::StepStatement>(&first)) {
     const ast::SimpleStatement &step = statement->step;
