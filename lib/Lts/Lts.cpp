@@ -2,6 +2,7 @@
 
 #include "tenon/Lts/Lts.h"
 
+#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 
 #include <cassert>
@@ -184,17 +185,16 @@ Lts LtsBuilder::fromRows(std::string name, const Alphabet &alphabet, std::vector
 }
 
 Alphabet LtsBuilder::collectAlphabet() {
-  std::vector<bool> isUsed(table->size());
+  // The table has the labels of the whole model, so no work here may grow with its size.
+  llvm::SmallDenseMap<LabelId, Action, 16> actionOf;
   for (LabelId label : extraLabels)
-    isUsed[label] = true;
+    actionOf.try_emplace(label);
   for (const Edge &e : edges)
-    isUsed[e.label] = true;
+    actionOf.try_emplace(e.label);
   std::vector<LabelId> labels;
-  for (LabelId label = 0; label < isUsed.size(); ++label)
-    if (isUsed[label])
-      labels.push_back(label);
+  llvm::append_range(labels, llvm::make_first_range(actionOf));
+  llvm::sort(labels);
   Alphabet alphabet(table, labels);
-  std::vector<Action> actionOf(table->size());
   for (Action a = 1; a <= alphabet.size(); ++a)
     actionOf[alphabet.label(a)] = a;
   for (Edge &e : edges)
