@@ -513,21 +513,4 @@ SimulationSearch searchSimulation(const LtsRef &left, const Lts &right, const Si
   return searchSimulation(network, right, options, budget);
 }
 
-llvm::Expected<ComparisonResult> compareBySimulation(const Lts &left, const Lts &right, const Budget &budget) {
-  ComparisonResult result;
-  for (bool leftHas : {true, false}) {
-    SimulationSearch search =
-        searchSimulation(std::make_shared<const Lts>(leftHas ? left : right), leftHas ? right : left, {}, budget);
-    if (search.limit != Budget::Limit::None)
-      return budgetError(budget, search.limit, "simulation");
-    if (search.simulated)
-      continue;
-    result.equivalent = false;
-    result.leftHas = leftHas;
-    result.tree = std::move(search.tree);
-    return result;
-  }
-  return result;
-}
-
 } // namespace tenon

@@ -35,7 +35,7 @@ struct ComparisonResult {
 };
 
 /// Compares two LTSs over their labels by text: trace equivalence (ERROR counts as an observation after which nothing
-/// is distinguished), or strong, weak or branching bisimilarity. For simulation there is compareBySimulation().
+/// is distinguished), or strong, weak or branching bisimilarity. For simulation there is searchSimulation().
 /// Alphabets need not be equal; only behavior is compared. Trace equivalence is exponential in the worst case and ends
 /// with an error when the budget does.
 llvm::Expected<ComparisonResult> compareLts(const Lts &left, const Lts &right, Equivalence equivalence,

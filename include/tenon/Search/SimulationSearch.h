@@ -32,9 +32,6 @@ SimulationSearch searchSimulation(const Network &left, const Lts &right, const S
 SimulationSearch searchSimulation(const LtsRef &left, const Lts &right, const SimulationOptions &options,
                                   const Budget &budget);
 
-/// Decides as compareLts() does whether each side simulates the other. It fails if the budget runs out.
-llvm::Expected<ComparisonResult> compareBySimulation(const Lts &left, const Lts &right, const Budget &budget);
-
 } // namespace tenon
 
 #endif // TENON_SEARCH_SIMULATIONSEARCH_H

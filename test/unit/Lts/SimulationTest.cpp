@@ -75,7 +75,8 @@ TEST(Simulation, minimizationIsEquivalentAndMinimal) {
     options.maxStates *= 2;
     Lts lts = random.lts(options);
     Lts minimal = llvm::cantFail(minimizedBySimulation(lts, budget));
-    EXPECT_TRUE(llvm::cantFail(compareBySimulation(lts, minimal, budget)).equivalent) << seed;
+    EXPECT_TRUE(searchSimulation(std::make_shared<const Lts>(lts), minimal, {}, budget).simulated) << seed;
+    EXPECT_TRUE(searchSimulation(std::make_shared<const Lts>(minimal), lts, {}, budget).simulated) << seed;
     EXPECT_EQ(*certifySimulation(lts, minimal, {}, budget) && *certifySimulation(minimal, lts, {}, budget), true);
     EXPECT_TRUE(identical(minimal, llvm::cantFail(minimizedBySimulation(minimal, budget)))) << seed;
     auto pairs = naivePreorder(minimal);
