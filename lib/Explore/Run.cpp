@@ -47,9 +47,10 @@ std::string Run::Step::lines() const {
 
 ArrayRef<Component> Run::partOf(const Network &system) const {
   ArrayRef<Component> all = network->components;
-  auto own = std::ranges::find_end(all, system.components, {}, &Component::name, &Component::name);
-  if (!own.empty())
-    return {own.begin(), own.end()};
+  const auto *own = std::find_end(all.begin(), all.end(), system.components.begin(), system.components.end(),
+                                  [](const Component &a, const Component &b) { return a.name == b.name; });
+  if (own != all.end())
+    return {own, system.components.size()};
   const auto *whole = find_if(all, [&](const Component &component) { return component.name == system.name; });
   return whole == all.end() ? all : ArrayRef(*whole);
 }

@@ -8,19 +8,17 @@
 
 namespace tenon {
 
-Rational::Rational(Integer over, Integer under) : numerator(std::move(over)), denominator(std::move(under)) {
-  assert(denominator != 0);
-  if (denominator == 1) {
-    numerator = compacted(numerator);
-    return;
+Rational::Rational(Integer over, Integer under) {
+  assert(under != 0);
+  if (under != 1) {
+    Integer divisor = gcd(over < 0 ? -over : over, under < 0 ? -under : under);
+    if (under < 0)
+      divisor = -divisor;
+    over /= divisor;
+    under /= divisor;
+    denominator = compacted(under);
   }
-  if (denominator < 0) {
-    numerator = -numerator;
-    denominator = -denominator;
-  }
-  Integer divisor = gcd(numerator < 0 ? -numerator : numerator, denominator);
-  numerator = compacted(numerator / divisor);
-  denominator = compacted(denominator / divisor);
+  numerator = compacted(over);
 }
 
 Rational operator+(const Rational &a, const Rational &b) {
@@ -43,7 +41,9 @@ namespace {
 
 /// The representative of the sort.
 Rational inSort(const Sort &sort, Rational value) {
-  return sort.kind == SortKind::Bits ? Rational(moduloPowerOfTwo(value.numerator, sort.width)) : value;
+  if (sort.kind == SortKind::Bits)
+    value = moduloPowerOfTwo(value.numerator, sort.width);
+  return value;
 }
 
 /// With divisor zero: 0, and the dividend as the remainder.
