@@ -17,7 +17,7 @@
 
 namespace tenon {
 class SmtSolver;
-}
+} // namespace tenon
 
 namespace tenon::seq {
 

@@ -396,7 +396,7 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
     declareAll(source);
   }
   // The functions of the library join the list when they are first called.
-  for (uint32_t i = 0; i < callables.size(); ++i)
+  for (uint32_t i = 0; i < callables.size(); ++i) // NOLINT(modernize-loop-convert)
     if (callables[i].isDefined && !callables[i].isLibrary) {
       file = callables[i].file;
       resolveSignature(callables[i]);
