@@ -182,6 +182,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.method = options.engines->labelOf(*finding.engine);
     result.statistics = search->statistics;
+    result.components = finding.components;
+    result.assumptions = finding.assumptions;
     result.searched = !task.method.mayDivide || search->statistics.states != 0;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
@@ -193,7 +195,9 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
     } else {
       result.verdict = Verdict::Holds;
       if (options.certify)
-        setCertified(result, certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
+        setCertified(result, finding.certificate
+                                 ? finding.certificate(lowering.theBudget())
+                                 : certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
     }
   } else {
     result = std::get<Answer>(finding.found);

@@ -279,7 +279,9 @@ private:
 
 } // namespace
 
-Finding decide(const Task &task, const EngineTable &table, const Budget &budget) {
+Finding decide(const Task &given, const EngineTable &table, const Budget &budget) {
+  Task task = given;
+  task.engines = &table;
   const Engine *named = task.method.engine;
   if (!named)
     return Tournament(task, table, budget).run();

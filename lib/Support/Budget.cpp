@@ -41,12 +41,26 @@ void Budget::limitTo(double seconds) {
     deadline = own;
 }
 
+void Budget::limitWork(Work work) {
+  onWork = [work, total = Work(0)](Work more) mutable { return (total += more) <= work; };
+}
+
+Budget::Limit Budget::spend(Work work) const {
+  for (const Budget *budget = this; budget; budget = budget->parent)
+    if (budget->onWork && !budget->spent && !budget->onWork(work))
+      budget->spent = true;
+  return exceeded();
+}
+
 Budget::Limit Budget::exceeded() const {
   for (const Budget *budget = this; budget; budget = budget->parent)
     if (budget->cancelled.load(std::memory_order_relaxed))
       return Limit::Cancelled;
   if (deadline && Clock::now() >= *deadline)
     return Limit::Time;
+  for (const Budget *budget = this; budget; budget = budget->parent)
+    if (budget->spent.load(std::memory_order_relaxed))
+      return Limit::States;
   if (!allows(0))
     return Limit::Memory;
   return Limit::None;

@@ -150,6 +150,12 @@ struct InvariantReport {
   std::vector<std::string> lines;
 };
 
+/// How far an engine got that did not decide.
+struct Attempt {
+  std::string engine;
+  std::string progress; ///< In words, such as "120000 states to depth 9".
+};
+
 /// The answer to one question.
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
@@ -166,6 +172,8 @@ struct Answer {
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;
   std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
+  std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
+  std::vector<Attempt> attempts;              ///< For Unknown.
   std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
   std::optional<uint64_t> membershipQueries;  ///< Learning.
   std::optional<uint64_t> equivalenceQueries; ///< Learning.

@@ -46,6 +46,8 @@ struct Task {
   bool certify = false;
   /// Give up with Budget::Limit::States at about so many states, or sets of states. If both are 0, never.
   uint64_t maxStates = 0, maxSets = 0;
+  /// decide() sets it, for an engine that has questions of its own.
+  const EngineTable *engines = nullptr;
 };
 
 /// What an engine has found. A search gives the result that fits the aim, which the checker describes and certifies.
@@ -57,6 +59,14 @@ struct Finding {
   /// The search was shared, and this process alone has no room for a search of the same states for liveness.
   bool exceedsOneProcess = false;
   const Engine *engine = nullptr; ///< The schedule sets it.
+  bool isRough = false;           ///< Its traces may be needlessly long, so decide() shortens them.
+  /// Checks all that the search says holds, against evidence that it has kept and with code that the search does not
+  /// use. It gives nullopt if the budget ends. Without it, the checker has the interpreter visit all states.
+  std::function<std::optional<bool>(const Budget &)> certificate = {};
+  /// These become those of the Answer.
+  std::vector<std::string> components = {};
+  std::vector<AssumptionReport> assumptions = {};
+  std::vector<Attempt> attempts = {};
 
   /// Violated if any fault was found, and Holds if nothing is left to look at.
   Verdict verdict() const;

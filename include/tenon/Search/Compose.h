@@ -21,6 +21,8 @@ struct SearchStatistics {
   uint64_t depth = 0;
   size_t storageBytes = 0; ///< Tables and state vectors at the end.
   double tableLoad = 0;    ///< Share of the table's slots that are taken at the end.
+  /// The counts in decimal if they are greater than INT64_MAX, which the two above then are. Otherwise these are empty.
+  std::string manyStates = {}, manyTransitions = {};
 };
 
 /// One step of a trace.

@@ -1,7 +1,8 @@
 //===- tenon/Support/Budget.h - Limits on time and memory -----------------===//
 //
 // A Budget reaches every loop that can be long. The loop asks `exceeded()` every
-// thousand steps or so and ends cleanly, with what it knows, when the answer is a limit.
+// thousand steps or so and ends cleanly, with what it knows, when the answer is a limit. The loops of an engine call
+// `spend()` instead, which also counts their work, so that engines can take turns.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +24,14 @@ struct SearchProgress {
   uint64_t states = 0;
   uint64_t transitions = 0;
   uint64_t depth = 0;
+  double reachable = 0;  ///< The system is known to have at least so many states, which were not visited one by one.
+  std::string text = {}; ///< It is said in place of the counts if they do not fit, as in "5 of 9 components composed".
 };
+
+/// An amount of computing that does not depend on the machine, on its load or on the number of jobs. Each loop weighs
+/// its steps so that a unit takes about a nanosecond on a present-day processor.
+using Work = uint64_t;
+constexpr Work WorkPerMillisecond = 1'000'000;
 
 /// How far the search for an assumption has got.
 struct ProofProgress {
@@ -41,7 +49,7 @@ public:
     Time,
     Memory,
     Cancelled,
-    States, ///< A search has reached its own limit on states. exceeded() never returns this.
+    States, ///< A search has reached its own limit on states, or `onWork` has ended it.
   };
   using Clock = std::chrono::steady_clock;
 
@@ -64,13 +72,18 @@ public:
   void inherit(const Budget &&outer, double memoryShare = 1) = delete;
   /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
   void limitTo(double seconds);
+  /// Ends this budget with Limit::States once more than `work` has been spent. It replaces `onWork`.
+  void limitWork(Work work);
   /// Ends this budget and all that inherit from it. Any thread may call it.
   void cancel() { cancelled.store(true, std::memory_order_relaxed); }
 
   /// The limit that has been reached, if any. Costs a clock read and, where a memory limit is set, a read of the
   /// process's resident size: call it every thousand steps, not at each.
   Limit exceeded() const;
-  /// Returns the same for a search that has stored this many states.
+  /// Counts work for this budget and those that it inherits from, and returns exceeded(). Other engines may take their
+  /// turns before it returns. Call it about once in a millisecond, from one thread at a time.
+  Limit spend(Work work) const;
+  /// Returns exceeded() for a search that has stored this many states.
   Limit exceededWith(uint64_t states) const { return allowsStates(states) ? exceeded() : Limit::Memory; }
   /// Why an algorithm failed just now: exceeded(), or else Memory, because a table that would not fit was not
   /// allocated.
@@ -83,6 +96,8 @@ public:
   /// A sentence for the user: which limit, and which option raises it.
   std::string describe(Limit limit) const;
 
+  /// Called by spend(); may be empty. If it returns false, the budget has ended with Limit::States.
+  std::function<bool(Work)> onWork;
   /// Called from long loops at the places where they ask `exceeded()`; may be empty.
   std::function<void(const SearchProgress &)> onProgress;
   /// The same for the loops around such searches.
@@ -107,6 +122,7 @@ private:
   std::optional<size_t> maxBytes;
   std::optional<uint64_t> maxStates;
   std::atomic<bool> cancelled{false};
+  mutable std::atomic<bool> spent{false};
   const Budget *parent = nullptr;
 };
 
