@@ -1,4 +1,4 @@
 # A room may depend on those before it, and on no other.
-foreach(room Support Syntax Sema Lts Search Formats Control Program Lower Explore Certify Check Logic Symbolic Learn AssumeGuarantee Interface Behavior Edit Repair Emit Grade CProgram Ask View Lsp)
+foreach(room Support Syntax Sema Lts Search Formats Control Program Lower Explore Certify Check Diagram Logic Symbolic Learn AssumeGuarantee Interface Behavior Edit Repair Emit Grade CProgram Ask View Lsp)
   add_subdirectory(${room})
 endforeach()

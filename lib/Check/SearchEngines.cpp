@@ -146,6 +146,26 @@ static LtsRef asProperty(const Lts &monitor) {
   return std::make_shared<const Lts>(builder.build(monitor.name()));
 }
 
+/// `monitor` is the number of the component that watches, or of the observer.
+static AcceptanceSearch badPrefixOf(const SafetySearch &search, uint32_t monitor) {
+  AcceptanceSearch result{{}, search.error && search.error->culprit != monitor, search.limit, search.statistics};
+  if (search.error) {
+    result.found = {search.error->trace, {}};
+    for (Step &step : result.found->prefix.steps)
+      llvm::erase(step.movers, monitor);
+  }
+  return result;
+}
+
+Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
+                                           function_ref<SafetySearch(const Network &)> searchError) {
+  LtsRef property = asProperty(monitor);
+  if (!property)
+    return problem(NoticesOthers);
+  network.components.push_back({"", network.overRules(property)});
+  return badPrefixOf(searchError(network), network.components.size() - 1);
+}
+
 //===----------------------------------------------------------------------===//
 // Formulas about infinite runs
 //===----------------------------------------------------------------------===//
@@ -253,6 +273,14 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
 // The engines
 //===----------------------------------------------------------------------===//
 
+std::string whyNoNetwork(const Task &task) {
+  const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
+  std::string why = data ? whyNotExplicit(*data) : "";
+  if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
+    return "the property has constraints on data";
+  return why.empty() ? "the question is not about transition systems" : why;
+}
+
 namespace {
 
 class SearchEngine : public Engine {
@@ -263,13 +291,8 @@ public:
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
   std::string obstacle(const Task &task) const override {
-    if (!task.network) {
-      const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
-      std::string why = data ? whyNotExplicit(*data) : "";
-      if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
-        return "the property has constraints on data";
-      return why.empty() ? "the question is not about transition systems" : why;
-    }
+    if (!task.network)
+      return whyNoNetwork(task);
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
@@ -330,23 +353,14 @@ private:
 
   Expected<AcceptanceSearch> badPrefix(Network network, const FormulaAim &aim, const Task &task,
                                        const Budget &budget) const {
-    auto last = static_cast<uint32_t>(network.components.size());
-    if (technique == Technique::Direct)
-      network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
-    else if (LtsRef property = asProperty(*aim.monitor))
-      network.components.push_back({"", network.overRules(property)});
-    else
-      return problem(NoticesOthers);
-    auto search = std::get<SafetySearch>(safety(network, {}, task, budget).found);
-    AcceptanceSearch result{{}, search.error && search.error->culprit != last, search.limit, search.statistics};
-    if (result.reachesError && network.observer)
-      return searchObserverError(network, budget); // The formula may fail later than the system.
-    if (search.error) {
-      result.found = {search.error->trace, {}};
-      for (Step &step : result.found->prefix.steps)
-        llvm::erase(step.movers, last);
-    }
-    return result;
+    auto search = [&](const Network &watched) {
+      return std::get<SafetySearch>(safety(watched, {}, task, budget).found);
+    };
+    if (technique != Technique::Direct)
+      return searchBadPrefix(std::move(network), *aim.monitor, search);
+    network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
+    return result.reachesError ? searchObserverError(network, budget) : result; // The formula may fail later.
   }
 
   Technique technique;

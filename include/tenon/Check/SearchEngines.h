@@ -27,6 +27,14 @@ std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Searches by searchCompositional(), and in projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
 
+/// The obstacle of an engine for networks at a task that has none.
+std::string whyNoNetwork(const Task &task);
+
+/// Has `searchError` look for ERROR in the network with the monitor of a formula as its last component. It fails if the
+/// monitor notices steps that it does not name. The result decides nothing if the system itself reaches ERROR.
+llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
+                                                 llvm::function_ref<SafetySearch(const Network &)> searchError);
+
 /// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
 /// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
 /// limit.

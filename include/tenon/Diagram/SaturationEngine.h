@@ -1,0 +1,15 @@
+//===- tenon/Diagram/SaturationEngine.h - Saturation as an engine ---------===//
+
+#ifndef TENON_DIAGRAM_SATURATIONENGINE_H
+#define TENON_DIAGRAM_SATURATIONENGINE_H
+
+#include "tenon/Check/Engine.h"
+
+namespace tenon {
+
+/// Decides deadlock, safety, progress and formulas about prefixes by the searches of Saturation.h, also under priority.
+std::unique_ptr<Engine> saturationEngine();
+
+} // namespace tenon
+
+#endif // TENON_DIAGRAM_SATURATIONENGINE_H

@@ -1,0 +1,176 @@
+//===- Encoding.cpp - A network as variables and events -------------------===//
+
+#include "Encoding.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::diagram {
+
+Possible::Possible(const Network &network, Meter &meter) {
+  using Place = std::pair<uint32_t, StateId>;
+  struct Waiting {
+    size_t missing = 0; ///< So many holders have not offered the label yet.
+    std::vector<Place> targets;
+  };
+  DenseMap<LabelId, Waiting> waiting;
+  std::vector<std::vector<bool>> hasOffered;
+  std::vector<Place> open;
+  for (const Component &component : network.components) {
+    open.emplace_back(states.size(), Lts::initial());
+    states.emplace_back(component.lts->stateCount());
+    hasOffered.emplace_back(component.lts->alphabet().size() + 1);
+    for (LabelId label : component.lts->alphabet().labels())
+      ++waiting[label].missing;
+    meter.spend(200 + 30 * hasOffered.back().size());
+  }
+  while (!open.empty() && meter.spend(10)) {
+    auto [component, state] = open.back();
+    open.pop_back();
+    if (state == ErrorState || states[component][state])
+      continue;
+    states[component][state] = true;
+    const Lts &lts = *network.components[component].lts;
+    for (const Transition &t : lts.successors(state)) {
+      Waiting &rule = waiting[lts.alphabet().label(t.action)];
+      rule.targets.emplace_back(component, t.target);
+      rule.missing -= t.action != TauAction && !hasOffered[component][t.action];
+      hasOffered[component][t.action] = true;
+      if (rule.missing == 0) {
+        rules.insert(lts.alphabet().label(t.action));
+        append_range(open, rule.targets);
+        rule.targets.clear();
+      }
+    }
+    meter.spend(40 * lts.successors(state).size());
+  }
+}
+
+std::vector<Variable> separateVariables(const Network &network) {
+  std::vector<Variable> variables;
+  for (uint32_t component = 0; component < network.components.size(); ++component)
+    variables.push_back({network.components[component].lts, {component}});
+  return variables;
+}
+
+/// What one variable does in an event.
+struct Encoding::Share {
+  uint32_t variable;
+  Effect moves = {}, enabled = {}, failing = {};
+};
+
+Encoding::Encoding(const Network &network, const Possible &possible, std::vector<Variable> given, Meter &meter)
+    : network(network), variables(std::move(given)), places(network.components.size()) {
+  MapVector<LabelId, std::pair<Event, std::vector<Share>>> rules;
+  for (auto [number, component] : enumerate(network.components))
+    for (LabelId rule : component.lts->alphabet().labels())
+      if (meter.spend(60) && possible.rules.contains(rule))
+        rules[rule].first.movers.push_back(number);
+
+  for (uint32_t v = 0; v < variables.size() && !meter.isStopped(); ++v) {
+    const Variable &variable = variables[v];
+    const Lts &lts = *variable.lts;
+    for (auto [member, component] : enumerate(variable.components))
+      places[component] = {v, member};
+    std::vector<Share> shares(lts.alphabet().size() + 1, Share{v});
+    values.emplace_back();
+    for (uint32_t value = 0; value < lts.stateCount() && meter.spend(20 + 60 * lts.successors(value).size()); ++value) {
+      if (variable.tuples.empty() && !possible.states[variable.components.front()][value])
+        continue;
+      values.back().push_back(value);
+      for (const Transition &t : lts.successors(value)) {
+        Share &share = shares[t.action];
+        if (share.enabled.empty() || share.enabled.back().first != value)
+          share.enabled.emplace_back(value, value);
+        if (t.target == ErrorState)
+          share.failing.emplace_back(value, value);
+        else
+          share.moves.emplace_back(value, t.target);
+      }
+    }
+    addEvent({LabelTable::Tau, {variable.components.front()}}, shares[TauAction]);
+    for (Action action : lts.alphabet().actions())
+      if (auto *rule = rules.find(lts.alphabet().label(action)); rule != rules.end())
+        rule->second.second.push_back(std::move(shares[action]));
+  }
+  for (auto &[label, rule] : rules) {
+    if (!meter.spend(400 + 400 * rule.second.size()))
+      return;
+    rule.first.rule = label;
+    addEvent(std::move(rule.first), rule.second);
+  }
+  if (!meter.isStopped())
+    addRestRule(meter);
+}
+
+static bool isCondition(const Effect &effect) {
+  return all_of(effect, [](auto move) { return move.first == move.second; });
+}
+
+void Encoding::addPart(Conjunction &conjunction, uint32_t variable, Effect effect) {
+  if (effect.size() == values[variable].size() && isCondition(effect))
+    return;
+  auto known = effects.try_emplace(std::move(effect), effects.size()).first;
+  conjunction.push_back({variable, &known->first, known->second});
+}
+
+void Encoding::addEvent(Event event, ArrayRef<Share> shares) {
+  if (any_of(shares, [](const Share &share) { return share.enabled.empty(); }))
+    return;
+  event.isLow = network.isLow(event.rule);
+  if (none_of(shares, [](const Share &share) { return share.moves.empty(); }))
+    event.moves.emplace();
+  for (const Share &share : shares) {
+    addPart(event.enabled, share.variable, share.enabled);
+    if (event.moves) {
+      addPart(*event.moves, share.variable, share.moves);
+      event.changesState |= !isCondition(share.moves);
+    }
+  }
+  for (const Share &share : shares) {
+    if (share.failing.empty())
+      continue;
+    Conjunction &failure = event.failures.emplace_back(event.enabled);
+    erase_if(failure, [&](const Part &part) { return part.variable == share.variable; });
+    addPart(failure, share.variable, share.failing);
+  }
+  events.push_back(std::move(event));
+}
+
+void Encoding::addRestRule(Meter &meter) {
+  RestRule rule = network.restRule();
+  // The condition that none of these components has one of the standings that are given with it.
+  auto addMissing = [&](std::vector<Conjunction> &conditions, ArrayRef<std::pair<uint32_t, unsigned>> members) {
+    std::map<uint32_t, Effect> allowed;
+    for (const auto &member : members) {
+      uint32_t component = member.first, v = places[component].first;
+      auto [effect, isNew] = allowed.try_emplace(v);
+      for (uint32_t value : isNew ? ArrayRef(values[v]) : std::nullopt)
+        effect->second.emplace_back(value, value);
+      erase_if(effect->second, [&](auto move) {
+        StateId state = variables[v].stateOf(places[component].second, move.first);
+        return rule.standing(component, *network.components[component].lts, state) & member.second;
+      });
+      meter.spend(300 + 20 * values[v].size());
+    }
+    conditions.emplace_back();
+    for (auto &[v, effect] : allowed)
+      addPart(conditions.back(), v, std::move(effect));
+  };
+  if (!rule.isPossible()) {
+    restless = unfinished = {Conjunction()};
+    return;
+  }
+  for (uint32_t component = 0; component < places.size(); ++component)
+    addMissing(restless, {{component, rule.allowed(component)}});
+  for (const RestRule::Cover &cover : rule.covers())
+    addMissing(restless, std::vector<std::pair<uint32_t, unsigned>>(cover.begin(), cover.end()));
+  unfinished = rule.canEnd() ? restless : std::vector{Conjunction()};
+  for (uint32_t component = 0; component < places.size(); ++component)
+    if (rule.allowed(component) & RestRule::AtEnd)
+      addMissing(unfinished, {{component, RestRule::AtEnd}});
+}
+
+} // namespace tenon::diagram

@@ -1,0 +1,63 @@
+//===- Faults.cpp - ERROR and deadlocks among the reachable states --------===//
+
+#include "Reachable.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using namespace diagram;
+
+static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachable) {
+  StateSpace &space = *reachable.space;
+  Node failing = space.forest.subtract(reachable.states, space.withoutFailures(reachable.states));
+  if (failing == Empty || space.meter.isStopped())
+    return std::nullopt;
+  Point last = space.pick(failing);
+  SafetySearch::Finding finding{{space.path(space.initial(), last)}, {}};
+  const Step &step = finding.trace.steps.emplace_back(space.failingStep(last));
+  finding.culprit = step.movers[find(step.targets, ErrorState) - step.targets.begin()];
+  return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
+}
+
+static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reachable) {
+  StateSpace &space = *reachable.space;
+  Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
+  dead = space.forest.subtract(dead, space.without(dead, space.encoding->restless));
+  if (dead == Empty || space.meter.isStopped())
+    return std::nullopt;
+  SafetySearch::Finding finding{{space.path(space.initial(), space.pick(dead))}, {}};
+  return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
+}
+
+SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, const Budget &budget,
+                            const SaturationOptions &options) {
+  Meter meter(budget, mostWork(options));
+  SafetySearch search;
+  Reachable reachable = explore(network, aim.wantError, options, meter);
+  if (reachable.space && aim.wantError)
+    search.error = errorAmong(reachable);
+  bool isWhole = !search.error;
+  if (search.error && aim.wantDeadlock && !aim.stopAtFirst) {
+    reachable = {};
+    reachable = explore(network, /*stopsAtError=*/false, options, meter);
+    isWhole = true;
+  }
+  if (!meter.isStopped() && isWhole && aim.wantDeadlock)
+    search.deadlock = deadlockAmong(reachable);
+  if (!meter.isStopped())
+    search.statistics = statisticsOf(reachable);
+  if (!meter.isStopped() && isWhole && options.evidence)
+    *options.evidence = diagramOf(reachable);
+  meter.settle();
+  if (meter.isStopped())
+    search.statistics = statisticsOf(meter);
+  bool hasAll = (search.error || !aim.wantError) && (search.deadlock || !aim.wantDeadlock);
+  if (!hasAll && !(aim.stopAtFirst && (search.error || search.deadlock)))
+    search.limit = meter.limit();
+  return search;
+}
+
+} // namespace tenon

@@ -1,0 +1,289 @@
+//===- Forest.cpp - Multi-valued decision diagrams ------------------------===//
+
+#include "tenon/Diagram/Forest.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+#include <bit>
+#include <limits>
+
+using namespace llvm;
+
+namespace tenon::diagram {
+
+static constexpr size_t FirstSlots = 1024;
+
+Forest::Forest(Meter &meter, size_t firstCollection)
+    : meter(meter), records(2), sizes{0, 1}, recent(FirstSlots), stored(FirstSlots), nextCollection(firstCollection) {
+  fillUnique(FirstSlots);
+}
+
+size_t Forest::bytes() const {
+  return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) + unique.size() * sizeof(Slot) +
+         (recent.size() + stored.size()) * sizeof(CacheEntry);
+}
+
+bool Forest::mayGrow(size_t more) {
+  constexpr size_t Small = 1 << 20, Huge = size_t(1) << 34; // Hashes and the numbers of nodes have 32 bits.
+  if (more > Small && (more > Huge || !meter.budget.allows(more)))
+    meter.stop(Budget::Limit::Memory);
+  meter.spend(more / 2);
+  // An access costs more with each of the processor's caches that the tables outgrow.
+  accessCost = 10 + 4 * std::bit_width((bytes() + more) >> 20);
+  return meter.limit() == Budget::Limit::None;
+}
+
+//===----------------------------------------------------------------------===//
+// Nodes
+//===----------------------------------------------------------------------===//
+
+void Forest::fillUnique(size_t slots) {
+  if (!mayGrow(slots * sizeof(Slot)) && !unique.empty())
+    return;
+  unique.assign(slots, {});
+  for (Node node = Unit + 1; node < records.size(); ++node) {
+    if (records[node].size == 0)
+      continue;
+    size_t at = records[node].hash & (slots - 1);
+    while (unique[at].node != Empty)
+      at = (at + 1) & (slots - 1);
+    unique[at] = {records[node].hash, node};
+  }
+}
+
+Node Forest::intern(ArrayRef<Edge> wanted) {
+  uint64_t mixed = 0;
+  for (Edge edge : wanted)
+    mixed = (std::rotl(mixed, 29) ^ std::bit_cast<uint64_t>(edge)) * 0x9E3779B97F4A7C15;
+  auto hash = static_cast<uint32_t>((mixed ^ mixed >> 32) * 0xD6E8FEB86659FD93 >> 32);
+  size_t mask = unique.size() - 1, at = hash & mask;
+  spend(2);
+  for (; unique[at].node != Empty; at = (at + 1) & mask)
+    if (unique[at].hash == hash && edges(unique[at].node) == wanted)
+      return unique[at].node;
+
+  if (unused.empty()) {
+    if (records.size() == records.capacity() && !mayGrow(records.size() * (sizeof(Record) + sizeof(double))))
+      return Empty;
+    unused.push_back(static_cast<Node>(records.size()));
+    records.emplace_back();
+    sizes.emplace_back();
+  }
+  Node node = unused.back();
+  unused.pop_back();
+  Edge *copy = arena.Allocate<Edge>(wanted.size());
+  double total = 0;
+  for (size_t i = 0; i < wanted.size(); ++i)
+    total += sizes[(copy[i] = wanted[i]).child];
+  records[node] = {copy, static_cast<uint32_t>(wanted.size()), hash};
+  sizes[node] = std::min(total, std::numeric_limits<double>::max());
+  greatest = std::max(greatest, sizes[node]);
+  unique[at] = {hash, node};
+  edgeCount += wanted.size();
+  meter.spend(20 + 6 * wanted.size());
+  if (!meter.budget.allowsStates(nodeCount()))
+    meter.stop(Budget::Limit::Memory);
+  if (2 * nodeCount() > unique.size())
+    fillUnique(2 * unique.size());
+  return node;
+}
+
+Node Forest::finish(size_t start) {
+  Node node = start == pending.size() || meter.isStopped() ? Empty : intern(ArrayRef(pending).drop_front(start));
+  pending.resize(start);
+  return node;
+}
+
+Node Forest::singleton(ArrayRef<uint32_t> point) {
+  Node node = Unit;
+  for (uint32_t value : point) {
+    size_t start = begin();
+    push(value, node);
+    node = finish(start);
+  }
+  return node;
+}
+
+Node Forest::child(Node node, uint32_t value) const {
+  ArrayRef<Edge> all = edges(node);
+  if (value < all.size() && all[value].value == value)
+    return all[value].child;
+  const Edge *edge = partition_point(all, [&](Edge other) { return other.value < value; });
+  return edge != all.end() && edge->value == value ? edge->child : Empty;
+}
+
+bool Forest::contains(Node node, ArrayRef<uint32_t> point) const {
+  size_t level = point.size();
+  while (level != 0 && node != Empty)
+    node = child(node, point[--level]);
+  meter.spend((point.size() - level) * accessCost);
+  return node != Empty;
+}
+
+std::vector<std::vector<Node>> Forest::layers(Node root) {
+  std::vector<std::vector<Node>> all{{root}};
+  while (all.back().front() > Unit) {
+    DenseSet<Node> isListed;
+    std::vector<Node> next;
+    for (Node node : all.back()) {
+      for (Edge edge : edges(node))
+        if (isListed.insert(edge.child).second)
+          next.push_back(edge.child);
+      spend(2 + edges(node).size());
+    }
+    all.push_back(std::move(next));
+  }
+  std::reverse(all.begin(), all.end());
+  return all;
+}
+
+//===----------------------------------------------------------------------===//
+// Operations
+//===----------------------------------------------------------------------===//
+
+Node Forest::merge(Node a, Node b) {
+  CacheEntry key{a, b, Union};
+  if (!spend(1))
+    return Empty;
+  if (recall(key))
+    return key.result;
+  ArrayRef<Edge> left = edges(a), right = edges(b);
+  size_t start = begin();
+  const Edge *l = left.begin(), *r = right.begin();
+  while (l != left.end() && r != right.end()) {
+    if (l->value != r->value) {
+      pending.push_back(l->value < r->value ? *l++ : *r++);
+      continue;
+    }
+    push(l->value, unite(l->child, r->child));
+    ++l, ++r;
+  }
+  for (const Edge &edge : l != left.end() ? ArrayRef(l, left.end()) : ArrayRef(r, right.end()))
+    pending.push_back(edge);
+  meter.spend(2 * accessCost + 3 * (left.size() + right.size()));
+  ArrayRef<Edge> both = ArrayRef(pending).drop_front(start);
+  Node same = both == left ? a : both == right ? b : Empty;
+  if (same == Empty)
+    return remember(key, finish(start));
+  pending.resize(start);
+  return remember(key, same);
+}
+
+Node Forest::subtract(Node a, Node b) {
+  if (a == Empty || b == Empty)
+    return a;
+  CacheEntry key{a, b, Difference};
+  if (a == b || !spend(1))
+    return Empty;
+  if (recall(key))
+    return key.result;
+  size_t start = begin();
+  for (Edge edge : edges(a))
+    push(edge.value, subtract(edge.child, child(b, edge.value)));
+  meter.spend(2 * accessCost + 8 * edges(a).size());
+  return remember(key, finish(start));
+}
+
+//===----------------------------------------------------------------------===//
+// Caches
+//===----------------------------------------------------------------------===//
+
+Node Forest::remember(CacheEntry key, Node result) {
+  if (meter.isStopped())
+    return Empty;
+  key.result = result;
+  recent[key.hash() & (recent.size() - 1)] = key;
+  if (++recentCount > 2 * recent.size() && recent.size() < 4 * unique.size() &&
+      mayGrow(2 * recent.size() * sizeof(CacheEntry))) {
+    for (const CacheEntry &entry : std::exchange(recent, std::vector<CacheEntry>(2 * recent.size())))
+      if (entry.node != Empty)
+        recent[entry.hash() & (recent.size() - 1)] = entry;
+    recentCount = 0;
+  }
+  return result;
+}
+
+static void insertEntry(std::vector<CacheEntry> &table, const CacheEntry &entry) {
+  size_t mask = table.size() - 1, at = entry.hash() & mask;
+  while (table[at].node != Empty)
+    at = (at + 1) & mask;
+  table[at] = entry;
+}
+
+bool Forest::lookUp(CacheEntry &key) const {
+  size_t mask = stored.size() - 1, at = key.hash() & mask;
+  while (stored[at].node != Empty && !stored[at].hasKey(key))
+    at = (at + 1) & mask;
+  key.result = stored[at].result;
+  return stored[at].node != Empty;
+}
+
+void Forest::fillStored(size_t slots) {
+  if (mayGrow(slots * sizeof(CacheEntry)))
+    for (const CacheEntry &entry : std::exchange(stored, std::vector<CacheEntry>(slots)))
+      if (entry.node != Empty)
+        insertEntry(stored, entry);
+}
+
+Node Forest::store(CacheEntry key, Node result) {
+  if (meter.isStopped())
+    return Empty;
+  key.result = result;
+  insertEntry(stored, key);
+  if (5 * ++storedCount > 3 * stored.size())
+    fillStored(2 * stored.size());
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Garbage
+//===----------------------------------------------------------------------===//
+
+void Forest::mark(Node root, std::vector<bool> &isAlive) const {
+  if (isAlive[root])
+    return;
+  isAlive[root] = true;
+  for (Edge edge : edges(root))
+    mark(edge.child, isAlive);
+}
+
+void Forest::collect(ArrayRef<Node> roots) {
+  if (!mayGrow(stored.size() * sizeof(CacheEntry) + edgeCount * sizeof(Edge)))
+    return;
+  spend(nodeCount() + storedCount);
+  std::vector<bool> isAlive(records.size());
+  isAlive[Empty] = isAlive[Unit] = true;
+  for (Node root : roots)
+    mark(root, isAlive);
+  // A result about a living node is likely to be asked for again, and may have taken very long.
+  for (const CacheEntry &entry : stored)
+    if (isAlive[entry.node] && isAlive[entry.extra])
+      mark(entry.result, isAlive);
+  storedCount = 0;
+  for (const CacheEntry &entry : std::exchange(stored, std::vector<CacheEntry>(stored.size())))
+    if (entry.node != Empty && isAlive[entry.node] && isAlive[entry.extra] && isAlive[entry.result]) {
+      insertEntry(stored, entry);
+      ++storedCount;
+    }
+  std::fill(recent.begin(), recent.end(), CacheEntry());
+
+  BumpPtrAllocator fresh;
+  unused.clear();
+  edgeCount = 0;
+  for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {
+    if (isAlive[node]) {
+      records[node].edges = edges(node).copy(fresh).data();
+      edgeCount += records[node].size;
+    } else {
+      records[node] = {};
+      unused.push_back(node);
+    }
+  }
+  arena = std::move(fresh);
+  fillUnique(unique.size());
+  // The distance grows even if little survives, so that no run keeps losing the results that it needs next.
+  nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());
+}
+
+} // namespace tenon::diagram

@@ -1,0 +1,159 @@
+//===- Paths.cpp - Single states and the steps between them ---------------===//
+//
+// A search by layers would be much slower than saturation, so a path is found backward in saturation's own history.
+// A node is built once more, from the caches, with a log of the firings that have added states. The first firing that
+// has the state in question says where that came from, and its image is taken apart in the same way.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StateSpace.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::diagram {
+
+struct StateSpace::History {
+  Point point;                 ///< It goes back step by step.
+  std::vector<Change> changes; ///< The last step comes first.
+  std::map<std::pair<Node, RelationId>, std::vector<Firing>> logs = {};
+};
+
+/// Takes the point back from the saturated image of a node into that node. Returns what the relation itself changes.
+StateSpace::Change StateSpace::undo(uint32_t level, Node node, RelationId relation, History &history) {
+  if (level == 0 || relation == Same)
+    return {};
+  auto [known, isNew] = history.logs.try_emplace({node, relation});
+  std::vector<Firing> &log = known->second;
+  if (isNew) {
+    hasSeenError = false;
+    frames[level].log = &log;
+    build(level, node, relation, Empty);
+    frames[level].log = nullptr;
+    for (const Firing &firing : log)
+      kept.insert(kept.end(), {firing.source, firing.image});
+    stable_sort(log, [](const Firing &a, const Firing &b) { return a.move.to < b.move.to; });
+  }
+  uint32_t &value = history.point[level - 1];
+  while (meter.spend(300)) {
+    const Firing *firing = partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to < value; });
+    while (firing != &log.back() && firing[1].move.to == value && !meter.isStopped() &&
+           !forest.contains(firing->image, ArrayRef(history.point).take_front(level - 1)))
+      ++firing;
+    Change change = undo(level - 1, firing->source, firing->move.next, history);
+    if (firing->move.from != value)
+      change.emplace_back(level, std::exchange(value, firing->move.from));
+    if (!firing->isOwn)
+      return change;
+    history.changes.push_back(std::move(change));
+  }
+  return {};
+}
+
+static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, uint32_t value) {
+  ArrayRef all(effect);
+  return ArrayRef(lower_bound(all, std::pair(value, 0u)), all.end()).take_while([&](auto move) {
+    return move.first == value;
+  });
+}
+
+std::vector<Step> StateSpace::path(const Point &from, Point to) {
+  size_t keptBefore = kept.size();
+  kept.push_back(forest.singleton(from));
+  History history{std::move(to), {}};
+  undo(height(), kept.back(), Never, history);
+  kept.resize(keptBefore);
+
+  // A step that a high and a low event could both make is the high one's.
+  std::vector<std::vector<const Event *>> eventsAt(frames.size());
+  for (bool isLow : {false, true})
+    for (const Event &event : encoding->events)
+      if (meter.spend(40) && event.isLow == isLow && event.changesState)
+        for (const Part &part : *event.moves)
+          eventsAt[levelOf[part.variable]].push_back(&event);
+  std::vector<Step> steps;
+  Point before = from, after = from;
+  for (const Change &change : reverse(history.changes)) {
+    if (meter.isStopped())
+      break;
+    for (auto [level, value] : change)
+      after[level - 1] = value;
+    const Event *event = *find_if(eventsAt[change.front().first], [&](const Event *candidate) {
+      size_t changed = 0;
+      auto fits = [&](const Part &part) {
+        std::pair move(before[levelOf[part.variable] - 1], after[levelOf[part.variable] - 1]);
+        changed += move.first != move.second;
+        meter.spend(20);
+        return binary_search(*part.effect, move);
+      };
+      return all_of(*candidate->moves, fits) && changed == change.size();
+    });
+    steps.push_back(stepOf(*event, after));
+    for (auto [level, value] : change)
+      before[level - 1] = value;
+  }
+  return steps;
+}
+
+Point StateSpace::pick(Node set) {
+  Point point(height());
+  for (uint32_t &value : reverse(point)) {
+    Edge edge = forest.edges(set)[random() % forest.edges(set).size()];
+    value = edge.value;
+    set = edge.child;
+  }
+  forest.spend(point.size());
+  return point;
+}
+
+std::vector<StateId> StateSpace::configuration(const Point &point) const {
+  std::vector<StateId> states;
+  for (auto [variable, member] : encoding->places)
+    states.push_back(encoding->variables[variable].stateOf(member, point[levelOf[variable] - 1]));
+  return states;
+}
+
+bool StateSpace::holds(const Conjunction &condition, const Point &point) const {
+  return all_of(condition,
+                [&](const Part &part) { return !movesFrom(*part.effect, point[levelOf[part.variable] - 1]).empty(); });
+}
+
+Step StateSpace::stepOf(const Event &event, const Point &target) const {
+  Step step{encoding->network.visible(event.rule), event.rule, event.movers};
+  for (uint32_t mover : event.movers) {
+    auto [variable, member] = encoding->places[mover];
+    step.targets.push_back(encoding->variables[variable].stateOf(member, target[levelOf[variable] - 1]));
+  }
+  return step;
+}
+
+/// The first of the events that fit, high ones before low ones.
+static const Event &firstEvent(const Encoding &encoding, function_ref<bool(const Event &)> fits) {
+  auto high = find_if(encoding.events, [&](const Event &event) { return !event.isLow && fits(event); });
+  return high != encoding.events.end() ? *high : *find_if(encoding.events, fits);
+}
+
+Step StateSpace::failingStep(const Point &point) const {
+  const Event &event = firstEvent(*encoding, [&](const Event &candidate) {
+    return any_of(candidate.failures, [&](const Conjunction &failure) { return holds(failure, point); });
+  });
+  Step step = stepOf(event, point);
+  for (auto [mover, target] : zip(step.movers, step.targets)) {
+    const Lts &lts = *encoding->network.components[mover].lts;
+    target = lts.successors(target, *lts.alphabet().find(event.rule)).back().target; // ERROR sorts last.
+  }
+  return step;
+}
+
+Step StateSpace::anyStep(Point &point) const {
+  const Event &event =
+      firstEvent(*encoding, [&](const Event &candidate) { return candidate.moves && holds(*candidate.moves, point); });
+  for (const Part &part : *event.moves) {
+    uint32_t &value = point[levelOf[part.variable] - 1];
+    value = movesFrom(*part.effect, value).front().second;
+  }
+  return stepOf(event, point);
+}
+
+} // namespace tenon::diagram
