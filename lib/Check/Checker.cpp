@@ -136,13 +136,15 @@ std::optional<Network> Checker::watchedNetwork(const Question &question, std::op
 }
 
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
+  bool isSafety = std::holds_alternative<SafetyAim>(aim);
   return {.aim = std::move(aim),
           .network = network,
           .question = &question,
           .lowering = &lowering,
           .method = {question.method.engine, /*mayDivide=*/false, question.method.isBinding},
           .jobs = options.jobs,
-          .certify = options.certify};
+          .certify = options.certify,
+          .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety};
 }
 
 //===----------------------------------------------------------------------===//
@@ -150,13 +152,20 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
 //===----------------------------------------------------------------------===//
 
 std::string Checker::limitReason(const Task &task, const Finding &finding) const {
-  std::string reason = lowering.theBudget().describe(finding.limit), hint;
-  const EngineTable &table = *options.engines;
-  for (const Engine &engine : table.engines())
-    if (engine.input == Engine::Input::Network && &engine != finding.engine && &engine != &table.direct() &&
-        (task.method.engine || none_of(table.schedule(), [&](const Turn &turn) { return turn.engine == &engine; })))
-      hint = (", --method=" + engine.name + " may need less").str();
-  return finding.limit == Budget::Limit::Cancelled || task.method.mayDivide ? reason : reason + hint;
+  std::string reason = lowering.theBudget().describe(finding.limit);
+  return finding.limit == Budget::Limit::Cancelled || finding.engine != task.method.engine
+             ? reason
+             : reason + ", --method=auto may need less";
+}
+
+void Checker::credit(Answer &result, const Finding &finding) const {
+  result.answeredBy = finding.engine;
+  if (finding.engine && !std::holds_alternative<Answer>(finding.found))
+    result.method = options.engines->labelOf(*finding.engine);
+  append_range(result.notes, finding.notes);
+  if (result.verdict == Verdict::Unknown)
+    result.attempts = finding.attempts;
+  result.work = finding.work;
 }
 
 void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
@@ -175,16 +184,15 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   }
 }
 
-Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const {
+Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
+  const Finding &finding = whole.about(isDeadlock);
   Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
     const Network &network = *task.network;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
-    result.method = options.engines->labelOf(*finding.engine);
     result.statistics = search->statistics;
-    result.components = finding.components;
-    result.assumptions = finding.assumptions;
-    result.searched = !task.method.mayDivide || search->statistics.states != 0;
+
+    result.searched = true;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
       result.counterexample = runOf(network, found->trace.steps);
@@ -194,6 +202,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
       result.reason = limitReason(task, finding);
     } else {
       result.verdict = Verdict::Holds;
+      result.components = finding.components;
+      result.assumptions = finding.assumptions;
       if (options.certify)
         setCertified(result, finding.certificate
                                  ? finding.certificate(lowering.theBudget())
@@ -203,8 +213,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
     result = std::get<Answer>(finding.found);
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
-  result.answeredBy = finding.engine;
-  append_range(result.notes, finding.notes);
+  credit(result, finding);
+  result.work = whole.work;
   if (task.method.mayDivide) {
     result.method = "auto";
     result.engine = finding.engine->name;
@@ -388,9 +398,10 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
   unsigned errors = lowering.theDiagnostics().errorCount();
   task.method = question.method;
-  task.method.mayDivide = task.method.mayDivide && any_of(options.engines->schedule(), [&](const Turn &turn) {
-                            return turn.engine->input == Engine::Input::Source && turn.engine->obstacle(task).empty();
-                          });
+  task.method.mayDivide =
+      task.method.mayDivide && any_of(options.engines->engines(), [&](const Engine &engine) {
+        return engine.input == Engine::Input::Source && !engine.name.empty() && engine.obstacle(task).empty();
+      });
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   std::optional<ProgramSystem> programs;

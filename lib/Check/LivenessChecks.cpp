@@ -110,12 +110,11 @@ static bool holdsInDeadlock(const ProgressRequirement &requirement) {
 }
 
 /// A deadlock is a terminal set without actions.
-static ProgressSearch violatedBy(const SafetySearch::Finding &deadlock, const SearchStatistics &statistics,
-                                 size_t requirementCount) {
+static ProgressSearch violatedBy(const SafetySearch &faults, size_t requirementCount) {
   ProgressSearch search;
-  search.statistics = statistics;
+  search.statistics = faults.statistics;
   TerminalSet &set = search.sets.emplace_back();
-  set.run.prefix = deadlock.trace;
+  set.run.prefix = faults.deadlock->trace;
   set.states = 1;
   search.violations.assign(requirementCount, {{0}, 1});
   return search;
@@ -174,9 +173,10 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
   // The default test alone is no reason to explore a product that was left alone so far.
   constexpr uint64_t PatientStates = uint64_t(1) << 20;
   task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
-  Finding finding = isDecided ? Finding{.found = violatedBy(*faults->deadlock, faults->statistics, requirements.size()),
-                                        .engine = known->engine}
-                              : decide(task);
+  Finding finding =
+      isDecided ? Finding{.found = violatedBy(std::get<SafetySearch>(known->about(true).found), requirements.size()),
+                          .engine = known->about(true).engine}
+                : decide(task);
   const auto &search = std::get<ProgressSearch>(finding.found);
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
@@ -192,9 +192,7 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
     Answer result = progressResult(network, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
-    result.answeredBy = finding.engine;
-    result.method = options.engines->labelOf(*finding.engine);
-    result.notes = finding.notes;
+    credit(result, finding);
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
@@ -203,7 +201,9 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
         claim.sets.push_back(&search.sets[set]);
       if (claim.sets.empty() || (!isDecided && finding.engine == direct))
         claim.count = search.violations[i].count;
-      setCertified(result, certifyProgress(network, claim, lowering.theBudget()));
+      setCertified(result, claim.sets.empty() && finding.certificate
+                               ? finding.certificate(lowering.theBudget())
+                               : certifyProgress(network, claim, lowering.theBudget()));
     }
     if (question.aim)
       markIfVacuous(result, named, occurring);
@@ -370,9 +370,6 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
                                   [&](FormulaAim aim) { return decide(taskFor(asked, std::move(aim), &network)); });
   const auto &search = std::get<AcceptanceSearch>(finding.found);
   Answer result;
-  if ((result.answeredBy = finding.engine))
-    result.method = options.engines->labelOf(*finding.engine);
-  result.notes = finding.notes;
   result.statistics = search.statistics;
   result.searched = search.statistics.states != 0;
   if (search.limit != Budget::Limit::None) {
@@ -385,6 +382,7 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   } else {
     result.verdict = Verdict::Holds;
   }
+  credit(result, finding);
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;

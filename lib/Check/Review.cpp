@@ -197,20 +197,22 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
       component.lts = withoutErrors(*component.lts);
   network->components.push_back({"NEVER", never});
   const Engine *direct = &options.engines->direct(), *winner = result ? result->answeredBy : nullptr;
-  auto search = [&](const Engine *engine, uint64_t maxStates) {
-    Task task{.aim = SafetyAim(),
-              .network = &*network,
-              .method = {engine},
-              .jobs = engine == direct ? 1 : options.jobs,
-              .maxStates = maxStates};
-    return decide(task, *options.engines, lowering.theBudget());
-  };
-  uint64_t maxStates = std::max(FewStates, result ? result->statistics.states : 0);
-  Finding finding = search(direct, maxStates);
-  if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network)
-    finding = search(winner, maxStates);
+  Task task{.aim = SafetyAim(), .network = &*network, .method = {direct}};
+  task.maxStates = std::max(FewStates, winner == direct ? result->statistics.states : 0);
+  Finding finding = decide(task, *options.engines, lowering.theBudget());
+  task.maxStates = 0;
+  if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
+    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(2 * result->work + options.engines->schedule().firstRound);
+    task.method = {winner};
+    finding = decide(task, *options.engines, share);
+  }
+  task.method = {};
+  task.jobs = options.jobs;
   if (finding.limit == Budget::Limit::States && isAsked)
-    finding = search(nullptr, 0);
+    finding = decide(task, *options.engines, lowering.theBudget());
   return finding.verdict() == Verdict::Holds;
 }
 

@@ -1,295 +1,342 @@
 //===- Schedule.cpp - Engines take turns ----------------------------------===//
 
-#include "tenon/Check/Engine.h"
+#include "Contestant.h"
 
-#include "tenon/Support/Host/Worker.h"
+#include "tenon/Check/Engine.h"
 #include "tenon/Support/Problem.h"
 
-#include <bit>
-#include <cstring>
+#include "llvm/ADT/StringExtras.h"
+
+#include <cmath>
+#include <list>
 
 using namespace llvm;
 
 namespace tenon {
 
-//===----------------------------------------------------------------------===//
-// Engines
-//===----------------------------------------------------------------------===//
+namespace {
 
-Verdict Finding::verdict() const {
-  if (const auto *answer = std::get_if<Answer>(&found))
-    return answer->verdict;
-  const auto *safety = std::get_if<SafetySearch>(&found);
-  const auto *progress = std::get_if<ProgressSearch>(&found);
-  const auto *formula = std::get_if<AcceptanceSearch>(&found);
-  if ((safety && (safety->error || safety->deadlock)) || (progress && !progress->sets.empty()) ||
-      (formula && formula->found))
-    return Verdict::Violated;
-  bool isComplete = safety || (progress && !progress->reachesError) || (formula && !formula->reachesError);
-  return isComplete && limit == Budget::Limit::None ? Verdict::Holds : Verdict::Unknown;
+using detail::Contestant;
+using Limit = Budget::Limit;
+
+std::string describeProgress(const SearchProgress &progress) {
+  if (!progress.text.empty() || progress.states == 0)
+    return progress.text;
+  return std::to_string(progress.states) + (progress.states == 1 ? " state" : " states") + " searched to depth " +
+         std::to_string(progress.depth);
 }
 
-Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
-  if (std::string why = obstacle(task); !why.empty())
-    return problem(why);
-  Expected<Finding> finding = run(task, budget);
-  if (finding)
-    finding->engine = this;
+/// Shortens the traces of a finding, and says whether they are runs of the network.
+bool polish(Finding &finding, const Task &task, const Budget & /*budget*/) {
+  auto *search = std::get_if<SafetySearch>(&finding.found);
+  if (!search || !task.network)
+    return true;
+  return (!search->error || canReplayTo(*task.network, search->error->trace, ReplayOutcome::Error)) &&
+         (!search->deadlock || canReplayTo(*task.network, search->deadlock->trace, ReplayOutcome::Deadlock));
+}
+
+/// What a finding leaves open of its aim, where ERROR and deadlock are wanted together.
+SafetyAim openAfter(const Finding &finding, SafetyAim asked, SafetyAim wanted) {
+  const auto &search = std::get<SafetySearch>(finding.found);
+  bool isComplete = finding.limit == Limit::None, isOver = wanted.stopAtFirst && (search.error || search.deadlock);
+  wanted.wantError &= !isOver && !search.error && !(isComplete && asked.wantError);
+  wanted.wantDeadlock &= !isOver && !search.deadlock && !(isComplete && asked.wantDeadlock);
+  return wanted;
+}
+
+bool wantsBoth(const Task &task) {
+  const auto *aim = std::get_if<SafetyAim>(&task.aim);
+  return task.network && aim && aim->wantError && aim->wantDeadlock;
+}
+
+/// Whether a finding settles its task, or a part of it.
+bool isDecisive(const Finding &finding) {
+  return finding.limit == Limit::None ||
+         (std::holds_alternative<SafetySearch>(finding.found) && finding.verdict() == Verdict::Violated);
+}
+
+/// One run of the schedule. The host, which is the direct search if that applies, runs in the calling thread, and the
+/// rounds take place while it waits in Budget::spend().
+class Tournament {
+public:
+  Tournament(Task given, const Budget &limits)
+      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits) {
+    auto engines = task.engines->engines();
+    host = &*find_if(engines, [&](const Engine &engine) {
+      return !is_contained(map_range(schedule.turns, std::mem_fn(&Turn::engine)), &engine) &&
+             engine.obstacle(task).empty();
+    });
+    venue.onProgress = [this] { showProgress(); };
+  }
+
+  Finding run();
+
+private:
+  /// The direct search is taken to need at least this much for each state that another engine knows of.
+  static constexpr double WorkOfState = 100;
+  /// While the direct search runs, the others end when the process has this share of the memory.
+  static constexpr double SpareMemory = 0.5;
+
+  Finding contest();
+  bool settles(Finding &finding, SafetyAim asked);
+  Finding conclude(Finding finding) const;
+  bool hostMayGoOn(Work work);
+  bool isLarge() const { return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates); }
+  Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
+  bool isRoundDue() const;
+  void enter(double memoryShare);
+  bool playRound();
+  bool mayWin(const Contestant &contestant) const;
+  void dismissAll();
+  std::vector<Attempt> attempts() const;
+  void showProgress() const;
+
+  Task task;
+  const Schedule &schedule;
+  const Budget &budget;
+  const Engine *host;
+  SearchProgress hostProgress;
+  Work hostWork = 0, totalWork = 0;
+  std::vector<Turn> turns = schedule.turns;
+  Work clock = 0;       ///< The sum of the rounds of this contest.
+  double reachable = 0; ///< The system has at least so many states.
+  bool isOpening = true;
+  /// The direct search keeps one fault to itself while it looks for the other. So it is stopped once, when the system
+  /// turns out to be large and it is still cheap to begin again.
+  enum class Halt { Needless, Due, Now } halt = Halt::Needless;
+  std::optional<Finding> winner, uncertified, earlier;
+  SafetyAim winnersAim;
+  detail::Venue venue;
+  std::list<Contestant> contestants;
+};
+
+std::vector<Attempt> Tournament::attempts() const {
+  std::vector<Attempt> all{{host->name.str(), describeProgress(hostProgress)}};
+  for (const Contestant &contestant : contestants)
+    all.push_back({contestant.turn.engine->name.str(), describeProgress(contestant.progress)});
+  erase_if(all, [](const Attempt &attempt) { return attempt.progress.empty(); });
+  return all;
+}
+
+void Tournament::showProgress() const {
+  if (!budget.onProgress)
+    return;
+  SearchProgress progress = hostProgress;
+  if (!contestants.empty())
+    progress.text = join(map_range(attempts(), [](const Attempt &a) { return a.engine + ": " + a.progress; }), "\n");
+  budget.progress(progress);
+}
+
+/// An engine that cannot look for ERROR and deadlock together may still look for ERROR.
+void Tournament::enter(double memoryShare) {
+  for (const Turn &turn : turns) {
+    Task own = task;
+    own.maxStates = 0;
+    own.jobs = 1;
+    if (wantsBoth(own) && !turn.engine->obstacle(own).empty())
+      std::get<SafetyAim>(own.aim).wantDeadlock = false;
+    if (turn.engine != task.method.engine && turn.engine->obstacle(own).empty())
+      contestants.emplace_back(turn, std::move(own), budget, memoryShare, venue);
+  }
+}
+
+void Tournament::dismissAll() {
+  // A contestant may still tell of its progress, which reads the list.
+  std::list<Contestant> leaving;
+  std::lock_guard lock(venue.mutex);
+  leaving.swap(contestants);
+}
+
+bool Tournament::isRoundDue() const {
+  double need = std::max(double(hostWork), reachable * WorkOfState);
+  if (task.maxStates != 0)
+    need = std::min(need, std::max(double(hostWork), double(task.maxStates) * WorkOfState * schedule.greatestLead));
+  double allowed = std::sqrt(need * std::sqrt(need * double(schedule.evenWork)));
+  return double(nextClock()) <= std::min(allowed, double(hostWork) * schedule.greatestLead);
+}
+
+/// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
+bool Tournament::mayWin(const Contestant &contestant) const {
+  const std::optional<Finding> &finding = contestant.finding;
+  return finding && isDecisive(*finding) &&
+         (!task.needsCertificate || finding->certificate || finding->verdict() != Verdict::Holds);
+}
+
+/// Returns whether there is anybody left who could prove the task.
+bool Tournament::playRound() {
+  clock = nextClock();
+  double weights = 0;
+  for (const Contestant &contestant : contestants)
+    weights += contestant.turn.weight;
+  auto allowanceOf = [&](const Turn &turn) {
+    double whole = turn.onlyRefutes ? std::sqrt(double(clock) * double(std::min(clock, schedule.evenWork))) : clock;
+    return static_cast<Work>(whole * turn.weight / weights);
+  };
+  std::unique_lock lock(venue.mutex);
+  auto isRunning = std::mem_fn(&Contestant::isRunning);
+  auto first = contestants.end(); // Of those who have decided.
+  for (auto next = contestants.begin();;) {
+    first = find_if(contestants, [&](const Contestant &contestant) { return mayWin(contestant); });
+    if (first == contestants.end() && next != first && count_if(contestants, isRunning) < task.jobs) {
+      next->resume(allowanceOf(next->turn), lock);
+      ++next;
+    } else if (std::any_of(contestants.begin(), first, isRunning)) {
+      venue.change.wait(lock);
+    } else {
+      break;
+    }
+  }
+  // Those after the winner may or may not have had their turn.
+  for (Contestant &contestant : make_range(contestants.begin(), first)) {
+    reachable = std::max(reachable, contestant.progress.reachable);
+    if (contestant.finding && isDecisive(*contestant.finding) && !uncertified && !wantsBoth(task))
+      uncertified = contestant.finding;
+  }
+  if (first == contestants.end())
+    return any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
+  reachable = std::max(reachable, first->progress.reachable);
+  winner = std::exchange(first->finding, std::nullopt);
+  if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
+    winnersAim = *aim;
+  lock.unlock();
+  dismissAll();
+  return false;
+}
+
+bool Tournament::hostMayGoOn(Work work) {
+  hostWork += work;
+  if (halt == Halt::Due && isLarge()) {
+    halt = Halt::Now;
+    return false;
+  }
+  if (isOpening && !isLarge() && hostWork <= schedule.openingWork)
+    return true;
+  if (std::exchange(isOpening, false))
+    enter(SpareMemory);
+  while (!winner && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
+    playRound();
+  return !winner || !isLarge();
+}
+
+/// Runs the engines until one has settled something.
+Finding Tournament::contest() {
+  clock = hostWork = 0;
+  hostProgress = {};
+  isOpening = true;
+  winner.reset();
+  Budget own;
+  own.inherit(budget);
+  own.onProofProgress = budget.onProofProgress;
+  own.onWork = [this](Work work) { return hostMayGoOn(work); };
+  own.onProgress = [this](const SearchProgress &progress) {
+    hostProgress = progress;
+    showProgress();
+  };
+  Finding finding = cantFail(host->attempt(task, own));
+  totalWork += hostWork;
+  // The others get all the memory that the direct search has given back.
+  if (!winner && !isOpening && finding.limit == Limit::Memory && budget.stateLimit() == UINT64_MAX) {
+    dismissAll();
+    enter(1);
+    while (budget.exceeded() == Limit::None && playRound())
+      ;
+  }
+  totalWork += clock;
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found))
+    hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
+  if (!winner && finding.limit != Limit::None && !contestants.empty())
+    finding.attempts = attempts();
+  dismissAll();
   return finding;
 }
 
-std::string Engine::refusal(Error obstacle) const {
-  return ("the " + name + " method does not apply: " + toString(std::move(obstacle))).str();
-}
-
-void EngineTable::add(std::unique_ptr<const Engine> engine, ArrayRef<Turn> shares) {
-  for (const Turn &turn : shares)
-    turns.emplace_back(turn).engine = engine.get();
-  rows.push_back(std::move(engine));
-}
-
-std::optional<Method> EngineTable::findMethod(StringRef name) const {
-  if (name == "auto")
-    return Method{.mayDivide = true};
-  for (const Engine &engine : engines())
-    if (!name.empty() && engine.name == name)
-      return Method{.engine = &engine, .isBinding = true};
-  return std::nullopt;
-}
-
-std::vector<StringRef> EngineTable::methodNames() const {
-  std::vector<StringRef> names{"auto"};
-  for (const Engine &engine : engines())
-    if (!engine.name.empty())
-      names.push_back(engine.name);
-  return names;
-}
-
-//===----------------------------------------------------------------------===//
-// The schedule
-//===----------------------------------------------------------------------===//
-
-namespace {
-
-/// One run of a schedule.
-class Tournament {
-public:
-  Tournament(const Task &task, const EngineTable &table, const Budget &budget) : task(task), budget(budget) {
-    auto engines = table.engines();
-    last = &*find_if(engines, [&](const Engine &engine) { return engine.obstacle(task).empty(); });
-    copy_if(table.schedule(), std::back_inserter(turns), [&](const Turn &turn) {
-      return (turn.stage != Turn::Stage::Glance || !std::holds_alternative<SafetyAim>(task.aim)) &&
-             (task.method.mayDivide ? turn.stage == Turn::Stage::Race || turn.engine == last
-                                    : turn.stage != Turn::Stage::Race) &&
-             (task.maxStates == 0 || turn.states <= task.maxStates) && turn.engine != task.method.engine &&
-             turn.engine->obstacle(task).empty();
-    });
+/// Takes from the aim what a finding has settled, and says whether that is all.
+bool Tournament::settles(Finding &finding, SafetyAim asked) {
+  auto &aim = std::get<SafetyAim>(task.aim);
+  SafetyAim open = openAfter(finding, asked, aim);
+  if (!open.wantError && !open.wantDeadlock) {
+    finding.limit = Limit::None;
+    return true;
   }
+  if (open.wantError != aim.wantError || open.wantDeadlock != aim.wantDeadlock)
+    earlier = finding;
+  aim = open;
+  return false;
+}
 
-  Finding run() {
-    std::optional<Finding> finding = open();
-    if (!finding && task.method.mayDivide)
-      finding = race();
-    if (!finding)
-      finding = take({Turn::Stage::Opening, task.maxStates, 0, last}, budget);
-    if (auto *safety = std::get_if<SafetySearch>(&finding->found)) {
-      safety->error = known.error ? known.error : safety->error;
-      safety->deadlock = known.deadlock ? known.deadlock : safety->deadlock;
+Finding Tournament::conclude(Finding finding) const {
+  finding.work = totalWork;
+  if (!earlier)
+    return finding;
+  finding.earlier = std::make_shared<const Finding>(*earlier);
+  finding.isDeadlockEarlier = !std::get<SafetyAim>(task.aim).wantDeadlock;
+  auto fault = finding.isDeadlockEarlier ? &SafetySearch::deadlock : &SafetySearch::error;
+  std::get<SafetySearch>(finding.found).*fault = std::get<SafetySearch>(earlier->found).*fault;
+  return finding;
+}
+
+Finding Tournament::run() {
+  if (wantsBoth(task) && any_of(task.network->components, [](const Component &c) { return c.lts->hasError(); }))
+    halt = Halt::Due;
+  for (;;) {
+    Finding own = contest();
+    if (own.limit == Limit::None)
+      return conclude(std::move(own));
+    if (winner && !polish(*winner, task, budget)) {
+      assert(false && "every trace is a run of the network");
+      erase_if(turns, [&](const Turn &turn) { return turn.engine == winner->engine; });
+      continue;
     }
-    return std::move(*finding);
+    if (!wantsBoth(task))
+      return conclude(winner ? *winner : uncertified ? *uncertified : own);
+    // The runs of the direct search are shortest, so what it has found comes first.
+    if (settles(own, std::get<SafetyAim>(task.aim)))
+      return conclude(std::move(own));
+    if (winner && settles(*winner, winnersAim))
+      return conclude(std::move(*winner));
+    if (std::exchange(halt, Halt::Needless) != Halt::Now && !winner)
+      return conclude(std::move(own));
   }
+}
 
-private:
-  /// What a turn of a race has come to. It fits the answer of a worker.
-  struct Outcome {
-    Verdict verdict = Verdict::Unknown;
-    Budget::Limit limit = Budget::Limit::None;
-    std::optional<bool> certified;
-    bool isAnswer = false;
+/// Runs the engine that the task names.
+Expected<Finding> runAlone(const Task &task, const Budget &budget) {
+  Work spent = 0;
+  std::string progress;
+  Budget own;
+  own.inherit(budget);
+  own.onProofProgress = budget.onProofProgress;
+  own.onWork = [&](Work work) {
+    spent += work;
+    return true;
   };
-
-  static Outcome outcomeOf(const std::optional<Finding> &finding) {
-    const auto *answer = finding ? std::get_if<Answer>(&finding->found) : nullptr;
-    return finding ? Outcome{finding->verdict(), finding->limit, answer ? answer->certified : std::nullopt,
-                             answer != nullptr}
-                   : Outcome();
-  }
-
-  /// Returns nullopt if the engine meets an obstacle.
-  std::optional<Finding> take(const Turn &turn, const Budget &outer) const {
-    Task share = task;
-    share.maxStates = turn.states;
-    if (turn.seconds == 0)
-      return expectedToStdOptional(turn.engine->attempt(share, outer));
-    Budget limits;
-    limits.inherit(outer);
-    limits.limitTo(turn.seconds);
-    return expectedToStdOptional(turn.engine->attempt(share, limits));
-  }
-
-  /// Takes the remaining turns from an engine.
-  void dismiss(const Engine *engine) {
-    erase_if(turns, [engine](const Turn &turn) { return turn.engine == engine; });
-  }
-
-  /// What an unfinished search has found is not looked for again.
-  void keep(Finding &finding) {
-    auto *safety = std::get_if<SafetySearch>(&finding.found);
-    if (safety && safety->error) {
-      known.error = safety->error;
-      std::get<SafetyAim>(task.aim).wantError = false;
-    }
-    if (safety && safety->deadlock) {
-      known.deadlock = safety->deadlock;
-      std::get<SafetyAim>(task.aim).wantDeadlock = false;
-    }
-  }
-
-  /// The glances and the opening. A violation that another engine finds waits for the remaining turns of the last one,
-  /// whose runs are shortest.
-  std::optional<Finding> open() {
-    std::optional<Finding> violation, unfinished;
-    for (Turn::Stage stage : {Turn::Stage::Glance, Turn::Stage::Opening})
-      for (const Turn &turn : Schedule(turns)) {
-        auto isOther = [&](const Turn &other) { return other.engine != last; };
-        if (turn.stage != stage || (violation ? turn.engine != last : none_of(turns, isOther)))
-          continue;
-        std::optional<Finding> finding = take(turn, budget);
-        if (!finding) {
-          dismiss(turn.engine);
-        } else if (turn.engine == last && finding->limit == Budget::Limit::States) {
-          keep(*finding);
-          unfinished = turn.states == task.maxStates ? std::move(finding) : std::nullopt;
-        } else if (turn.engine == last) {
-          return violation && finding->limit != Budget::Limit::None ? violation : finding;
-        } else if (finding->limit == Budget::Limit::None) {
-          if (finding->verdict() != Verdict::Violated)
-            return finding;
-          violation = std::move(finding);
-        }
-      }
-    return violation ? violation : unfinished;
-  }
-
-  /// Takes the turns of a round here, until one has a verdict.
-  std::vector<Outcome> takeInOrder(ArrayRef<Turn> round, std::optional<Finding> &latest) const {
-    std::vector<Outcome> outcomes;
-    while (outcomes.size() < round.size() && budget.exceeded() == Budget::Limit::None &&
-           (outcomes.empty() || outcomes.back().verdict == Verdict::Unknown))
-      outcomes.push_back(outcomeOf(latest = take(round[outcomes.size()], budget)));
-    return outcomes;
-  }
-
-  /// The same in so many workers at a time, which share the memory. A proof ends the round at once, and a violation
-  /// when the turns before it have ended.
-  std::vector<Outcome> takeInWorkers(ArrayRef<Turn> round, size_t slots) {
-    constexpr int PollMilliseconds = 50;
-    std::vector<Outcome> outcomes(round.size(), {.limit = Budget::Limit::States, .certified = {}});
-    std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
-    for (size_t next = 0, end = round.size(); budget.exceeded() == Budget::Limit::None;) {
-      for (; next < end && running.size() < slots; ++next) {
-        std::unique_ptr<Worker> worker = Worker::start([&] {
-          Budget share;
-          share.inherit(budget, 1.0 / static_cast<double>(slots));
-          task.jobs = 1;
-          auto bytes = std::bit_cast<std::array<char, sizeof(Outcome)>>(outcomeOf(take(round[next], share)));
-          return std::string(bytes.begin(), bytes.end());
-        });
-        if (worker)
-          running.emplace_back(next, std::move(worker));
-        else
-          outcomes[next].limit = Budget::Limit::Memory;
-      }
-      if (running.empty())
-        break;
-      auto workers = to_vector(map_range(running, [](const auto &entry) { return entry.second.get(); }));
-      std::optional<size_t> ended = Worker::waitForAny(workers, PollMilliseconds);
-      if (!ended)
-        continue;
-      size_t turn = running[*ended].first;
-      outcomes[turn] = {};
-      if (const std::optional<std::string> &bytes = workers[*ended]->answer())
-        std::memcpy(&outcomes[turn], bytes->data(), sizeof(Outcome));
-      if (outcomes[turn].verdict != Verdict::Unknown)
-        end = outcomes[turn].verdict == Verdict::Holds ? 0 : turn;
-      erase_if(running, [&](const auto &entry) { return entry.first == turn || entry.first >= end; });
-    }
-    return outcomes;
-  }
-
-  /// Leaves out what another winner would not have told alike.
-  static Finding asWinner(const Engine *engine, const Outcome &outcome, std::optional<Finding> finding) {
-    Finding result{SafetySearch()};
-    result.engine = engine;
-    if (outcome.isAnswer) {
-      auto &answer = result.found.emplace<Answer>();
-      answer.verdict = outcome.verdict;
-      answer.certified = outcome.certified;
-      if (auto *whole = finding ? std::get_if<Answer>(&finding->found) : nullptr; whole && whole->counterexample) {
-        answer.counterexample = std::move(whole->counterexample);
-        answer.reason = whole->reason;
-      }
-    } else if (finding) {
-      std::get<SafetySearch>(result.found).error = std::get<SafetySearch>(finding->found).error;
-    }
-    return result;
-  }
-
-  /// Only safety is asked by division. An engine whose share of the memory is too small waits until the others have
-  /// given up, and then gets all of it.
-  Finding race() {
-    constexpr uint64_t Growth = 4, ManyStates = uint64_t(1) << 60;
-    constexpr double ManySeconds = 1e9;
-    erase_if(turns, [](const Turn &turn) { return turn.stage != Turn::Stage::Race; });
-    Schedule crowded;
-    size_t jobs = hasWorkers() ? task.jobs : 1;
-    while (!turns.empty() && budget.exceeded() == Budget::Limit::None) {
-      size_t slots = std::min(jobs, turns.size());
-      std::optional<Finding> finding;
-      std::vector<Outcome> outcomes = slots > 1 ? takeInWorkers(turns, slots) : takeInOrder(turns, finding);
-      Schedule round = std::exchange(turns, {});
-      for (auto [turn, outcome] : zip(round, outcomes)) {
-        if (outcome.verdict == Verdict::Violated && !finding) // A worker tells only that there is a run.
-          outcome = outcomeOf(finding = take({turn.stage, turn.states, 0, turn.engine}, budget));
-        if (outcome.verdict != Verdict::Unknown)
-          return asWinner(turn.engine, outcome, std::move(finding));
-        turn.states = std::min(turn.states, ManyStates) * Growth;
-        turn.seconds = std::min(turn.seconds * Growth, ManySeconds);
-        if (outcome.limit == Budget::Limit::States || outcome.limit == Budget::Limit::Time)
-          turns.push_back(turn);
-        else if (outcome.limit == Budget::Limit::Memory && slots > 1)
-          crowded.push_back(turn);
-      }
-      if (turns.empty()) {
-        std::swap(turns, crowded);
-        jobs = 1;
-      }
-    }
-    SafetySearch undecided;
-    undecided.limit = budget.causeOfFailure();
-    return {.found = undecided, .limit = undecided.limit, .engine = last};
-  }
-
-  Task task;
-  const Budget &budget;
-  const Engine *last; ///< It answers where no turn does.
-  Schedule turns;     ///< Those that apply, and whose engines may still answer.
-  SafetySearch known;
-};
+  own.onProgress = [&](const SearchProgress &now) {
+    progress = now.text;
+    budget.progress(now);
+  };
+  Expected<Finding> finding = task.method.engine->attempt(task, own);
+  if (!finding)
+    return finding;
+  finding->work = spent;
+  if (finding->limit != Limit::None && !progress.empty())
+    finding->attempts = {{task.method.engine->name.str(), progress}};
+  if (finding->isRough && !polish(*finding, task, budget))
+    return problem("its trace is no run of the system, which is a fault in Tenon");
+  return finding;
+}
 
 } // namespace
 
 Finding decide(const Task &given, const EngineTable &table, const Budget &budget) {
   Task task = given;
   task.engines = &table;
-  const Engine *named = task.method.engine;
-  if (!named)
-    return Tournament(task, table, budget).run();
-  Expected<Finding> attempt = named->attempt(task, budget);
+  if (!task.method.engine)
+    return Tournament(task, budget).run();
+  Expected<Finding> attempt = runAlone(task, budget);
   if (attempt)
     return std::move(*attempt);
-  Finding finding = Tournament(task, table, budget).run();
-  finding.notes.push_back(named->refusal(attempt.takeError()));
+  Finding finding = Tournament(task, budget).run();
+  finding.notes.push_back(task.method.engine->refusal(attempt.takeError()));
   return finding;
 }
 

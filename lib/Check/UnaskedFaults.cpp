@@ -24,7 +24,10 @@ static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, con
   constexpr uint64_t Share = 8;
   SafetyOptions safety;
   safety.wantDeadlock = wantDeadlock;
-  safety.maxStates = std::max(UnaskedStates, checked ? checked->statistics.states / Share : 0);
+  // An engine may have counted far more states than a search could visit with the same work.
+  constexpr Work LeastWorkOfState = 50;
+  uint64_t asked = checked ? std::min(checked->statistics.states, checked->work / LeastWorkOfState) : 0;
+  safety.maxStates = std::max(UnaskedStates, asked / Share);
   return searchSafety(network, safety, budget);
 }
 

@@ -392,6 +392,13 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
               json.attribute("table_load", result.statistics.tableLoad);
               writeTexts(json, "notes", result.notes);
+              if (!result.attempts.empty())
+                json.attributeObject("attempts", [&] {
+                  for (const Attempt &attempt : result.attempts)
+                    json.attribute(attempt.engine, utf8(attempt.progress));
+                });
+              if (result.work != 0)
+                json.attribute("work", static_cast<int64_t>(result.work));
               if (result.invariant() && !result.invariant()->lines.empty())
                 writeTexts(json, "invariant", result.invariant()->lines);
             });

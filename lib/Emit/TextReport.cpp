@@ -73,7 +73,9 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
       parts.push_back(countOf(assumption.automaton.states, "state") + " of assumption about " + assumption.about);
   if (!result.reason.empty())
     parts.push_back(result.reason);
-  if (result.searched && result.verdict == Verdict::Unknown)
+  for (const Attempt &attempt : result.attempts)
+    parts.push_back(attempt.engine + ": " + attempt.progress);
+  if (result.searched && result.verdict == Verdict::Unknown && result.attempts.empty())
     parts.push_back(countOf(result.statistics.states, "state") + " searched to depth " +
                     std::to_string(result.statistics.depth));
   if (result.membershipQueries)
@@ -81,7 +83,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
-  if (!result.method.empty() && result.engine.empty() &&
+  if (!result.method.empty() && result.engine.empty() && result.attempts.empty() &&
       (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
     parts.push_back("by the " + result.method + " method");
   if (options.verbose && !result.engine.empty())

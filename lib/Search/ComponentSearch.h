@@ -29,6 +29,15 @@ public:
   /// The actions of a state, without the look-up of targets.
   template <typename Function> void forEachAction(StateId s, Function function);
 
+  /// Tells the budget that so many states have been expanded in all, of so many that are known.
+  Budget::Limit payUpTo(uint64_t expanded, const SearchProgress &progress) {
+    // This search jumps about in memory more than one that goes level by level.
+    Work due = product.setUpWork() + 2 * product.workOf(expanded, progress.transitions) + buffer.reductionWork;
+    Work before = std::exchange(paid, std::max(paid, due));
+    budget.progress(progress);
+    return budget.spend(paid - before);
+  }
+
   /// Calls StoredRows::extend() if there are several jobs.
   Budget::Limit storeRows(uint64_t count, uint64_t maxStates);
   /// Gives their memory back for good.
@@ -90,6 +99,7 @@ private:
   uint64_t transitionCount = 0;
   StoredRows stored;
   bool mayStore = true;
+  Work paid = 0;
 };
 
 template <unsigned Words> Budget::Limit NumberedProduct<Words>::storeRows(uint64_t count, uint64_t maxStates) {
@@ -99,7 +109,11 @@ template <unsigned Words> Budget::Limit NumberedProduct<Words>::storeRows(uint64
                                                        SuccessorBuffer &out) mutable {
     generate(source, sets, all, vector, out);
   };
-  Budget::Limit limit = stored.extend<Words>(product, table, std::move(function), budget, count, maxStates);
+  // Rows that the search may never need are not paid for, so that its work does not depend on the jobs.
+  auto pay = [&](const SearchProgress &progress) {
+    return count == UINT64_MAX ? payUpTo(stored.size(), progress) : budget.exceeded();
+  };
+  Budget::Limit limit = stored.extend<Words>(product, table, std::move(function), budget, count, maxStates, pay);
   for (unsigned writer = 0; writer < jobs; ++writer)
     if (size_t found = table.size(writer))
       numberBound = std::max(numberBound, table.state(writer, found - 1) + size_t(1));
@@ -262,7 +276,7 @@ Budget::Limit ComponentSearch<Words>::lookAhead(Visitor &visitor, uint64_t maxSt
       stopped = visitor.prove(sweeps);
     }
     if (stopped) {
-      met = rows.size();
+      visited = met = rows.size();
       transitions = rows.transitions();
       error = rows.reachesError();
       return Budget::Limit::None;
@@ -273,7 +287,7 @@ Budget::Limit ComponentSearch<Words>::lookAhead(Visitor &visitor, uint64_t maxSt
                    roots.size() * sizeof(Root);
   if (rows.size() != 0 && !budget.allows(2 * growing))
     states.dropRows();
-  return budget.exceeded();
+  return Budget::Limit::None;
 }
 
 /// Expands a new state. What its known successors mean is settled at once; the others wait.
@@ -353,16 +367,18 @@ Budget::Limit ComponentSearch<Words>::run(Visitor &visitor, const LivenessOption
       if (!budget.allowsStates(met))
         return Budget::Limit::Memory;
       if (visited % CheckInterval == 0) {
-        budget.progress({states.size(), transitions, frames.size()});
-        if (Budget::Limit limit = lookAhead(visitor, std::min(maxStates, budget.stateLimit()));
-            stopped || limit != Budget::Limit::None)
+        Budget::Limit limit = states.payUpTo(visited, {met, transitions, frames.size()});
+        if (limit == Budget::Limit::None)
+          limit = lookAhead(visitor, std::min(maxStates, budget.stateLimit()));
+        if (limit != Budget::Limit::None)
           return limit;
       }
-      if (!visit(next, visitor))
+      if (!stopped && !visit(next, visitor))
         return Budget::Limit::Memory;
     }
   }
-  return Budget::Limit::None;
+  Budget::Limit limit = states.payUpTo(visited, {met, transitions, maxDepth});
+  return limit == Budget::Limit::States ? limit : Budget::Limit::None;
 }
 
 template <unsigned Words> void ComponentSearch<Words>::releaseStacks() {

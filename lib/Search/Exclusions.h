@@ -34,6 +34,9 @@ public:
         found(entry.other);
   }
 
+  /// How many transitions the constructor has looked at.
+  size_t steps() const { return work; }
+
 private:
   struct Entry {
     uint32_t component, other;

@@ -115,6 +115,7 @@ private:
     return total;
   }
   void beginLevel();
+  bool payForLevel();
   bool takeBlock(Worker &w);
   void halt(Budget::Limit why) {
     limit = why;
@@ -155,6 +156,8 @@ private:
   std::atomic<Budget::Limit> limit{Budget::Limit::None};
   std::atomic<bool> endedByVisitor{false};
   uint64_t statesBefore = 0, transitionsBefore = 0; ///< When the level began.
+
+  Work paid = 0;
   Phase phase = Phase::Level;
 };
 
@@ -181,6 +184,21 @@ template <typename Store> void Explorer<Store>::beginLevel() {
   transitionsBefore = transitionCount();
   blockSize = std::clamp<size_t>(levelTotal / (jobs() * 8), 64, 4096);
   cursor.store(0, std::memory_order_relaxed);
+}
+
+/// The work of a level is paid before it begins, because only between levels is it the same for any number of threads.
+/// Its states are taken to have as many transitions as those before.
+template <typename Store> bool Explorer<Store>::payForLevel() {
+  uint64_t expanded = statesBefore - levelTotal;
+  Work due = product.workOf(statesBefore, transitionsBefore + levelTotal * (transitionsBefore / expanded + 1));
+  if (due < paid + WorkBatch)
+    return true;
+  budget.progress({statesBefore, transitionsBefore, levelCount() - 1});
+  Work before = std::exchange(paid, due);
+  Budget::Limit reached = budget.spend(due - before);
+  if (reached != Budget::Limit::None)
+    halt(reached);
+  return reached == Budget::Limit::None;
 }
 
 /// The next piece of the level that nobody has; a piece lies in one arena.
@@ -286,6 +304,8 @@ typename Explorer<Store>::Phase Explorer<Store>::supervise(Visitor &visitor) {
       return Phase::Done;
     }
     beginLevel();
+    if (!payForLevel())
+      return Phase::Done;
     if (jobs() == 1 || levelTotal >= LevelForMany)
       return Phase::Level;
     work(workers.front(), visitor);
@@ -345,6 +365,9 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
   for (unsigned k = threadCount; k < jobs(); ++k)
     barrier.arrive_and_drop();
   runThread(workers.front(), visitor, barrier);
+  // A search too small for a batch still counts, because a rule makes thousands of them.
+  if (paid == 0)
+    budget.spend(product.setUpWork() + product.workOf(statesBefore, transitionsBefore));
   return limit;
 }
 

@@ -114,6 +114,7 @@ private:
     std::vector<StateId> sources;
     std::vector<Transition> transitions;
     std::vector<size_t> rowEnds;
+    Work work = 0;
     bool isReady = false;
   };
   using Job = SuccessorJob<Words>;
@@ -180,6 +181,7 @@ template <unsigned Words> void OrderedSearch<Words>::compute(Block &block, Job &
     job.successors(job.expander, table.vector(s), job.buffer);
     block.rowEnds.push_back(job.buffer.size());
   }
+  block.work = product.workOf(block.sources.size(), job.buffer.size()) + std::exchange(job.buffer.reductionWork, 0);
   auto lookUp = [&] {
     auto lock = jobs > 1 ? std::shared_lock(growth) : std::shared_lock(growth, std::defer_lock);
     return hasFailed ? Room::OutOfMemory : job.lookup.run(table, job.writer, budget, job.buffer, block.transitions);
@@ -249,13 +251,14 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
     threads.clear();
   };
   auto atExit = llvm::make_scope_exit(dismiss);
+  Work unpaid = product.setUpWork();
   for (size_t nextCheck = 0; !frontier.queue.empty();) {
     if (!budget.allowsStates(frontier.found))
       return Budget::Limit::Memory;
-    if (frontier.visited >= nextCheck) {
+    if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
       nextCheck = frontier.visited + CheckInterval;
       budget.progress({frontier.found, frontier.transitions, frontier.depth});
-      if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
         return limit;
     }
     // A small search is over before threads would have started.
@@ -269,12 +272,14 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
     } else {
       workUntil(block.isReady, hasResult, caller);
     }
+    unpaid += block.work;
     if (hasFailed || !deliver(block, frontier, visit))
       break;
     blockSize = 1 + BlockSuccessors * block.sources.size() / (block.sources.size() + block.transitions.size());
   }
   // A block that nobody waits for can still fail to grow the table.
   dismiss();
+  budget.spend(unpaid);
   return hasFailed ? budget.causeOfFailure() : Budget::Limit::None;
 }
 

@@ -168,6 +168,9 @@ void StubbornSets::visit(uint32_t component) {
     for (Action action : disabled)
       addEdge(blockerOf(action, component));
   node.lastEdge = static_cast<uint32_t>(edges.size());
+  work += 30 + 10 * row(component).size();
+  for (Action action : disabled)
+    work += 15 * participation.of(action).size();
 }
 
 void StubbornSets::follow(Node &from, uint32_t to) {
@@ -300,6 +303,7 @@ bool StubbornSets::expand(const uint64_t *source, bool keepError, SuccessorBuffe
   needsProgress = keepError && rules.ignoring;
   ++epoch;
   findClosedSet();
+  out.reductionWork += std::exchange(work, 0);
   if (best.empty())
     return false;
   selectActions();

@@ -57,6 +57,8 @@ public:
   /// returns true; or nothing, and false: all successors have to be explored. `keepError` says whether the
   /// reachability of ERROR must be preserved, besides deadlocks.
   bool expand(const uint64_t *state, bool keepError, SuccessorBuffer &out);
+  /// What the constructor took.
+  Work setUpWork() const { return product.setUpWork() + 10 * exclusions.steps(); }
 
 private:
   using Participant = Participation::Participant;
@@ -115,6 +117,7 @@ private:
   std::vector<Node> nodes;
   std::vector<uint32_t> edges;
   uint64_t allVisits = 0;
+  Work work = 0;                  ///< For this state.
   std::vector<uint64_t> edgeMark; ///< The last visit that has added an edge to a component.
   std::vector<Action> disabled;
   std::vector<uint32_t> callStack, openNodes;

@@ -16,6 +16,24 @@ Product::Product(const Network &source) : net(source) {
   buildPriority();
   buildWatcher();
   analyze();
+  weighSteps();
+}
+
+void Product::weighSteps() {
+  stateWork = 40 + 2 * setWords + 6 * withTau.size();
+  for (const Slice &slice : slices)
+    stateWork += 3 + slice.rowWords / 2;
+  for (auto [number, component] : llvm::enumerate(net.components))
+    if (gathers || llvm::is_contained(llvm::map_range(sparse, std::mem_fn(&SparseComponent::component)), number))
+      stateWork += 10 + (gathers ? 15 : 3) * component.lts->transitionCount() / component.lts->stateCount();
+  transitionWork = 8 + 10 * wordCount + 2 * participants.size() / (actions.size() + 1);
+}
+
+Work Product::setUpWork() const {
+  Work work = 5000 + 100 * participants.size();
+  for (const Component &component : net.components)
+    work += 15 * component.lts->transitionCount();
+  return work;
 }
 
 /// First fit, so that a field never crosses words.

@@ -23,6 +23,9 @@
 
 namespace tenon::detail {
 
+/// A search tells its budget of its work when so much has come together.
+constexpr Work WorkBatch = WorkPerMillisecond / 2;
+
 /// Successors of one or more states, in the order they were generated.
 class SuccessorBuffer {
 public:
@@ -58,6 +61,8 @@ public:
     std::copy_n(vectors.data() + from * words, words, vectors.data() + to * words);
   }
   void markError(size_t i) { actions[i] |= ErrorFlag; }
+
+  Work reductionWork = 0; ///< Reductions add what they have done, and the search takes it away.
 
 private:
   unsigned words;
@@ -103,6 +108,11 @@ public:
   bool hasError() const { return error; }
   /// The label of an action after hiding.
   LabelId visible(Action action) const { return net.visible(actions.label(action)); }
+
+  /// What it takes to expand so many states, and to look up the targets of so many transitions.
+  Work workOf(uint64_t states, uint64_t transitions) const { return states * stateWork + transitions * transitionWork; }
+  /// What it took to build the tables.
+  Work setUpWork() const;
 
   /// The step of a trace in which `action` leads from one state to another (`to` null: to ERROR).
   Step step(const uint64_t *from, Action action, const uint64_t *to) const;
@@ -165,6 +175,7 @@ private:
   void buildPriority();
   void buildWatcher();
   void analyze();
+  void weighSteps();
   uint32_t deltaOf(const Participant &p, StateId s) const;
 
   const Network &net;
@@ -183,6 +194,7 @@ private:
   std::vector<uint64_t> lowSet;  ///< Empty without priority.
   bool tauIsLow = false;
   std::optional<Watcher> watcher;
+  Work stateWork = 0, transitionWork = 0;
   bool deterministic = true;
   bool error = false;
   RestRule restRule = net.restRule();

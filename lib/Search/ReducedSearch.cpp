@@ -57,7 +57,7 @@ template <unsigned Words> SuccessorFunction<Words> ReducedExplorer<Words>::succe
       all.expand(state, out);
     for (size_t i = first; orbits && i < out.size(); ++i)
       if (!out.isError(i))
-        orbits->canonicalize(out.vector(i));
+        out.reductionWork += orbits->canonicalize(out.vector(i));
   };
 }
 
@@ -170,7 +170,7 @@ ReducedSearch detail::searchReduced(const Network &network, const SafetyOptions 
   } else if (std::optional<std::string> reason = StubbornSets::whyNot(network)) {
     note("partial order", "off, because " + *reason);
   } else {
-    partialOrder.emplace(product, rules.stubborn);
+    budget.spend(partialOrder.emplace(product, rules.stubborn).setUpWork());
     note("partial order", "on");
   }
   if (!reductions.symmetry) {
@@ -178,7 +178,7 @@ ReducedSearch detail::searchReduced(const Network &network, const SafetyOptions 
   } else if (std::optional<std::string> reason = Symmetry::whyNot(network)) {
     note("symmetry", "off, because " + *reason);
   } else {
-    symmetry.emplace(product, rules.verifyShared);
+    symmetry.emplace(product, rules.verifyShared, budget);
     note("symmetry", (symmetry->empty() ? "none, because " : "") + symmetry->describe());
     if (symmetry->empty())
       symmetry.reset();

@@ -175,7 +175,9 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, SafetyS
   size_t first = nodes.size(), firstParent = range.next;
   std::optional<std::pair<Action, size_t>> toError;
   do {
-    if (++expansions % 4096 == 0 && budget.exceeded() != Budget::Limit::None)
+    // What has been sighted is still wanted when the share of work is used up.
+    if (++expansions % 4096 == 0 &&
+        !llvm::is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
       return false;
     size_t node = range.next++;
     const uint64_t *vector = reader.load(nodes[node].key);

@@ -27,10 +27,12 @@ public:
   explicit StoredRows(unsigned jobs) : shares(jobs) {}
 
   /// Stores rows until there are about `count`. It ends earlier if more than `maxStates` are known, if memory gets
-  /// short, or if the rounds are too small for threads. After a limit the rows must not be read.
+  /// short, or if the rounds are too small for threads. `pay` is called before each round. After a limit the rows must
+  /// not be read.
   template <unsigned Words>
   Budget::Limit extend(const Product &product, StateTable<Words> &table, const SuccessorFunction<Words> &successors,
-                       const Budget &budget, uint64_t count, uint64_t maxStates);
+                       const Budget &budget, uint64_t count, uint64_t maxStates,
+                       llvm::function_ref<Budget::Limit(const SearchProgress &)> pay);
 
   /// It is null for a state without a row.
   const Segment *find(StateId s) const {
@@ -146,12 +148,13 @@ Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, 
 template <unsigned Words>
 Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &table,
                                  const SuccessorFunction<Words> &successors, const Budget &budget, uint64_t count,
-                                 uint64_t maxStates) {
+                                 uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
   std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
   // Most of the memory is left to the depth-first search, which cannot do without it.
   while (size() < std::min(count, table.size()) && table.size() <= maxStates && rounds.size() < 1024 + size() / Span &&
          budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
-    budget.progress({table.size(), transitions(), rounds.size()});
+    if (Budget::Limit limit = pay({table.size(), transitions(), rounds.size()}); limit != Budget::Limit::None)
+      return limit;
     size_t begin = segments.size();
     beginRound(table);
     for (std::atomic<bool> hasFailed = false;;) {

@@ -11,8 +11,8 @@
 
 namespace tenon::detail {
 
-Symmetry::Symmetry(const Product &source, bool verifyShared)
-    : product(source), groups(findSymmetry(source, verifyShared)) {}
+Symmetry::Symmetry(const Product &source, bool verifyShared, const Budget &budget)
+    : product(source), groups(findSymmetry(source, verifyShared, budget)) {}
 
 std::optional<std::string> Symmetry::whyNot(const Network &network) {
   if (network.observer)
@@ -55,9 +55,10 @@ void Renaming::apply(const uint64_t *from, uint64_t *to) const {
     product.setComponentState(to, target[c], map[c][product.componentState(from, c)]);
 }
 
-void Symmetry::canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log) {
+Work Symmetry::canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log) {
   currentLog = log;
   for (const SymmetryGroup &group : groups) {
+    work += 10 + 6 * group.components.size();
     bool isSorted = readRows(group, vector);
     if (group.isCyclic) {
       rotateRows(group, vector);
@@ -67,6 +68,7 @@ void Symmetry::canonicalize(uint64_t *vector, std::vector<const Automorphism *> 
       sortRows(group, vector);
     breakTies(group, vector);
   }
+  return std::exchange(work, 0);
 }
 
 /// Fills `keys`; answers whether the rows are in order.
@@ -99,6 +101,7 @@ int Symmetry::compareRows(const SymmetryGroup &group, uint32_t a, uint32_t b) co
 }
 
 void Symmetry::apply(const Automorphism &moves, uint64_t *vector) {
+  work += 10 + 15 * moves.size();
   moved.clear();
   for (const ComponentMove &m : moves)
     moved.push_back(m(product.componentState(vector, m.from)));

@@ -72,10 +72,9 @@ private:
 class Symmetry {
 public:
   /// The product must outlive it. O(values × size of the components that mention them), up to a limit.
-  explicit Symmetry(const Product &source) : Symmetry(source, true) {}
-  /// For tests: components that are mapped to themselves are taken for symmetric without a look if `verifyShared`
-  /// is false.
-  Symmetry(const Product &source, bool verifyShared);
+  /// The search for automorphisms ends early with the budget. For tests, components that are mapped to themselves are
+  /// taken for symmetric without a look if `verifyShared` is false.
+  explicit Symmetry(const Product &source, bool verifyShared = true, const Budget &budget = {});
 
   /// Why it cannot be used, if so.
   static std::optional<std::string> whyNot(const Network &network);
@@ -85,8 +84,8 @@ public:
   std::string describe() const;
 
   /// Replaces a state by a representative of its orbit; different states of an orbit may get different ones. The
-  /// automorphisms that were applied, one after the other, are appended to `log` if it is given.
-  void canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log = nullptr);
+  /// automorphisms that were applied, one after the other, are appended to `log` if it is given. Returns the work.
+  Work canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log = nullptr);
 
 private:
   bool readRows(const SymmetryGroup &group, const uint64_t *vector);
@@ -100,6 +99,7 @@ private:
   const Product &product;
   std::vector<SymmetryGroup> groups;
   std::vector<StateId> keys, moved, before;
+  Work work = 0;
   std::vector<const Automorphism *> *currentLog = nullptr;
 };
 

@@ -17,14 +17,19 @@ using ActionMap = llvm::DenseMap<Action, Action>;
 /// Decides whether a permutation of actions is an automorphism.
 class Verifier {
 public:
-  Verifier(const Product &source, bool looksAtShared);
+  Verifier(const Product &source, bool looksAtShared, const Budget &limits);
 
   /// The automorphism, unless there is none or it moves nothing. `isInvolution`: twice is the identity.
   std::optional<Automorphism> verify(const ActionMap &images, bool isInvolution);
   const std::vector<uint32_t> &componentsOf(Action action) const { return users[action]; }
   Action globalAction(uint32_t component, Action local) const { return global[component][local]; }
   /// Whether so much has been looked at that the search should end.
-  bool isTired() const { return work > MaxWork; }
+  bool isTired() {
+    constexpr Work WorkOfStep = 25;
+    if (Work due = (work - paid) * WorkOfStep; due >= WorkBatch)
+      paid = work = budget.spend(due) == Budget::Limit::None ? work : MaxWork + 1;
+    return work > MaxWork;
+  }
   void addWork(size_t steps) { work += steps; }
 
 private:
@@ -36,14 +41,15 @@ private:
 
   const Product &product;
   const Network &network;
+  const Budget &budget;
   bool verifyShared;
   std::vector<std::vector<uint32_t>> users; ///< Per action.
   std::vector<std::vector<Action>> global;  ///< Per component and local action.
-  size_t work = 0;
+  size_t work = 0, paid = 0;
 };
 
-Verifier::Verifier(const Product &source, bool looksAtShared)
-    : product(source), network(source.network()), verifyShared(looksAtShared),
+Verifier::Verifier(const Product &source, bool looksAtShared, const Budget &limits)
+    : product(source), network(source.network()), budget(limits), verifyShared(looksAtShared),
       users(source.alphabet().size() + size_t(1)) {
   for (auto [c, component] : llvm::enumerate(network.components)) {
     const Alphabet &own = component.lts->alphabet();
@@ -211,7 +217,8 @@ struct Scope {
 
 class SymmetrySearch {
 public:
-  SymmetrySearch(const Product &source, bool verifyShared) : product(source), verifier(source, verifyShared) {}
+  SymmetrySearch(const Product &source, bool verifyShared, const Budget &budget)
+      : product(source), verifier(source, verifyShared, budget) {}
   std::vector<SymmetryGroup> run();
 
 private:
@@ -294,6 +301,8 @@ std::optional<ActionMap> SymmetrySearch::imagesOf(const Scope &scope,
 
 std::optional<Automorphism> SymmetrySearch::tryPermutation(const Scope &scope,
                                                            const std::map<std::string, std::string> &permutation) {
+  for (const auto &[value, image] : permutation)
+    verifier.addWork(8 + 4 * scope.uses.at(value).size());
   for (const auto &[value, image] : permutation)
     if (scope.uses.at(value).size() != scope.uses.at(image).size())
       return std::nullopt;
@@ -496,8 +505,8 @@ std::vector<SymmetryGroup> SymmetrySearch::run() {
 
 } // namespace
 
-std::vector<SymmetryGroup> findSymmetry(const Product &product, bool verifyShared) {
-  return SymmetrySearch(product, verifyShared).run();
+std::vector<SymmetryGroup> findSymmetry(const Product &product, bool verifyShared, const Budget &budget) {
+  return SymmetrySearch(product, verifyShared, budget).run();
 }
 
 } // namespace tenon::detail

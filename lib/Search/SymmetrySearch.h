@@ -8,7 +8,7 @@
 namespace tenon::detail {
 
 /// All groups found, those of longer prefixes first. See Symmetry.
-std::vector<SymmetryGroup> findSymmetry(const Product &product, bool verifyShared);
+std::vector<SymmetryGroup> findSymmetry(const Product &product, bool verifyShared, const Budget &budget);
 
 } // namespace tenon::detail
 

@@ -34,7 +34,11 @@ namespace {
 class ProgressLine {
 public:
   void show(const SearchProgress &p) {
-    if (isDue())
+    if (!isDue())
+      return;
+    if (!p.text.empty())
+      print(formatv("{0}, {1:F0} s", p.text, elapsed()));
+    else
       print(formatv("{0:F2} M states, {1:F2} M transitions, depth {2}, {3:F2} M states/s", p.states / 1e6,
                     p.transitions / 1e6, p.depth, p.states / 1e6 / elapsed()));
   }
@@ -55,9 +59,14 @@ private:
     last = now;
     return true;
   }
-  void print(const Twine &text) const {
-    errs() << (isTerminal ? "\r\033[K" : "tenon: ") << text
-           << formatv(", {0:F2} GiB", Budget::residentBytes() / 1073741824.0) << (isTerminal ? "" : "\n");
+  /// Each engine has a line. A terminal cuts long lines, so that the cursor finds its way back to the first.
+  void print(const Twine &progress) const {
+    std::string text = (progress + formatv(", {0:F2} GiB", Budget::residentBytes() / 1073741824.0)).str();
+    size_t breaks = StringRef(text).count('\n');
+    if (!isTerminal)
+      errs() << "tenon: " + join(split(text, '\n'), "; ") + "\n";
+    else
+      errs() << "\r\033[J\033[?7l" + text + "\033[?7h" + (breaks == 0 ? "" : "\r\033[" + std::to_string(breaks) + "A");
     errs().flush();
   }
 
@@ -79,7 +88,7 @@ static void showProgress(Budget &budget) {
 
 static void clearProgressLine() {
   if (sys::Process::StandardErrIsDisplayed())
-    errs() << "\r\033[K";
+    errs() << "\r\033[J";
 }
 
 void Session::logProgress(void (*listener)(const SearchProgress &)) {

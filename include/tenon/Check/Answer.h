@@ -184,6 +184,7 @@ struct Answer {
   bool searched = false;         ///< Whether `statistics` is meaningful.
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   double seconds = 0;
+  Work work = 0;                    ///< What the engines have spent on it.
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
   std::vector<std::string> without; ///< Deadlock: the properties that were taken out of the system.
 

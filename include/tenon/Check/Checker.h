@@ -63,6 +63,8 @@ private:
   Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
+  /// Says in a result who has found it and at what cost, or how far each engine got.
+  void credit(Answer &result, const Finding &finding) const;
   /// Why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
 

@@ -44,6 +44,8 @@ struct Task {
   Method method = {};
   unsigned jobs = 1;
   bool certify = false;
+  /// A proof without Finding::certificate would be checked state by state, however many there are.
+  bool needsCertificate = false;
   /// Give up with Budget::Limit::States at about so many states, or sets of states. If both are 0, never.
   uint64_t maxStates = 0, maxSets = 0;
   /// decide() sets it, for an engine that has questions of its own.
@@ -67,6 +69,14 @@ struct Finding {
   std::vector<std::string> components = {};
   std::vector<AssumptionReport> assumptions = {};
   std::vector<Attempt> attempts = {};
+  Work work = 0; ///< Of all engines together. decide() sets it.
+  /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
+  /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
+  std::shared_ptr<const Finding> earlier = {};
+  bool isDeadlockEarlier = false;
+
+  /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
+  const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
 
   /// Violated if any fault was found, and Holds if nothing is left to look at.
   Verdict verdict() const;
@@ -95,32 +105,41 @@ public:
   const Input input;
 };
 
-/// A share of the work that `auto` gives to an engine.
+/// The part that an engine has in `auto`, beside the direct search.
 struct Turn {
-  enum class Stage {
-    Glance,  ///< These come first, and only for liveness, whose states cost more.
-    Opening, ///< These come next, one after the other.
-    Race,    ///< If the system is divided, these repeat with fourfold shares, as many at a time as there are jobs.
-  };
-  Stage stage;
-  uint64_t states = 0; ///< 0: any number.
-  double seconds = 0;  ///< For an engine that counts no states. 0: any time.
+  unsigned weight = 1; ///< Its share of each round, in proportion to the others'.
+  /// It cannot prove anything, and finds most of what it finds at once. So its share falls from round to round.
+  bool onlyRefutes = false;
   const Engine *engine = nullptr;
 };
 
-/// The turns of `auto`. Within a stage they are taken in this order.
-using Schedule = std::vector<Turn>;
+/// What `auto` does. The direct search goes first and is never started again, and whenever it has done enough, the
+/// other engines get a round, each larger than the one before.
+struct Schedule {
+  /// A system with no more states is answered by the direct search.
+  uint64_t openingStates = uint64_t(1) << 17;
+  /// The first round comes when there are more states, or else after this much work.
+  Work openingWork = 150 * WorkPerMillisecond;
+  Work firstRound = 10 * WorkPerMillisecond;
+  /// If the direct search is known to need this much work, the others get as much together. Their work grows with the
+  /// power 3/4 of that need, so that they cost less and less in proportion: a half at 5 seconds, a quarter at 80.
+  Work evenWork = 300 * WorkPerMillisecond;
+  /// However hopeless the direct search is, the others get no more than so many times its work.
+  unsigned greatestLead = 12;
+  std::vector<Turn> turns = {}; ///< Of two engines that decide in the same round, the earlier one wins.
+};
 
 /// All engines, and the schedule. The table of the product is in Ask/Engines.h.
 class EngineTable {
 public:
-  void add(std::unique_ptr<const Engine> engine, llvm::ArrayRef<Turn> turns = {});
+  explicit EngineTable(Schedule given = {}) : plan(std::move(given)) {}
+  void add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn = std::nullopt);
 
   /// All engines, in the order in which they were added.
   auto engines() const { return llvm::make_pointee_range(rows); }
   /// The first engine. It takes every task about a network, and finds shortest runs.
   const Engine &direct() const { return *rows.front(); }
-  const Schedule &schedule() const { return turns; }
+  const Schedule &schedule() const { return plan; }
   /// Answer::method for an answer of this engine.
   llvm::StringRef labelOf(const Engine &engine) const { return &engine == &direct() ? "" : engine.name; }
   /// The method of that name, for a question that names it. `auto` is one, too.
@@ -130,15 +149,17 @@ public:
 
 private:
   std::vector<std::unique_ptr<const Engine>> rows;
-  Schedule turns;
+  Schedule plan;
 };
 
-/// Answers a task by its method. If that is `auto`, or has an obstacle, the engines take their turns until one decides.
-/// After the turns, the first engine of the table that can take the task goes on without a limit.
+/// Answers a task by its method. If that is `auto`, or has an obstacle, it follows the schedule. The place of the
+/// direct search goes to the first engine without a turn that can take the task.
 ///
-/// A race runs in worker processes if there are several jobs and the host has workers. Of its winner only the verdict,
-/// the certificate and the run are kept, and the run is that of the earliest turn that has one, so that the result does
-/// not depend on the number of jobs.
+/// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
+/// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
+/// again whenever its share has doubled, so another one may win there. The winner's trace is shortened and replayed.
+///
+/// With several jobs, the budget must not have a Budget::onWork.
 Finding decide(const Task &task, const EngineTable &table, const Budget &budget);
 
 } // namespace tenon

@@ -1,0 +1,65 @@
+//===- Contestant.cpp - An engine that can be paused ----------------------===//
+
+#include "Contestant.h"
+
+using namespace llvm;
+
+namespace tenon::detail {
+
+Contestant::~Contestant() {
+  std::unique_lock lock(venue.mutex);
+  isDismissed = true;
+  lock.unlock();
+  venue.change.notify_all();
+  thread.clear();
+}
+
+void Contestant::resume(Work total, std::unique_lock<std::mutex> &lock) {
+  if (hasEnded() || (thread.empty() && total < 2 * allowance))
+    return;
+  allowance = total;
+  if (!thread.empty() && spent > allowance)
+    return;
+  state = State::Running;
+  if (thread.empty()) {
+    spent = 0;
+    thread = startThreads(2, [this](unsigned) { run(/*canWait=*/true); });
+  }
+  venue.change.notify_all();
+  if (!thread.empty())
+    return;
+  lock.unlock();
+  run(/*canWait=*/false);
+  lock.lock();
+}
+
+bool Contestant::spend(Work work, bool canWait) {
+  std::unique_lock lock(venue.mutex);
+  spent += work;
+  if (spent > allowance && canWait) {
+    state = State::Waiting;
+    venue.change.notify_all();
+    venue.change.wait(lock, [this] { return isRunning() || isDismissed; });
+  }
+  return spent <= allowance && !isDismissed;
+}
+
+void Contestant::run(bool canWait) {
+  Budget budget;
+  budget.inherit(outer, memoryShare);
+  budget.onWork = [&](Work work) { return spend(work, canWait); };
+  budget.onProgress = [this](const SearchProgress &now) {
+    std::lock_guard lock(venue.mutex);
+    progress = now;
+    venue.onProgress();
+  };
+  std::optional<Finding> result = expectedToStdOptional(turn.engine->attempt(task, budget));
+  std::lock_guard lock(venue.mutex);
+  // What it has found only after its share was used up does not count yet.
+  state = spent > allowance ? State::Waiting : State::Ended;
+  if (hasEnded())
+    finding = std::move(result);
+  venue.change.notify_all();
+}
+
+} // namespace tenon::detail
