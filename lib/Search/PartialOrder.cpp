@@ -28,7 +28,7 @@ void StubbornSets::buildOffers() {
   constexpr size_t MaxWords = size_t(1) << 20;
   for (const Component &component : network.components) {
     const Lts &lts = *component.lts;
-    std::vector<uint64_t> &sets = offerSets.emplace_back();
+    std::vector<uint64_t> &sets = offerSets->emplace_back();
     size_t words = lts.alphabet().size() / 64 + 1;
     if (words * lts.stateCount() > MaxWords)
       continue;
@@ -56,13 +56,16 @@ void StubbornSets::buildPotential() {
   }
 }
 
-bool StubbornSets::offers(const Participant &p) const {
-  const Lts &lts = *network.components[p.component].lts;
-  StateId s = product.componentState(state, p.component);
-  const std::vector<uint64_t> &sets = offerSets[p.component];
-  if (sets.empty())
-    return !lts.successors(s, p.local).empty();
-  return sets[s * (lts.alphabet().size() / 64 + size_t(1)) + p.local / 64] >> (p.local % 64) & 1;
+/// States that follow each other in a search differ in few components.
+void StubbornSets::locate() {
+  places.resize(network.components.size());
+  for (uint32_t c = 0; c < places.size(); ++c)
+    if (StateId s = product.componentState(state, c); s != places[c].state) {
+      const Lts &lts = *network.components[c].lts;
+      const std::vector<uint64_t> &sets = (*offerSets)[c];
+      places[c] = {s, lts.successors(s), sets.empty() ? nullptr : &sets[s * (lts.alphabet().size() / 64 + size_t(1))]};
+    }
+  work += 2 * places.size();
 }
 
 bool StubbornSets::isEnabled(Action action) {
@@ -121,8 +124,7 @@ uint32_t StubbornSets::blockerOf(Action action, uint32_t component) const {
       consider(p.component);
   if (rules.exclusions)
     exclusions.forEach(
-        action, component, product.componentState(state, component),
-        [&](uint32_t other) { return product.componentState(state, other); }, consider);
+        action, component, places[component].state, [&](uint32_t other) { return places[other].state; }, consider);
   return blocker;
 }
 
@@ -168,9 +170,9 @@ void StubbornSets::visit(uint32_t component) {
     for (Action action : disabled)
       addEdge(blockerOf(action, component));
   node.lastEdge = static_cast<uint32_t>(edges.size());
-  work += 30 + 10 * row(component).size();
+  work += 30 + 7 * row(component).size();
   for (Action action : disabled)
-    work += 15 * participation.of(action).size();
+    work += 7 * participation.of(action).size();
 }
 
 void StubbornSets::follow(Node &from, uint32_t to) {
@@ -302,6 +304,7 @@ bool StubbornSets::expand(const uint64_t *source, bool keepError, SuccessorBuffe
   state = source;
   needsProgress = keepError && rules.ignoring;
   ++epoch;
+  locate();
   findClosedSet();
   out.reductionWork += std::exchange(work, 0);
   if (best.empty())

@@ -74,6 +74,12 @@ private:
     bool isGood = false;      ///< One of these actions may be the reason to take a set.
     bool reachesGood = false; ///< It brings in others of which this is true.
   };
+  /// Where a component stands in the state at hand.
+  struct Place {
+    StateId state = ErrorState;
+    llvm::ArrayRef<Transition> row;
+    const uint64_t *offers = nullptr; ///< In `offerSets`, if the component has any.
+  };
   struct Choice {
     Action action;
     uint32_t component; ///< The first participant.
@@ -83,10 +89,13 @@ private:
   void buildOffers();
   void buildPotential();
 
-  llvm::ArrayRef<Transition> row(uint32_t component) const {
-    return network.components[component].lts->successors(product.componentState(state, component));
+  llvm::ArrayRef<Transition> row(uint32_t component) const { return places[component].row; }
+  bool offers(const Participant &p) const {
+    const Place &place = places[p.component];
+    return place.offers ? place.offers[p.local / 64] >> (p.local % 64) & 1
+                        : !network.components[p.component].lts->successors(place.state, p.local).empty();
   }
-  bool offers(const Participant &p) const;
+  void locate();
   bool isEnabled(Action action);
   bool isProgress(llvm::ArrayRef<Participant> movers, bool always = false) const;
 
@@ -107,11 +116,12 @@ private:
   StubbornRules rules;
   Participation participation;
   Exclusions exclusions;
-  /// Per component, for each state a set of actions; or empty: too large.
-  std::vector<std::vector<uint64_t>> offerSets;
+  /// Per component, for each state a set of actions; or empty: too large. Copies share them.
+  std::shared_ptr<std::vector<std::vector<uint64_t>>> offerSets = std::make_shared<decltype(offerSets)::element_type>();
   std::vector<std::vector<uint32_t>> potential; ///< Per component and state.
 
   const uint64_t *state = nullptr;
+  std::vector<Place> places;
   bool needsProgress = false;
   uint64_t epoch = 0; ///< Counts the states.
   std::vector<Node> nodes;

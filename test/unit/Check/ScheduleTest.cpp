@@ -5,9 +5,7 @@
 #include "Methods.h"
 #include "RandomSystems.h"
 
-#include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Symbolic/SymbolicEngine.h"
 
 #include <gtest/gtest.h>
 
@@ -15,18 +13,55 @@
 
 using namespace tenon;
 using namespace tenon::test;
-using enum Turn::Stage;
 
 namespace {
 
-/// A table in which little systems are large. The rule has all the time that it needs, so nothing depends on a clock.
-CheckOptions smallTurns(uint64_t composedStates) {
-  auto table = std::make_shared<EngineTable>();
-  table->add(directEngine(), {{Glance, 1}, {Opening, 2}, {Race, 3}});
-  table->add(compositionalEngine(), {{Glance, composedStates}, {Opening, 2 * composedStates}, {Race, composedStates}});
-  table->add(ruleEngine(Rule::AsymLearn, {}), {{Race, 0, 3600}});
-  table->add(symbolicEngine());
-  return {.engines = table, .certify = true, .review = false};
+/// A schedule for which little systems are large. The seed decides how much the other engines get.
+Schedule eagerSchedule(uint64_t seed = 2) {
+  return {.openingStates = 1,
+          .openingWork = 0,
+          .firstRound = Work(2000) << (seed % 3 * 4),
+          .evenWork = Work(1) << 50,
+          .greatestLead = 1U << (seed % 5 * 4)};
+}
+
+/// The direct search, which says that it has much to do before it begins.
+class Laggard : public Engine {
+public:
+  Laggard() : Engine("direct", "", Input::Network) {}
+  std::string obstacle(const Task &task) const override { return direct->obstacle(task); }
+  llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    budget.progress({2, 1, 1});
+    budget.spend(20'000);
+    return direct->run(task, budget);
+  }
+
+private:
+  std::unique_ptr<Engine> direct = directEngine();
+};
+
+/// An engine of the product in another table.
+class Borrowed : public Engine {
+public:
+  explicit Borrowed(const Engine &engine) : Engine(engine.name, engine.summary, engine.input), own(engine) {}
+  std::string obstacle(const Task &task) const override { return own.obstacle(task); }
+  llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override { return own.run(task, budget); }
+
+private:
+  const Engine &own;
+};
+
+/// The turns of the product, beginning with another one for each seed.
+CheckOptions eagerTurns(uint64_t seed) {
+  static const std::shared_ptr<const EngineTable> standard = standardEngines();
+  auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
+  table->add(std::make_unique<Laggard>());
+  std::vector<Turn> turns = standard->schedule().turns;
+  std::ranges::rotate(turns, turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()));
+  for (const Turn &turn : turns)
+    table->add(std::make_unique<Borrowed>(*turn.engine), turn);
+  table->add(std::make_unique<Borrowed>(*standard->findMethod("symbolic")->engine));
+  return {.engines = table, .review = false};
 }
 
 std::vector<std::string> actionsOf(const Answer &result) {
@@ -52,60 +87,150 @@ void forRandomModels(uint64_t count, llvm::function_ref<void(LoweredText &, uint
   }
 }
 
-Answer ask(LoweredText &text, const CheckOptions &options, llvm::StringRef property) {
+/// The property "*" stands for the default checks.
+std::vector<Answer> ask(LoweredText &text, const CheckOptions &options, llvm::StringRef property) {
+  if (property == "*")
+    return Checker(*text.lowering, options).ask({options, "S"});
   Goal::Kind aim = property.empty() ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies;
-  return Checker(*text.lowering, options).ask({options, "S", aim, property}).at(0);
+  return Checker(*text.lowering, options).ask({options, "S", aim, property});
 }
 
 TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   std::set<std::string> winners;
-  forRandomModels(100, [&](LoweredText &text, uint64_t seed) {
-    for (const char *property : {"", "P", "Safe", "Live"}) {
-      CheckOptions options = smallTurns(seed % 2 == 0 ? 4 : 1000);
-      Answer result = ask(text, options, property);
-      EXPECT_EQ(result.verdict, ask(text, optionsFor("direct"), property).verdict) << property << result.reason;
-      EXPECT_NE(result.certified, false) << property;
-      if (result.answeredBy)
-        winners.insert(result.answeredBy->name.str());
+  forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
+    for (const char *property : {"", "P", "Safe", "Live", "*"}) {
+      CheckOptions options = eagerTurns(seed);
+      options.certify = seed % 2 == 0;
+      std::vector<Answer> results = ask(text, options, property), wanted = ask(text, optionsFor("direct"), property);
+      // Of the default checks, these are deadlock and safety.
+      for (size_t i = 0; i < std::min<size_t>(wanted.size(), 2); ++i) {
+        EXPECT_EQ(results.at(i).verdict, wanted[i].verdict) << property << results[i].reason;
+        EXPECT_NE(results[i].certified, false) << property;
+        if (results[i].answeredBy)
+          winners.insert(results[i].answeredBy->name.str());
+      }
     }
   });
-  EXPECT_EQ(winners, (std::set<std::string>{"compositional", "direct", "symbolic"}));
+  std::shared_ptr<const EngineTable> standard = standardEngines();
+  for (const Turn &turn : standard->schedule().turns)
+    EXPECT_TRUE(winners.contains(turn.engine->name.str())) << turn.engine->name.str();
+  EXPECT_TRUE(winners.contains("direct"));
 }
 
-TEST(Schedule, RacesDoNotDependOnTheJobs) {
-  std::set<std::string> winners;
+TEST(Schedule, NothingDependsOnTheJobs) {
   unsigned violated = 0;
-  forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
-    CheckOptions options = smallTurns(seed % 2 == 0 ? 1 : 1000);
-    options.method.mayDivide = true;
-    Answer alone = ask(text, options, "P");
-    EXPECT_EQ(alone.verdict, ask(text, optionsFor("direct"), "P").verdict) << alone.reason;
-    EXPECT_EQ(alone.certified, true);
-    EXPECT_TRUE(alone.assumptions.empty());
-    winners.insert(alone.engine);
-    violated += alone.verdict == Verdict::Violated;
-    for (unsigned jobs : {2, 5}) {
-      options.jobs = jobs;
-      Answer together = ask(text, options, "P");
-      EXPECT_EQ(std::tie(together.verdict, together.certified, together.searched, together.reason),
-                std::tie(alone.verdict, alone.certified, alone.searched, alone.reason));
-      EXPECT_EQ(actionsOf(together), actionsOf(alone));
+  forRandomModels(100, [&](LoweredText &text, uint64_t seed) {
+    CheckOptions options = eagerTurns(seed);
+    for (const char *property : {"", "P", "Live"}) {
+      options.jobs = 1;
+      Answer alone = ask(text, options, property).at(0);
+      if (alone.answeredBy && alone.answeredBy->input != Engine::Input::Network)
+        continue;
+      violated += alone.verdict == Verdict::Violated;
+      for (unsigned jobs : {2, 5}) {
+        options.jobs = jobs;
+        Answer together = ask(text, options, property).at(0);
+        EXPECT_EQ(std::tie(together.verdict, together.method, together.statistics.states, together.work),
+                  std::tie(alone.verdict, alone.method, alone.statistics.states, alone.work));
+        EXPECT_EQ(actionsOf(together), actionsOf(alone));
+      }
     }
   });
   EXPECT_GT(violated, 20U);
-  for (const char *name : {"direct", "compositional", "asym-learn"})
-    EXPECT_TRUE(winners.contains(name)) << name;
+}
+
+/// It finds nothing, and ends after `needed` work in steps of a millisecond. It claims to know of `reachable` states.
+class Toiler : public Engine {
+public:
+  Toiler(llvm::StringRef word, Work milliseconds, double states = 0)
+      : Engine(word, "", Input::Network), needed(milliseconds), reachable(states) {}
+  std::string obstacle(const Task & /*task*/) const override { return ""; }
+  llvm::Expected<Finding> run(const Task & /*task*/, const Budget &budget) const override {
+    ++starts;
+    SafetySearch search;
+    for (done = 0; done < needed && search.limit == Budget::Limit::None; ++done) {
+      search.statistics.states = 10'000 * (done + 1);
+      budget.progress({search.statistics.states, 0, 0, reachable});
+      search.limit = done == memoryFor ? Budget::Limit::Memory : budget.spend(WorkPerMillisecond);
+    }
+    return Finding{search, search.limit};
+  }
+
+  const Work needed;
+  const double reachable;
+  Work memoryFor = UINT64_MAX;
+  mutable Work done = 0;
+  mutable unsigned starts = 0;
+};
+
+constexpr Work ForEver = UINT64_MAX;
+
+/// The schedule of the product, for a direct search and one other engine.
+struct Duel {
+  Duel(Work directNeeds, Work otherNeeds, double reachable = 0) {
+    auto first = std::make_unique<Toiler>("direct", directNeeds);
+    auto second = std::make_unique<Toiler>("other", otherNeeds, reachable);
+    direct = first.get();
+    other = second.get();
+    table.add(std::move(first));
+    table.add(std::move(second), Turn());
+  }
+  Finding run() { return decide({.aim = SafetyAim(), .network = &network}, table, budget); }
+
+  Toiler *direct, *other;
+  EngineTable table;
+  Network network;
+  Budget budget;
+};
+
+TEST(Schedule, OthersCostLessAndLessIfTheyGainNothing) {
+  for (auto [needed, share] : {std::pair<Work, double>(10, 0), {5000, 0.55}, {80'000, 0.26}}) {
+    Duel duel(needed, ForEver);
+    EXPECT_EQ(duel.run().engine, duel.direct);
+    EXPECT_LE(double(duel.other->done), share * double(needed));
+    EXPECT_GE(double(duel.other->done), share * double(needed) / 2);
+    EXPECT_EQ(duel.direct->starts, 1U);
+  }
+}
+
+TEST(Schedule, AnEngineGoesOnWhereItStopped) {
+  Duel duel(ForEver, 2000);
+  EXPECT_EQ(duel.run().engine, duel.other);
+  EXPECT_EQ(duel.other->starts, 1U);
+}
+
+TEST(Schedule, AHopelessDirectSearchGetsLittle) {
+  Duel duel(ForEver, 3000, /*reachable=*/1e15);
+  EXPECT_EQ(duel.run().engine, duel.other);
+  EXPECT_LT(duel.direct->done, 400U);
+}
+
+TEST(Schedule, OthersGoOnWhenTheDirectSearchHasNoMemory) {
+  Duel duel(ForEver, 3000);
+  duel.direct->memoryFor = 100;
+  Finding finding = duel.run();
+  EXPECT_EQ(finding.engine, duel.other);
+  EXPECT_EQ(finding.verdict(), Verdict::Holds);
+}
+
+TEST(Schedule, AnUnknownSaysHowFarEachGot) {
+  Duel duel(ForEver, ForEver);
+  duel.budget.limitWork(500 * WorkPerMillisecond);
+  Finding finding = duel.run();
+  EXPECT_EQ(finding.verdict(), Verdict::Unknown);
+  ASSERT_EQ(finding.attempts.size(), 2U);
+  EXPECT_EQ(finding.attempts[0].progress, std::to_string(10'000 * duel.direct->done) + " states searched to depth 0");
+  EXPECT_EQ(finding.attempts[1].engine, "other");
 }
 
 TEST(Schedule, KeepsTheBudget) {
   LoweredText text("C = C[0], C[i:0..99] = (up -> C[(i + 1) % 100]). ||S = (a:C || b:C). property P = (a.up -> P).");
   ASSERT_TRUE(text.network("S") && text.lts("P"));
   text.budget.cancel();
-  CheckOptions options = smallTurns(4);
+  CheckOptions options = eagerTurns(4);
   for (unsigned jobs : {1, 2}) {
-    options.method.mayDivide = true;
     options.jobs = jobs;
-    Answer result = ask(text, options, "P");
+    Answer result = ask(text, options, "P").at(0);
     EXPECT_EQ(result.verdict, Verdict::Unknown);
     EXPECT_EQ(result.reason, "it was interrupted");
   }
@@ -128,9 +253,9 @@ public:
 };
 
 TEST(Schedule, ANewEngineIsOneRow) {
-  auto table = std::make_shared<EngineTable>();
-  table->add(directEngine(), {{Opening, 1}});
-  table->add(std::make_unique<Glancer>(), {{Opening}});
+  auto table = std::make_shared<EngineTable>(eagerSchedule());
+  table->add(std::make_unique<Laggard>());
+  table->add(std::make_unique<Glancer>(), Turn());
   LoweredText text(
       "A = (a -> b -> c -> A). property Any = (a -> Any). property Order = (a -> b -> Order).\n"
       "check A satisfies Any using glancer; check A satisfies Any; check A satisfies Order using glancer;");
