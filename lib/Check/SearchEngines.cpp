@@ -314,7 +314,8 @@ private:
       search = cantFail(searchCompositional(network, how, budget));
     } else if (technique == Technique::Reduced) {
       ReducedSearch reduced = searchReduced(network, how, budget, options.reductions);
-      finding.notes = std::move(reduced.notes);
+      if (task.method.engine == this)
+        finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
     } else if (options.sharedSearch) {
       constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.

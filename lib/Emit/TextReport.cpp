@@ -83,9 +83,12 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
-  if (!result.method.empty() && result.engine.empty() && result.attempts.empty() &&
+  // Which engine for data answers may change from run to run, so only --verbose tells that.
+  bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
+  StringRef method = isScheduled ? result.engine : result.method;
+  if (!method.empty() && (isScheduled || result.engine.empty()) && result.attempts.empty() &&
       (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
-    parts.push_back("by the " + result.method + " method");
+    parts.push_back("by the " + method.str() + " method");
   if (options.verbose && !result.engine.empty())
     parts.push_back("answered by " + result.engine);
   if (options.verbose)
