@@ -144,7 +144,7 @@ SearchStatistics statisticsOf(const Reachable &reachable) {
 }
 
 SearchStatistics statisticsOf(const Meter &meter) {
-  return {.states = static_cast<uint64_t>(std::min(meter.progress.reachable, 0x1p62))};
+  return {.states = static_cast<uint64_t>(std::min(meter.reachable, 0x1p62))};
 }
 
 } // namespace tenon::diagram

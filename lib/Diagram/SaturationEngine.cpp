@@ -27,8 +27,8 @@ static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, 
     absent.push_back(ReplayOutcome::Error);
   if (aim.wantDeadlock && !search.deadlock)
     absent.push_back(ReplayOutcome::Deadlock);
-  Finding finding{.limit = search.limit, .isRough = true};
-  finding.found = std::move(search);
+  Budget::Limit limit = search.limit;
+  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
   if (!set.levels.empty())
     finding.certificate = checkedOnce([network, set = std::move(set), absent](const Budget &limits) {
       return certifyInvariant(network, set, absent, limits);
@@ -43,8 +43,8 @@ static Finding progressBySaturation(ProgressAim aim, const Task &task, const Bud
   for (auto [requirement, violations] : zip(aim, search.violations))
     if (violations.count == 0)
       met.push_back(requirement);
-  Finding finding{.limit = search.limit, .isRough = true};
-  finding.found = std::move(search);
+  Budget::Limit limit = search.limit;
+  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
   if (!set.levels.empty())
     finding.certificate = checkedOnce([network = *task.network, set = std::move(set), met](const Budget &limits) {
       return certifyProgress(network, set, met, limits);

@@ -168,7 +168,7 @@ Node StateSpace::build(uint32_t level, Node node, RelationId relation, Node with
   frame.queue.clear();
   Node result = forest.finish(start);
   // Each node of the forward direction is a part of the reachable states, and so is each backward one.
-  meter.progress.reachable = std::max(meter.progress.reachable, forest.greatestSize());
+  meter.reachable = std::max(meter.reachable, forest.greatestSize());
   return result;
 }
 

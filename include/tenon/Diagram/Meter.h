@@ -6,7 +6,6 @@
 #include "tenon/Support/Budget.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace tenon::diagram {
 
@@ -37,24 +36,15 @@ public:
     poll();
   }
   /// Passes on what is left, when the work is done.
-  void settle() { budget.spend(total - std::exchange(passedOn, total)); }
+  void settle() { passOn(); }
 
   const Budget &budget;
-  SearchProgress progress; ///< The budget is told of it at each poll.
+  double reachable = 0; ///< The system has at least so many states. The budget is told as the work goes on.
 
 private:
-  bool poll() {
-    if (reached == Budget::Limit::None) {
-      budget.progress(progress);
-      reached = budget.spend(total - std::exchange(passedOn, total));
-    }
-    if (total >= most)
-      stop(Budget::Limit::States);
-    nextPoll = reached != Budget::Limit::None || total >= pause ? 0 : std::min({total + Interval, pause, most});
-    return !isStopped();
-  }
+  bool poll();
+  Budget::Limit passOn();
 
-  static constexpr Work Interval = WorkPerMillisecond / 2;
   Work most, total = 0, passedOn = 0, pause = Endless, nextPoll = 1;
   Budget::Limit reached = Budget::Limit::None;
 };

@@ -28,11 +28,8 @@ struct DefinitionStatistics {
   std::string kind;   ///< process, import, constraint, composite
   bool known = false; ///< False: a budget ended before its LTS was built.
   std::string reason;
-  size_t states = 0;
-  size_t transitions = 0;
   size_t alphabet = 0;
-  size_t deadlockStates = 0;
-  size_t errorTransitions = 0;
+  std::string states, transitions, deadlockStates, errorTransitions; ///< In decimal, since they can be of any size.
 };
 
 struct ReportOptions {
