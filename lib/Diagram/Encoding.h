@@ -57,6 +57,8 @@ std::vector<Variable> separateVariables(const Network &network);
 /// The same, but components of two states that pass one token among them, as the places of a Petri net do, are one
 /// variable. The search for such groups is bounded, and their values come from their product, so that it cannot err.
 std::vector<Variable> groupedVariables(const Network &network, const Possible &possible, Meter &meter);
+/// Merges variables that largely determine each other: their product has less than twice the states of the larger one.
+std::vector<Variable> mergedVariables(std::vector<Variable> variables, const Possible &possible, Meter &meter);
 
 /// Events that never occur are left out, and so are the parts that neither change nor forbid anything. It takes
 /// O(m log m) time for m transitions, and is incomplete if the meter stops.

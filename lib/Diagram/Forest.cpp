@@ -2,6 +2,8 @@
 
 #include "tenon/Diagram/Forest.h"
 
+#include "tenon/Support/Host/SystemLimits.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -14,6 +16,20 @@ namespace tenon::diagram {
 
 static constexpr size_t FirstSlots = 1024;
 
+void *TableMemory::allocate(size_t bytes) {
+  void *start = bytes < LargePage ? ::operator new(bytes) : allocatePages(alignTo(bytes, SmallPage));
+  if (!start)
+    report_bad_alloc_error("no room for a table of decision diagrams");
+  return start;
+}
+
+void TableMemory::release(void *start, size_t bytes) {
+  if (bytes < LargePage)
+    ::operator delete(start);
+  else
+    releasePages(start, alignTo(bytes, SmallPage));
+}
+
 Forest::Forest(Meter &meter, size_t firstCollection)
     : meter(meter), records(2), sizes{0, 1}, recent(FirstSlots), stored(FirstSlots), nextCollection(firstCollection) {
   fillUnique(FirstSlots);
@@ -21,7 +37,7 @@ Forest::Forest(Meter &meter, size_t firstCollection)
 
 size_t Forest::bytes() const {
   return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) + unique.size() * sizeof(Slot) +
-         (recent.size() + stored.size()) * sizeof(CacheEntry);
+         recent.size() * sizeof(CacheEntry) + stored.size() * sizeof(ImageEntry);
 }
 
 bool Forest::mayGrow(size_t more) {
@@ -30,7 +46,7 @@ bool Forest::mayGrow(size_t more) {
     meter.stop(Budget::Limit::Memory);
   meter.spend(more / 2);
   // An access costs more with each of the processor's caches that the tables outgrow.
-  accessCost = 10 + 4 * std::bit_width((bytes() + more) >> 20);
+  accessCost = 16 + 10 * std::bit_width((bytes() + more) >> 20);
   return meter.limit() == Budget::Limit::None;
 }
 
@@ -52,11 +68,19 @@ void Forest::fillUnique(size_t slots) {
   }
 }
 
+const Edge *Forest::place(ArrayRef<Edge> wanted) {
+  if (arena.empty() || arena.back().size() + wanted.size() > arena.back().capacity())
+    arena.emplace_back().reserve(
+        std::max(wanted.size(), std::min(edgeCount + FirstSlots, 2 * LargePage / sizeof(Edge))));
+  edgeCount += wanted.size();
+  return &*arena.back().insert(arena.back().end(), wanted.begin(), wanted.end());
+}
+
 Node Forest::intern(ArrayRef<Edge> wanted) {
   uint64_t mixed = 0;
   for (Edge edge : wanted)
     mixed = (std::rotl(mixed, 29) ^ std::bit_cast<uint64_t>(edge)) * 0x9E3779B97F4A7C15;
-  auto hash = static_cast<uint32_t>((mixed ^ mixed >> 32) * 0xD6E8FEB86659FD93 >> 32);
+  uint32_t hash = mix(mixed, 0);
   size_t mask = unique.size() - 1, at = hash & mask;
   spend(2);
   for (; unique[at].node != Empty; at = (at + 1) & mask)
@@ -72,15 +96,13 @@ Node Forest::intern(ArrayRef<Edge> wanted) {
   }
   Node node = unused.back();
   unused.pop_back();
-  Edge *copy = arena.Allocate<Edge>(wanted.size());
   double total = 0;
-  for (size_t i = 0; i < wanted.size(); ++i)
-    total += sizes[(copy[i] = wanted[i]).child];
-  records[node] = {copy, static_cast<uint32_t>(wanted.size()), hash};
+  for (Edge edge : wanted)
+    total += sizes[edge.child];
+  records[node] = {place(wanted), static_cast<uint32_t>(wanted.size()), hash};
   sizes[node] = std::min(total, std::numeric_limits<double>::max());
   greatest = std::max(greatest, sizes[node]);
   unique[at] = {hash, node};
-  edgeCount += wanted.size();
   meter.spend(20 + 6 * wanted.size());
   if (!meter.budget.allowsStates(nodeCount()))
     meter.stop(Budget::Limit::Memory);
@@ -196,7 +218,7 @@ Node Forest::remember(CacheEntry key, Node result) {
   recent[key.hash() & (recent.size() - 1)] = key;
   if (++recentCount > 2 * recent.size() && recent.size() < 4 * unique.size() &&
       mayGrow(2 * recent.size() * sizeof(CacheEntry))) {
-    for (const CacheEntry &entry : std::exchange(recent, std::vector<CacheEntry>(2 * recent.size())))
+    for (const CacheEntry &entry : std::exchange(recent, Table<CacheEntry>(2 * recent.size())))
       if (entry.node != Empty)
         recent[entry.hash() & (recent.size() - 1)] = entry;
     recentCount = 0;
@@ -204,29 +226,29 @@ Node Forest::remember(CacheEntry key, Node result) {
   return result;
 }
 
-static void insertEntry(std::vector<CacheEntry> &table, const CacheEntry &entry) {
+static void insertEntry(Table<ImageEntry> &table, const ImageEntry &entry) {
   size_t mask = table.size() - 1, at = entry.hash() & mask;
   while (table[at].node != Empty)
     at = (at + 1) & mask;
   table[at] = entry;
 }
 
-bool Forest::lookUp(CacheEntry &key) const {
+bool Forest::lookUp(ImageEntry &key) const {
   size_t mask = stored.size() - 1, at = key.hash() & mask;
-  while (stored[at].node != Empty && !stored[at].hasKey(key))
+  while (stored[at].node != Empty && stored[at].key() != key.key())
     at = (at + 1) & mask;
   key.result = stored[at].result;
   return stored[at].node != Empty;
 }
 
 void Forest::fillStored(size_t slots) {
-  if (mayGrow(slots * sizeof(CacheEntry)))
-    for (const CacheEntry &entry : std::exchange(stored, std::vector<CacheEntry>(slots)))
+  if (mayGrow(slots * sizeof(ImageEntry)))
+    for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(slots)))
       if (entry.node != Empty)
         insertEntry(stored, entry);
 }
 
-Node Forest::store(CacheEntry key, Node result) {
+Node Forest::store(ImageEntry key, Node result) {
   if (meter.isStopped())
     return Empty;
   key.result = result;
@@ -249,38 +271,40 @@ void Forest::mark(Node root, std::vector<bool> &isAlive) const {
 }
 
 void Forest::collect(ArrayRef<Node> roots) {
-  if (!mayGrow(stored.size() * sizeof(CacheEntry) + edgeCount * sizeof(Edge)))
+  if (!mayGrow(stored.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
     return;
   spend(nodeCount() + storedCount);
   std::vector<bool> isAlive(records.size());
   isAlive[Empty] = isAlive[Unit] = true;
   for (Node root : roots)
     mark(root, isAlive);
+  auto isAboutLiving = [&](const ImageEntry &entry) {
+    return isAlive[entry.node] && isAlive[entry.base] && isAlive[entry.within];
+  };
   // A result about a living node is likely to be asked for again, and may have taken very long.
-  for (const CacheEntry &entry : stored)
-    if (isAlive[entry.node] && isAlive[entry.extra])
+  for (const ImageEntry &entry : stored)
+    if (isAboutLiving(entry))
       mark(entry.result, isAlive);
   storedCount = 0;
-  for (const CacheEntry &entry : std::exchange(stored, std::vector<CacheEntry>(stored.size())))
-    if (entry.node != Empty && isAlive[entry.node] && isAlive[entry.extra] && isAlive[entry.result]) {
+  for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(stored.size())))
+    if (entry.node != Empty && isAboutLiving(entry) && isAlive[entry.result]) {
       insertEntry(stored, entry);
       ++storedCount;
     }
   std::fill(recent.begin(), recent.end(), CacheEntry());
 
-  BumpPtrAllocator fresh;
+  std::vector<Table<Edge>> old = std::exchange(arena, {});
   unused.clear();
   edgeCount = 0;
   for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {
     if (isAlive[node]) {
-      records[node].edges = edges(node).copy(fresh).data();
-      edgeCount += records[node].size;
+      records[node].edges = place(edges(node));
     } else {
       records[node] = {};
       unused.push_back(node);
     }
   }
-  arena = std::move(fresh);
+  old.clear();
   fillUnique(unique.size());
   // The distance grows even if little survives, so that no run keeps losing the results that it needs next.
   nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());

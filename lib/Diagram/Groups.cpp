@@ -1,4 +1,6 @@
-//===- Groups.cpp - Components that exclude each other --------------------===//
+//===- Groups.cpp - Several components as one variable --------------------===//
+//
+// Components that largely determine each other belong together, and cost less as one level than as many.
 //
 // A component of two states is read as a place of a Petri net. A group is a set of places that always hold one token
 // between them: each rule that empties one of them fills another. It is a sequential process that was taken apart.
@@ -7,8 +9,10 @@
 
 #include "Encoding.h"
 
+#include "llvm/ADT/IntEqClasses.h"
 #include "llvm/ADT/STLExtras.h"
 
+#include <array>
 #include <queue>
 
 using namespace llvm;
@@ -154,58 +158,212 @@ std::vector<std::vector<uint32_t>> GroupSearch::run() {
   return groups;
 }
 
-/// The product of the components if it has no more states than they are many, and else nullopt.
-static std::optional<Variable> productOf(const Network &network, const Possible &possible,
-                                         const std::vector<uint32_t> &group, Meter &meter) {
-  std::vector<LabelId> labels;
-  for (uint32_t component : group)
-    append_range(labels, network.components[component].lts->alphabet().labels());
-  meter.spend(1000 * labels.size());
-  Alphabet alphabet(network.table, std::move(labels));
-  std::vector<SmallVector<std::pair<uint32_t, Action>, 2>> holders(alphabet.size() + 1);
-  for (auto [member, component] : enumerate(group))
-    for (const Alphabet &own = network.components[component].lts->alphabet(); Action action : own.actions())
-      if (possible.rules.contains(own.label(action)))
-        holders[*alphabet.find(own.label(action))].emplace_back(member, action);
+namespace {
 
-  Variable variable{nullptr, group, {std::vector<StateId>(group.size())}};
-  std::map<std::vector<StateId>, StateId> numbers{{variable.tuples.front(), 0}};
-  LtsBuilder builder(alphabet);
-  for (StateId from = 0; from < variable.tuples.size(); ++from) {
-    if (from == group.size() || !meter.spend(20 * holders.size()))
-      return std::nullopt;
-    auto moves = [&](auto holder) {
-      return network.components[group[holder.first]].lts->successors(variable.tuples[from][holder.first],
-                                                                     holder.second);
-    };
-    for (Action action = 1; action < holders.size(); ++action) {
-      if (holders[action].empty() || any_of(holders[action], [&](auto holder) { return moves(holder).empty(); }))
-        continue;
-      std::vector<StateId> tuple = variable.tuples[from];
-      for (auto holder : holders[action])
-        tuple[holder.first] = moves(holder).front().target;
-      auto [known, isNew] = numbers.try_emplace(tuple, numbers.size());
-      if (isNew)
-        variable.tuples.push_back(std::move(tuple));
-      builder.addAction(from, action, known->second);
-      meter.spend(200 + 4 * group.size());
+/// The product of some variables without silent steps, if the others allowed every rule that is possible at all.
+class LocalProduct {
+public:
+  LocalProduct(std::vector<const Variable *> members, const Possible &possible, size_t maxStates, Meter &meter);
+
+  /// It is more than `maxStates` if the product is not complete.
+  size_t size() const { return tuples.size(); }
+  Variable variable(Meter &meter) &&;
+
+private:
+  using Tuple = SmallVector<StateId, 2>;
+  void addSteps(StateId from, LabelId rule, ArrayRef<std::pair<uint32_t, Action>> holders, Tuple target,
+                bool hasFailed);
+
+  std::vector<const Variable *> members;
+  std::vector<Tuple> tuples;
+  std::map<Tuple, StateId> numbers;
+  LtsBuilder builder;
+};
+
+} // namespace
+
+LocalProduct::LocalProduct(std::vector<const Variable *> given, const Possible &possible, size_t maxStates,
+                           Meter &meter)
+    : members(std::move(given)), tuples{Tuple(members.size())}, numbers{{tuples.front(), 0}},
+      builder(members.front()->lts->alphabet().table()) {
+  DenseMap<LabelId, SmallVector<std::pair<uint32_t, Action>, 2>> holders;
+  for (auto [number, member] : enumerate(members))
+    for (Action action : member->lts->alphabet().actions())
+      if (LabelId rule = member->lts->alphabet().label(action); possible.rules.contains(rule)) {
+        holders[rule].emplace_back(number, action);
+        builder.addLabel(rule);
+      }
+  meter.spend(1000 + 100 * holders.size());
+  for (StateId from = 0; from < tuples.size() && tuples.size() <= maxStates; ++from)
+    for (auto [number, member] : enumerate(members)) {
+      Action last = TauAction;
+      meter.spend(20);
+      for (const Transition &t : member->lts->successors(tuples[from][number]))
+        if (auto all = holders.find(member->lts->alphabet().label(t.action));
+            std::exchange(last, t.action) != t.action && all != holders.end() && all->second.front().first == number) {
+          addSteps(from, all->first, all->second, tuples[from], false);
+          meter.spend(100 + 4 * members.size());
+        }
     }
+}
+
+void LocalProduct::addSteps(StateId from, LabelId rule, ArrayRef<std::pair<uint32_t, Action>> holders, Tuple target,
+                            bool hasFailed) {
+  if (holders.empty()) {
+    StateId to = hasFailed ? ErrorState : numbers.try_emplace(target, tuples.size()).first->second;
+    if (to == tuples.size())
+      tuples.push_back(std::move(target));
+    return builder.add(from, rule, to);
   }
-  builder.reserveStates(variable.tuples.size());
-  variable.lts = std::make_shared<const Lts>(builder.build("", LtsBuilder::Keep::All));
-  return variable;
+  auto [member, action] = holders.front();
+  for (const Transition &t : members[member]->lts->successors(tuples[from][member], action)) {
+    target[member] = t.target;
+    addSteps(from, rule, holders.drop_front(), target, hasFailed || t.target == ErrorState);
+  }
+}
+
+Variable LocalProduct::variable(Meter &meter) && {
+  builder.reserveStates(tuples.size());
+  Variable product{std::make_shared<const Lts>(builder.build("", LtsBuilder::Keep::All)), {}, {}};
+  product.tuples.resize(tuples.size());
+  for (auto [number, member] : enumerate(members)) {
+    append_range(product.components, member->components);
+    for (auto [tuple, states] : zip(tuples, product.tuples))
+      for (size_t part = 0; part < member->components.size(); ++part)
+        states.push_back(member->stateOf(part, tuple[number]));
+  }
+  meter.spend(300 * product.lts->alphabet().size() + 40 * product.lts->transitionCount() +
+              tuples.size() * (100 + 4 * product.components.size()));
+  return product;
+}
+
+static std::vector<Variable> withoutGaps(std::vector<Variable> variables) {
+  erase_if(variables, [](const Variable &variable) { return !variable.lts; });
+  return variables;
 }
 
 std::vector<Variable> groupedVariables(const Network &network, const Possible &possible, Meter &meter) {
   std::vector<Variable> variables = separateVariables(network);
-  for (const std::vector<uint32_t> &group : GroupSearch(network, possible, meter).run())
-    if (std::optional<Variable> product = productOf(network, possible, group, meter)) {
+  for (const std::vector<uint32_t> &group : GroupSearch(network, possible, meter).run()) {
+    std::vector<const Variable *> members;
+    for (uint32_t component : group)
+      members.push_back(&variables[component]);
+    if (LocalProduct product(members, possible, group.size(), meter); product.size() <= group.size()) {
+      Variable whole = std::move(product).variable(meter);
       for (uint32_t component : group)
         variables[component].lts = nullptr;
-      variables[group.front()] = std::move(*product);
+      variables[group.front()] = std::move(whole);
     }
-  erase_if(variables, [](const Variable &variable) { return !variable.lts; });
-  return variables;
+  }
+  return withoutGaps(std::move(variables));
+}
+
+//===----------------------------------------------------------------------===//
+// Variables that follow others
+//===----------------------------------------------------------------------===//
+
+/// The rules that change the state.
+static std::vector<LabelId> changesOf(const Lts &lts, const Possible &possible) {
+  std::vector<bool> changes(lts.alphabet().size() + 1);
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      changes[t.action] = changes[t.action] || (t.target != s && t.target != ErrorState);
+  std::vector<LabelId> rules;
+  for (Action action : lts.alphabet().actions())
+    if (changes[action] && possible.rules.contains(lts.alphabet().label(action)))
+      rules.push_back(lts.alphabet().label(action));
+  return rules;
+}
+
+namespace {
+
+class Merger {
+public:
+  Merger(std::vector<Variable> &variables, const Possible &possible, Meter &meter);
+  /// Merges a variable with the neighbor that grows least by it, and says whether there was one.
+  bool absorb(uint32_t v);
+
+private:
+  /// Larger variables are left alone, because each trial explores them.
+  bool isSmall(uint32_t v) const { return variables[v].lts->transitionCount() <= 4096 && !variables[v].lts->hasTau(); }
+  std::vector<uint32_t> partnersOf(uint32_t v);
+
+  std::vector<Variable> &variables;
+  const Possible &possible;
+  Meter &meter;
+  std::vector<size_t> sizes;                 ///< The states that each may take; 0 if it is not to be merged.
+  std::vector<std::vector<LabelId>> changes; ///< The rules that change each.
+  DenseMap<LabelId, std::vector<uint32_t>> changed;
+  IntEqClasses merged;
+};
+
+} // namespace
+
+Merger::Merger(std::vector<Variable> &variables, const Possible &possible, Meter &meter)
+    : variables(variables), possible(possible), meter(meter), sizes(variables.size()), changes(variables.size()),
+      merged(variables.size()) {
+  for (uint32_t v = 0; v < variables.size(); ++v) {
+    if (!isSmall(v))
+      continue;
+    const Variable &variable = variables[v];
+    sizes[v] =
+        variable.tuples.empty() ? count(possible.states[variable.components.front()], true) : variable.tuples.size();
+    for (LabelId rule : changes[v] = changesOf(*variable.lts, possible))
+      changed[rule].push_back(v);
+    meter.spend(500 + 30 * variable.lts->transitionCount());
+  }
+}
+
+/// The largest of the variables that change with this one, and that are not smaller.
+std::vector<uint32_t> Merger::partnersOf(uint32_t v) {
+  constexpr size_t MostHolders = 64, MostPartners = 6;
+  std::map<uint32_t, size_t> common;
+  for (LabelId rule : changes[v])
+    if (changed[rule].size() <= MostHolders && meter.spend(30 * changed[rule].size()))
+      for (uint32_t other : changed[rule])
+        if (uint32_t leader = merged.findLeader(other); leader != v && sizes[leader] >= sizes[v])
+          ++common[leader];
+  std::vector<uint32_t> partners;
+  append_range(partners, make_first_range(common));
+  stable_sort(partners,
+              [&](uint32_t a, uint32_t b) { return std::pair(sizes[a], common[a]) > std::pair(sizes[b], common[b]); });
+  partners.resize(std::min(partners.size(), MostPartners));
+  return partners;
+}
+
+bool Merger::absorb(uint32_t v) {
+  constexpr size_t MostStates = 256;
+  if (sizes[v] == 0)
+    return false;
+  std::optional<LocalProduct> best;
+  uint32_t partner = v;
+  for (uint32_t other : partnersOf(v)) {
+    size_t most = best ? (best->size() * sizes[other] - 1) / sizes[partner] : 2 * sizes[other] - 1;
+    most = std::min(most, std::max(sizes[other], MostStates));
+    if (LocalProduct product({&variables[v], &variables[other]}, possible, most, meter); product.size() <= most) {
+      best = std::move(product);
+      partner = other;
+    }
+  }
+  if (!best)
+    return false;
+  Variable whole = std::move(*best).variable(meter);
+  variables[v].lts = variables[partner].lts = nullptr;
+  sizes[v] = sizes[partner] = 0;
+  uint32_t leader = merged.join(v, partner);
+  changes[leader] = changesOf(*whole.lts, possible);
+  variables[leader] = std::move(whole);
+  sizes[leader] = isSmall(leader) ? variables[leader].tuples.size() : 0;
+  return true;
+}
+
+std::vector<Variable> mergedVariables(std::vector<Variable> variables, const Possible &possible, Meter &meter) {
+  Work end = meter.spent() + (20 + variables.size() / 10) * WorkPerMillisecond;
+  Merger merger(variables, possible, meter);
+  for (bool hasMerged = true; std::exchange(hasMerged, false);)
+    for (uint32_t v = 0; v < variables.size() && meter.spend(100) && meter.spent() < end; ++v)
+      hasMerged |= merger.absorb(v);
+  return withoutGaps(std::move(variables));
 }
 
 } // namespace tenon::diagram

@@ -11,40 +11,126 @@
 using namespace llvm;
 
 namespace tenon::diagram {
-int WeightMode = 0;
 
-OrderSearch::OrderSearch(const Encoding &encoding, Meter &meter) : meter(meter), linksOf(encoding.variables.size()) {
-  std::map<std::vector<uint32_t>, double> counts;
+namespace {
+
+/// Variables that should lie close together. There are at least two.
+struct Link {
+  std::vector<uint32_t> variables;
+  double weight;
+};
+
+class OrderSearch {
+public:
+  OrderSearch(std::vector<Link> given, size_t variables, Meter &meter);
+
+  bool isAlone(uint32_t variable) const { return linksOf[variable].empty(); }
+  double spans(const Order &order) const;
+  double tops(const Order &order) const;
+  Order forced(Order order) const;
+  Order clustered() const;
+  /// Moves each variable to the best place near it, for the spans plus `topWeight` times the tops.
+  Order sifted(Order order, double topWeight) const;
+
+private:
+  Meter &meter;
+  std::vector<Link> links;
+  std::vector<std::vector<uint32_t>> linksOf;
+  size_t pins = 0;
+};
+
+/// Rows of variables that are joined end to end.
+struct Clusters {
+  explicit Clusters(const std::vector<std::map<uint32_t, double>> &pairs);
+  double closeness(uint32_t a, uint32_t b) const { return ties[a].at(b) / (masses[a] * masses[b]); }
+  /// Appends b to a, each turned so that its ties to the other lie at the joint.
+  void join(uint32_t a, uint32_t b, Meter &meter);
+
+  const std::vector<std::map<uint32_t, double>> &pairs; ///< Between variables.
+  std::vector<std::map<uint32_t, double>> ties;         ///< Between rows.
+  std::vector<Order> rows;
+  std::vector<double> masses; ///< The sum of all ties of the variables of a row.
+  std::vector<uint32_t> rowOf, positions;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Links
+//===----------------------------------------------------------------------===//
+
+/// Variables that change together depend on each other far more than one that is only read.
+static std::vector<Link> linksOfEvents(const Encoding &encoding, Meter &meter) {
+  constexpr double ReadWeight = 0.125;
+  std::map<std::vector<uint32_t>, std::pair<double, double>> counts;
   for (const Event &event : encoding.events) {
-    if (!event.changesState || event.moves->size() < 2)
+    if (!event.changesState)
       continue;
-    std::vector<uint32_t> variables;
-    for (const Part &part : *event.moves)
-      variables.push_back(part.variable);
-    meter.spend(200 + 20 * variables.size());
-    ++counts[variables];
+    std::vector<uint32_t> touched, changed;
+    for (const Part &part : *event.moves) {
+      touched.push_back(part.variable);
+      if (any_of(*part.effect, [](auto move) { return move.first != move.second; }))
+        changed.push_back(part.variable);
+    }
+    meter.spend(400 + 40 * touched.size());
+    ++counts[touched].first;
+    ++counts[changed].second;
   }
-  for (const auto &[variables, count] : counts) {
-    for (uint32_t variable : variables)
-      linksOf[variable].push_back(links.size());
-    links.push_back({variables, WeightMode == 0   ? std::sqrt(count)
-                                : WeightMode == 1 ? std::sqrt(count) / (variables.size() - 1)
-                                                  : 1});
-    pins += variables.size();
-  }
+  std::vector<Link> links;
+  for (const auto &[variables, count] : counts)
+    if (variables.size() > 1)
+      links.push_back({variables, ReadWeight * std::sqrt(count.first) + std::sqrt(count.second)});
+  return links;
 }
 
-std::vector<uint32_t> OrderSearch::positionsOf(const Order &order) const {
+/// Shares the weight of each link among its pairs. A link of very many, such as a common start, says nothing of pairs.
+static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, size_t variables, int power,
+                                                       Meter &meter) {
+  constexpr size_t MostVariables = 32;
+  std::vector<std::map<uint32_t, double>> pairs(variables);
+  for (const Link &link : links) {
+    size_t size = link.variables.size();
+    if (size > MostVariables || !meter.spend(50 * size * size))
+      continue;
+    double share = link.weight / double(power == 1 ? size - 1 : (size - 1) * (size - 1));
+    for (uint32_t a : link.variables)
+      for (uint32_t b : link.variables)
+        if (a != b)
+          pairs[a][b] += share;
+  }
+  return pairs;
+}
+
+/// The weight of a pair is the product of the shares that each has in the links of the other.
+static std::vector<Link> tiesOf(ArrayRef<Link> links, size_t variables, Meter &meter) {
+  std::vector<std::map<uint32_t, double>> pairs = pairsOf(links, variables, 1, meter);
+  std::vector<double> totals;
+  for (const auto &row : pairs)
+    totals.push_back(
+        std::accumulate(row.begin(), row.end(), 0.0, [](double sum, auto tie) { return sum + tie.second; }));
+  std::vector<Link> ties;
+  for (uint32_t a = 0; a < variables; ++a)
+    for (auto [b, tie] : pairs[a])
+      if (a < b && meter.spend(100))
+        ties.push_back({{a, b}, tie / totals[a] * tie / totals[b]});
+  return ties;
+}
+
+OrderSearch::OrderSearch(std::vector<Link> given, size_t variables, Meter &meter)
+    : meter(meter), links(std::move(given)), linksOf(variables) {
+  for (auto [number, link] : enumerate(links)) {
+    for (uint32_t variable : link.variables)
+      linksOf[variable].push_back(number);
+    pins += link.variables.size();
+  }
+  meter.spend(40 * (pins + variables));
+}
+
+static std::vector<uint32_t> positionsOf(const Order &order) {
   std::vector<uint32_t> positions(order.size());
   for (auto [position, variable] : enumerate(order))
     positions[variable] = position;
   return positions;
-}
-
-Order OrderSearch::declared() const {
-  Order order(linksOf.size());
-  std::iota(order.begin(), order.end(), 0);
-  return order;
 }
 
 static std::pair<uint32_t, uint32_t> extentOf(ArrayRef<uint32_t> variables, ArrayRef<uint32_t> positions) {
@@ -76,6 +162,10 @@ double OrderSearch::tops(const Order &order) const {
   return sum;
 }
 
+//===----------------------------------------------------------------------===//
+// Orders
+//===----------------------------------------------------------------------===//
+
 Order OrderSearch::forced(Order order) const {
   constexpr int Patience = 8, MostRounds = 200;
   Order best = order;
@@ -105,98 +195,77 @@ Order OrderSearch::forced(Order order) const {
   return best;
 }
 
-Order OrderSearch::grown(uint32_t seed) const {
-  // The next variable is the one that has the greatest share of its links among those that are placed.
-  std::vector<double> inside(linksOf.size()), all(linksOf.size());
-  auto strength = [](const Link &link) {
-    return link.weight / double((link.variables.size() - 1) * (link.variables.size() - 1));
-  };
-  for (const Link &link : links)
-    for (uint32_t variable : link.variables)
-      all[variable] += strength(link) * double(link.variables.size() - 1);
-  std::vector<bool> isPlaced(linksOf.size());
-  std::priority_queue<std::pair<double, uint32_t>> queue;
-  for (uint32_t variable = 0; variable < linksOf.size(); ++variable)
-    queue.emplace(variable == seed, variable);
-  Order order;
-  while (!queue.empty()) {
-    uint32_t next = queue.top().second;
-    queue.pop();
-    if (isPlaced[next])
-      continue;
-    isPlaced[next] = true;
-    order.push_back(next);
-    for (uint32_t link : linksOf[next])
-      if (links[link].variables.size() <= 32)
-        for (uint32_t other : links[link].variables)
-          if (meter.spend(60) && !isPlaced[other])
-            queue.emplace((inside[other] += strength(links[link])) / all[other], other);
+Clusters::Clusters(const std::vector<std::map<uint32_t, double>> &pairs)
+    : pairs(pairs), ties(pairs), masses(pairs.size()), positions(pairs.size()) {
+  for (uint32_t variable = 0; variable < pairs.size(); ++variable) {
+    rows.push_back({variable});
+    rowOf.push_back(variable);
+    for (auto [other, tie] : pairs[variable])
+      masses[variable] += tie;
   }
-  return order;
+}
+
+void Clusters::join(uint32_t a, uint32_t b, Meter &meter) {
+  auto offset = [&](uint32_t variable) {
+    return 2 * double(positions[variable]) + 1 - double(rows[rowOf[variable]].size());
+  };
+  double pullOnA = 0, pullOnB = 0;
+  for (uint32_t variable : rows[b]) {
+    for (auto [other, tie] : pairs[variable])
+      if (rowOf[other] == a) {
+        pullOnA += tie * offset(other);
+        pullOnB += tie * offset(variable);
+      }
+    meter.spend(20 + 10 * pairs[variable].size());
+  }
+  if (pullOnA < 0)
+    std::reverse(rows[a].begin(), rows[a].end());
+  if (pullOnB > 0)
+    std::reverse(rows[b].begin(), rows[b].end());
+  append_range(rows[a], std::exchange(rows[b], {}));
+  for (auto [position, variable] : enumerate(rows[a])) {
+    rowOf[variable] = a;
+    positions[variable] = position;
+  }
+  masses[a] += masses[b];
+  for (auto [c, tie] : ties[b]) {
+    ties[c].erase(b);
+    if (c != a)
+      ties[a][c] = ties[c][a] += tie;
+  }
+  meter.spend(2 * rows[a].size() + 300 * ties[b].size());
 }
 
 Order OrderSearch::clustered() const {
-  size_t count = linksOf.size();
-  std::vector<Order> clusters(count);
-  std::vector<std::map<uint32_t, double>> ties(count);
-  for (uint32_t variable = 0; variable < count; ++variable)
-    clusters[variable] = {variable};
-  for (const Link &link : links) {
-    size_t size = link.variables.size();
-    if (size > 32)
-      continue;
-    for (uint32_t a : link.variables)
-      for (uint32_t b : link.variables)
-        if (a != b)
-          ties[a][b] += link.weight / double((size - 1) * (size - 1));
-    meter.spend(50 * size * size);
-  }
-  auto closeness = [&](uint32_t a, uint32_t b) {
-    return ties[a].at(b) / double(clusters[a].size() * clusters[b].size());
-  };
+  std::vector<std::map<uint32_t, double>> pairs = pairsOf(links, linksOf.size(), 2, meter);
+  if (meter.isStopped())
+    pairs.assign(pairs.size(), {});
+  Clusters clusters(pairs);
   std::priority_queue<std::tuple<double, uint32_t, uint32_t>> queue;
-  for (uint32_t a = 0; a < count; ++a)
-    for (auto [b, tie] : ties[a])
-      if (a < b)
-        queue.emplace(closeness(a, b), a, b);
-  std::vector<uint32_t> owner = declared(), positions(count);
+  for (uint32_t a = 0; a < pairs.size(); ++a)
+    for (auto [b, tie] : pairs[a])
+      if (a < b && meter.spend(200))
+        queue.emplace(clusters.closeness(a, b), a, b);
   while (!queue.empty() && meter.spend(150)) {
     auto [score, a, b] = queue.top();
     queue.pop();
-    if (clusters[a].empty() || clusters[b].empty() || score != closeness(a, b))
+    if (clusters.rows[a].empty() || clusters.rows[b].empty())
       continue;
-    // Each of the two is turned so that its ties to the other lie at the joint.
-    for (auto [own, other] : {std::pair(a, b), std::pair(b, a)}) {
-      double moment = 0, middle = double(clusters[own].size() - 1) / 2;
-      for (auto [position, variable] : enumerate(clusters[own]))
-        for (uint32_t link : linksOf[variable]) {
-          const std::vector<uint32_t> &members = links[link].variables;
-          if (members.size() > 32)
-            continue;
-          meter.spend(4 + 2 * members.size());
-          uint32_t o = other;
-          if (any_of(members, [&](uint32_t member) { return owner[member] == o; }))
-            moment += (double(position) - middle) * links[link].weight / double(members.size() - 1);
-        }
-      if ((moment < 0) == (own == a))
-        std::reverse(clusters[own].begin(), clusters[own].end());
+    // A score falls as its rows grow. To correct every small fall would take quadratic time around a shared variable.
+    if (double now = clusters.closeness(a, b); now < 0.95 * score) {
+      queue.emplace(now, a, b);
+      continue;
     }
-    for (uint32_t variable : std::exchange(clusters[b], {})) {
-      clusters[a].push_back(variable);
-      owner[variable] = a;
-    }
-    for (auto [c, tie] : std::exchange(ties[b], {})) {
-      ties[c].erase(b);
+    if (clusters.rows[a].size() < clusters.rows[b].size())
+      std::swap(a, b);
+    clusters.join(a, b, meter);
+    for (auto [c, tie] : clusters.ties[b])
       if (c != a)
-        ties[a][c] = ties[c][a] += tie;
-    }
-    for (auto [c, tie] : ties[a])
-      queue.emplace(closeness(a, c), std::min(a, c), std::max(a, c));
-    meter.spend(200 * ties[a].size());
+        queue.emplace(clusters.closeness(a, c), a, c);
   }
   Order order;
-  for (const Order &cluster : clusters)
-    append_range(order, cluster);
+  for (const Order &row : clusters.rows)
+    append_range(order, row);
   return order;
 }
 
@@ -255,6 +324,29 @@ Order OrderSearch::sifted(Order order, double topWeight) const {
       moveTo(best);
       hasGained |= best != start;
     }
+  return order;
+}
+
+Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter) {
+  std::vector<Link> links = linksOfEvents(encoding, meter);
+  size_t count = encoding.variables.size();
+  OrderSearch events(links, count, meter),
+      search(recipe.measure == OrderRecipe::Ties ? tiesOf(links, count, meter) : links, count, meter);
+  Order order(count);
+  std::iota(order.begin(), order.end(), 0);
+  auto turn = [&] {
+    if (Order reversed(order.rbegin(), order.rend()); events.tops(reversed) < events.tops(order))
+      order = std::move(reversed);
+  };
+  if (recipe.start != OrderRecipe::Declared)
+    order = search.sifted(recipe.start == OrderRecipe::Forced ? search.forced(order) : search.clustered(), 0);
+  turn();
+  if (recipe.measure == OrderRecipe::Tops)
+    order = search.sifted(order, 1);
+  if (recipe.isUpsideDown)
+    std::reverse(order.begin(), order.end());
+  // At the bottom, a variable that has nothing to do with others costs one node, and no event passes it.
+  std::stable_partition(order.begin(), order.end(), [&](uint32_t variable) { return events.isAlone(variable); });
   return order;
 }
 

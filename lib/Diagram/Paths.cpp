@@ -2,7 +2,7 @@
 //
 // A search by layers would be much slower than saturation, so a path is found backward in saturation's own history.
 // A node is built once more, from the caches, with a log of the firings that have added states. The first firing that
-// has the state in question says where that came from, and its image is taken apart in the same way.
+// has the state in question says where that came from, and its result is taken apart in the same way.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,31 +17,33 @@ namespace tenon::diagram {
 struct StateSpace::History {
   Point point;                 ///< It goes back step by step.
   std::vector<Change> changes; ///< The last step comes first.
-  std::map<std::pair<Node, RelationId>, std::vector<Firing>> logs = {};
+  std::map<std::tuple<Node, RelationId, Node>, std::vector<Firing>> logs = {};
 };
 
-/// Takes the point back from the saturated image of a node into that node. Returns what the relation itself changes.
-StateSpace::Change StateSpace::undo(uint32_t level, Node node, RelationId relation, History &history) {
-  if (level == 0 || relation == Same)
+/// Takes a point that the request adds to its base back into its node. Returns what the relation itself changes.
+StateSpace::Change StateSpace::undo(uint32_t level, const Request &request, History &history) {
+  if (level == 0 || request.relation == Same)
     return {};
-  auto [known, isNew] = history.logs.try_emplace({node, relation});
+  auto [known, isNew] = history.logs.try_emplace({request.node, request.relation, request.base});
   std::vector<Firing> &log = known->second;
   if (isNew) {
     hasSeenError = false;
     frames[level].log = &log;
-    build(level, node, relation, Empty);
+    build(level, request);
     frames[level].log = nullptr;
     for (const Firing &firing : log)
-      kept.insert(kept.end(), {firing.source, firing.image});
+      kept.insert(kept.end(), {firing.source, firing.before, firing.after});
     stable_sort(log, [](const Firing &a, const Firing &b) { return a.move.to < b.move.to; });
   }
   uint32_t &value = history.point[level - 1];
   while (meter.spend(300)) {
-    const Firing *firing = partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to < value; });
-    while (firing != &log.back() && firing[1].move.to == value && !meter.isStopped() &&
-           !forest.contains(firing->image, ArrayRef(history.point).take_front(level - 1)))
-      ++firing;
-    Change change = undo(level - 1, firing->source, firing->move.next, history);
+    // The children of a value only grow, and the last one has the point.
+    ArrayRef<Firing> own(partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to < value; }),
+                         partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to <= value; }));
+    const Firing *firing = partition_point(own.drop_back(), [&](const Firing &other) {
+      return !forest.contains(other.after, ArrayRef(history.point).take_front(level - 1));
+    });
+    Change change = undo(level - 1, {firing->source, firing->move.next, firing->before}, history);
     if (firing->move.from != value)
       change.emplace_back(level, std::exchange(value, firing->move.from));
     if (!firing->isOwn)
@@ -62,7 +64,7 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
   size_t keptBefore = kept.size();
   kept.push_back(forest.singleton(from));
   History history{std::move(to), {}};
-  undo(height(), kept.back(), Never, history);
+  undo(height(), {kept.back(), Never}, history);
   kept.resize(keptBefore);
 
   // A step that a high and a low event could both make is the high one's.

@@ -15,40 +15,113 @@ Work mostWork(const SaturationOptions &options) {
   return options.maxStates == 0 ? Meter::Endless : SaturatingMultiply(options.maxStates, PerState);
 }
 
-Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
-  Possible possible(network, meter);
-  auto encoding =
-      std::make_shared<const Encoding>(network, possible, groupedVariables(network, possible, meter), meter);
-  if (meter.isStopped())
-    return {};
-  OrderSearch search(*encoding, meter);
-  std::vector<std::unique_ptr<StateSpace>> spaces;
-  for (Work share = 4 * WorkPerMillisecond;; share += share / 2)
-    for (size_t i = 0; i < 3; ++i) {
-      meter.allow(Meter::Endless);
-      if (i == spaces.size()) {
-        Order order = i == 0   ? search.sifted(search.forced(search.declared()), 0)
-                      : i == 1 ? search.sifted(search.clustered(), 0)
-                               : search.declared();
-        Order reversed(order.rbegin(), order.rend());
-        if (search.tops(reversed) < search.tops(order))
-          order = reversed;
-        if (meter.isStopped())
-          return {};
-        spaces.push_back(std::make_unique<StateSpace>(encoding, order, meter, options.firstCollection));
-        if (stopsAtError)
-          spaces.back()->watchForError();
+namespace {
+
+/// Orders that seem equally good differ tenfold in their cost, and only running them tells. So they take turns. In each
+/// round two more join, and the one that has found most states gets most of the work.
+class OrderRace {
+public:
+  OrderRace(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter)
+      : network(network), stopsAtError(stopsAtError), options(options), meter(meter), possible(network, meter) {}
+
+  Reachable run();
+
+private:
+  struct Runner {
+    std::unique_ptr<StateSpace> space;
+    Work credit = 0;
+  };
+  std::shared_ptr<const Encoding> encoding(bool isMerged);
+  bool admit();
+  Node advance(Runner &runner, Work share);
+
+  const Network &network;
+  bool stopsAtError;
+  const SaturationOptions &options;
+  Meter &meter;
+  Possible possible;
+  std::shared_ptr<const Encoding> grouped, merged;
+  size_t entered = 0;
+  std::vector<Runner> runners;
+};
+
+} // namespace
+
+std::shared_ptr<const Encoding> OrderRace::encoding(bool isMerged) {
+  if (!grouped)
+    grouped = std::make_shared<const Encoding>(network, possible, groupedVariables(network, possible, meter), meter);
+  if (isMerged && !merged) {
+    std::vector<Variable> variables = mergedVariables(grouped->variables, possible, meter);
+    merged = variables.size() == grouped->variables.size()
+                 ? grouped
+                 : std::make_shared<const Encoding>(network, possible, std::move(variables), meter);
+  }
+  return isMerged ? merged : grouped;
+}
+
+/// Adds the next order that is not there yet, if there is one.
+bool OrderRace::admit() {
+  using enum OrderRecipe::Start;
+  using enum OrderRecipe::Measure;
+  static constexpr std::pair<OrderRecipe, bool /*isMerged*/> Entries[] = {
+      {{Clustered, Ties}, false},       {{Forced, Tops}, false},          {{Forced, Ties}, false},
+      {{Clustered, Ties, true}, false}, {{Forced, Tops, true}, true},     {{Clustered, Spans}, true},
+      {{Clustered, Ties}, true},        {{Declared, Spans}, false},       {{Forced, Ties, true}, true},
+      {{Clustered, Spans, true}, true}, {{Declared, Spans, true}, false}, {{Forced, Spans}, true},
+      {{Forced, Spans, true}, false},   {{Clustered, Spans}, false},      {{Clustered, Tops}, true}};
+  while (entered < std::size(Entries) && !meter.isStopped()) {
+    auto [recipe, isMerged] = Entries[(options.firstOrder + entered++) % std::size(Entries)];
+    std::shared_ptr<const Encoding> chosen = encoding(isMerged);
+    Order order = orderOf(*chosen, recipe, meter);
+    auto isSame = [&](const Runner &other) { return other.space->encoding == chosen && other.space->order == order; };
+    if (meter.isStopped() || any_of(runners, isSame))
+      continue;
+    runners.push_back({std::make_unique<StateSpace>(chosen, std::move(order), meter, options.firstCollection)});
+    if (stopsAtError)
+      runners.back().space->watchForError();
+    return true;
+  }
+  return false;
+}
+
+/// Returns Empty if the runner is not done.
+Node OrderRace::advance(Runner &runner, Work share) {
+  // To find its place again takes a runner some work, so small shares are saved up.
+  if ((runner.credit += share) < options.firstTurn / 4)
+    return Empty;
+  meter.allow(std::exchange(runner.credit, 0));
+  Node states = runner.space->reach(runner.space->initial());
+  bool isDone = !meter.isStopped();
+  meter.allow(Meter::Endless);
+  return isDone ? states : Empty;
+}
+
+Reachable OrderRace::run() {
+  // Where an order takes long to make, it gets about as long to run.
+  Work before = meter.spent();
+  admit();
+  for (Work share = options.firstTurn * (1 + (meter.spent() - before) / SaturationOptions().firstTurn);
+       !meter.isStopped(); share += share / 3) {
+    size_t known = runners.size();
+    for (size_t rank = 0; rank < runners.size() || (rank < known + 2 && admit()); ++rank) {
+      Runner &runner = runners[rank];
+      if (Node states = advance(runner, rank < known ? share / ((rank + 1) * (rank + 1)) : share / 2);
+          states != Empty) {
+        runner.space->kept.push_back(states);
+        return {std::move(runner.space), states};
       }
-      meter.allow(share);
-      Node states = spaces[i]->reach(spaces[i]->initial());
-      if (!meter.isStopped()) {
-        meter.allow(Meter::Endless);
-        spaces[i]->kept.push_back(states);
-        return {std::move(spaces[i]), states};
-      }
-      if (meter.limit() != Budget::Limit::None)
+      if (meter.isStopped())
         return {};
     }
+    stable_sort(runners, [](const Runner &a, const Runner &b) {
+      return a.space->forest.greatestSize() > b.space->forest.greatestSize();
+    });
+  }
+  return {};
+}
+
+Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
+  return OrderRace(network, stopsAtError, options, meter).run();
 }
 
 StateDiagram diagramOf(const Reachable &reachable) {

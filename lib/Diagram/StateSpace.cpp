@@ -1,9 +1,12 @@
 //===- StateSpace.cpp - Sets of states under one order of variables -------===//
 //
-// A node is saturated if no event that lies wholly at or below its level leads out of its set. fire() returns the
-// saturated image of a node, and saturates each node that it builds before anybody sees it. Backward it stays within a
-// second node, as in Zhao and Ciardo, "Symbolic CTL Model Checking of Asynchronous Systems Using Constrained
-// Saturation", 2009.
+// A node is saturated if no event that lies wholly at or below its level leads out of its set. Each node is saturated
+// as it is built, before anybody sees it. Backward, saturation stays within a second node, as in Zhao and Ciardo,
+// "Symbolic CTL Model Checking of Asynchronous Systems Using Constrained Saturation", 2009.
+//
+// The published algorithm saturates an image by itself and then unites it with what is known. Here an image is added to
+// the known set on the way down, so that only values with new states are fired from again, and the nodes in between are
+// close to the final ones.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,9 +38,8 @@ StateSpace::StateSpace(std::shared_ptr<const Encoding> source, Order given, Mete
     : encoding(std::move(source)), order(std::move(given)), meter(meter), forest(meter, firstCollection),
       relations(levelsOf(order), sizesOf(*encoding, order), meter), levelOf(levelsOf(order)), frames(height() + 1) {
   for (uint32_t level = 1; level <= height(); ++level) {
-    frames[level].children.resize(variableAt(level).lts->stateCount());
-    frames[level].isQueued.resize(frames[level].children.size());
-    meter.spend(500 + 2 * frames[level].children.size());
+    frames[level].slots.resize(variableAt(level).lts->stateCount());
+    meter.spend(500 + 4 * frames[level].slots.size());
   }
   if (any_of(encoding->events, [](const Event &event) { return event.isLow; })) {
     std::vector<Relations::Choice> high;
@@ -82,92 +84,96 @@ void StateSpace::addEvents(Relations::Mode mode) {
 // Saturation
 //===----------------------------------------------------------------------===//
 
-// `within` is Empty in the forward direction. The relation Never asks to saturate a node that may not be saturated yet.
-
-inline Node StateSpace::fire(uint32_t level, Node node, RelationId relation, Node within) {
-  if (level == 0 || (relation == Same && within == Empty) || (relation <= Same && node == within))
-    return node;
-  CacheEntry key{node, relation == Same ? Never : relation, within};
+inline Node StateSpace::fire(uint32_t level, Request request) {
+  if (level == 0)
+    return Unit;
+  if (request.relation == Same && request.within == Empty)
+    return forest.unite(request.node, request.base);
+  if (request.relation <= Same && (request.node == request.base || request.node == request.within))
+    return request.node;
+  ImageEntry entry = request.key();
   if (!forest.spend(1))
     return Empty;
-  if (forest.lookUp(key))
-    return key.result;
-  if (auto known = unfinished.find({node, key.operand}); known != unfinished.end()) {
+  if (forest.lookUp(entry))
+    return entry.result;
+  if (auto known = unfinished.find(entry.key()); known != unfinished.end()) {
     hasSeenError = true;
     return known->second;
   }
-  Node image = build(level, node, key.operand, within);
-  return hasSeenError ? unfinished[{node, key.operand}] = image : forest.store(key, image);
+  Node result = build(level, request);
+  return hasSeenError ? unfinished[entry.key()] = result : forest.store(entry, result);
 }
 
-inline void StateSpace::apply(uint32_t level, Move move, Node source, Node within, bool isOwn) {
-  if (hasSeenError || (within != Empty && (within = forest.child(within, move.to)) == Empty))
-    return;
+inline void StateSpace::apply(uint32_t level, const Move &move, Node source, Node within, bool isOwn) {
   Frame &frame = frames[level];
-  if (within != Empty && frame.children[move.to] == within)
+  Frame::Slot &slot = frame.slots[move.to];
+  if (hasSeenError || (within != Empty && ((within = forest.child(within, move.to)) == Empty || within == slot.child)))
     return;
-  Node image = fire(level - 1, source, move.next, within), old = frame.children[move.to];
-  Node both = forest.unite(old, image);
-  if (both == old || both == Empty)
+  Node grown = fire(level - 1, {source, move.next, slot.child, within});
+  if (grown == slot.child || grown == Empty)
     return;
-  if (old == Empty)
-    frame.used.push_back(move.to);
-  frame.children[move.to] = both;
-  if (!frame.isQueued[move.to]) {
-    frame.isQueued[move.to] = true;
-    frame.queue.push_back(move.to);
-  }
   if (frame.log)
-    frame.log->push_back({move, source, image, isOwn});
+    frame.log->push_back({move, source, slot.child, grown, isOwn});
+  if (slot.child == Empty)
+    frame.used.push_back(move.to);
+  else
+    frame.former.push_back(slot.child);
+  slot.child = grown;
+  if (!std::exchange(slot.isQueued, true))
+    frame.queue.push_back(move.to);
 }
 
 void StateSpace::saturate(uint32_t level, Node within) {
   Frame &frame = frames[level];
   for (size_t next = 0; next < frame.queue.size() && !hasSeenError && !meter.isStopped(); ++next) {
     uint32_t value = frame.queue[next];
-    frame.isQueued[value] = false;
+    Frame::Slot &slot = frame.slots[value];
+    slot.isQueued = false;
     for (RelationId failing : isWatching ? ArrayRef(frame.failing) : std::nullopt)
       for (const Move &move : relations.rows(failing).of(value))
-        hasSeenError = hasSeenError || meets(level - 1, frame.children[value], move.next);
+        hasSeenError = hasSeenError || meets(level - 1, slot.child, move.next);
     for (RelationId relation : within == Empty ? frame.forward : frame.backward) {
       ArrayRef<Move> moves = relations.rows(relation).of(value);
       for (const Move &move : moves)
-        apply(level, move, frame.children[value], within, true);
+        apply(level, move, slot.child, within, true);
       meter.spend(10 + 5 * moves.size());
     }
   }
 }
 
-Node StateSpace::build(uint32_t level, Node node, RelationId relation, Node within) {
+Node StateSpace::build(uint32_t level, const Request &request) {
   if (forest.isCollectionDue())
     collect();
   Frame &frame = frames[level];
-  const Rows *rows = relations.top(relation) == level ? &relations.rows(relation) : nullptr;
-  RelationId skip = rows ? rows->skip : relation;
-  size_t count = forest.edges(node).size();
-  for (size_t i = 0; i < count; ++i) {
-    Edge edge = forest.edges(node)[i]; // A collection moves the edges.
-    if (!rows || skip != Never)
-      apply(level, {edge.value, edge.value, skip}, edge.child, within, false);
-    if (rows)
-      for (const Move &move : rows->of(edge.value))
-        apply(level, move, edge.child, within, false);
+  for (Edge edge : forest.edges(request.base)) {
+    frame.slots[edge.value].child = edge.child;
+    frame.used.push_back(edge.value);
   }
-  forest.spend(2);
-  saturate(level, within);
+  const Rows *rows = relations.top(request.relation) == level ? &relations.rows(request.relation) : nullptr;
+  size_t count = forest.edges(request.node).size();
+  for (size_t i = 0; i < count; ++i) {
+    Edge edge = forest.edges(request.node)[i]; // A collection moves the edges.
+    if (!rows || rows->skip != Never)
+      apply(level, {edge.value, edge.value, rows ? rows->skip : request.relation}, edge.child, request.within, false);
+    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt)
+      apply(level, move, edge.child, request.within, false);
+  }
+  saturate(level, request.within);
 
-  if (!is_sorted(frame.used))
+  bool hasGrown = !frame.queue.empty();
+  if (hasGrown && !is_sorted(frame.used))
     sort(frame.used);
   size_t start = forest.begin();
-  for (uint32_t value : frame.used) {
-    forest.push(value, std::exchange(frame.children[value], Empty));
-    frame.isQueued[value] = false;
-  }
-  meter.spend(20 + 6 * count + 10 * frame.used.size());
+  for (uint32_t value : frame.used)
+    if (Node child = std::exchange(frame.slots[value], {}).child; hasGrown)
+      forest.push(value, child);
+  forest.spend(4);
+  meter.spend(30 + 6 * count + 8 * frame.used.size());
   frame.used.clear();
   frame.queue.clear();
-  Node result = forest.finish(start);
-  // Each node of the forward direction is a part of the reachable states, and so is each backward one.
+  frame.former.clear();
+  Node result = hasGrown ? forest.finish(start) : request.base;
+  // Each node is a part of the reachable states, whichever the direction.
   meter.reachable = std::max(meter.reachable, forest.greatestSize());
   return result;
 }
@@ -176,13 +182,12 @@ Node StateSpace::build(uint32_t level, Node node, RelationId relation, Node with
 void StateSpace::collect() {
   std::vector<Node> roots = kept;
   for (const Frame &frame : frames) {
+    append_range(roots, frame.former);
     for (uint32_t value : frame.used)
-      roots.push_back(frame.children[value]);
-    for (const Firing &firing : frame.log ? ArrayRef(*frame.log) : std::nullopt)
-      roots.insert(roots.end(), {firing.source, firing.image});
+      roots.push_back(frame.slots[value].child);
   }
-  for (const auto &[key, image] : unfinished)
-    roots.insert(roots.end(), {key.first, image});
+  for (const auto &[key, result] : unfinished)
+    roots.insert(roots.end(), {std::get<0>(key), std::get<2>(key), result});
   forest.collect(roots);
 }
 
@@ -190,7 +195,7 @@ Node StateSpace::reach(const Point &from) {
   hasSeenError = false;
   unfinished.clear();
   kept.push_back(forest.singleton(from));
-  Node states = fire(height(), kept.back(), Never, Empty);
+  Node states = fire(height(), {kept.back(), Never});
   kept.pop_back();
   return states;
 }
@@ -201,7 +206,7 @@ Node StateSpace::reachBack(Node targets, Node within) {
   if (!std::exchange(hasBackward, true))
     addEvents(Relations::Mode::Backward);
   kept.insert(kept.end(), {targets, within});
-  Node states = fire(height(), targets, Never, within);
+  Node states = fire(height(), {targets, Never, Empty, within});
   kept.resize(kept.size() - 2);
   return states;
 }

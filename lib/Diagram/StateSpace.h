@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_DIAGRAM_STATESPACE_H
 #define TENON_LIB_DIAGRAM_STATESPACE_H
 
+#include "Orders.h"
 #include "Relations.h"
 
 #include "tenon/Diagram/Forest.h"
@@ -11,9 +12,6 @@
 #include <random>
 
 namespace tenon::diagram {
-
-/// The variables from level 1 upward.
-using Order = std::vector<uint32_t>;
 
 /// The sets of states of a network, and the operations that know its events. Results mean nothing once the meter has
 /// stopped. Garbage is collected only within reach(), reachBack() and path(), which keep their operands; any other set
@@ -63,17 +61,31 @@ public:
   std::vector<Node> kept;
 
 private:
-  /// A move that has added states below `to` while a node was built: `image`, which it has made of `source`.
+  /// What is asked of fire(): the least saturated set that has `base` and the image of `node`. The base is saturated.
+  struct Request {
+    Node node;
+    RelationId relation; ///< Never stands for Same where the node may not be saturated yet.
+    Node base = Empty;
+    Node within = Empty; ///< If it is not Empty, events fire backward, and states outside of it are left out.
+
+    ImageEntry key() const { return {node, relation, base, within}; }
+  };
+  /// A move that has added states below `to` while a node was built.
   struct Firing {
     Move move;
-    Node source, image;
+    Node source, before, after;
     bool isOwn; ///< The event begins at this level. Otherwise it is the one that the node is an image of.
   };
   /// The node that is being built at a level. The recursion never has two of them.
   struct Frame {
-    std::vector<Node> children;
+    struct Slot {
+      Node child = Empty;
+      bool isQueued = false;
+    };
+    std::vector<Slot> slots; ///< For each value.
     std::vector<uint32_t> used, queue;
-    std::vector<bool> isQueued;
+    std::vector<Node>
+        former; ///< Earlier children. They are kept, so that the caches can repeat the work after a pause.
     std::vector<Firing> *log = nullptr;
     /// The relations whose top is this level.
     llvm::SmallVector<RelationId, 2> forward, backward, failing;
@@ -83,13 +95,13 @@ private:
   struct History;
 
   void addEvents(Relations::Mode mode);
-  Node fire(uint32_t level, Node node, RelationId relation, Node within);
-  Node build(uint32_t level, Node node, RelationId relation, Node within);
-  void apply(uint32_t level, Move move, Node source, Node within, bool isOwn);
+  Node fire(uint32_t level, Request request);
+  Node build(uint32_t level, const Request &request);
+  void apply(uint32_t level, const Move &move, Node source, Node within, bool isOwn);
   void saturate(uint32_t level, Node within);
   void collect();
   Node without(uint32_t level, Node node, RelationId relation);
-  Change undo(uint32_t level, Node node, RelationId relation, History &history);
+  Change undo(uint32_t level, const Request &request, History &history);
   bool holds(const Conjunction &condition, const Point &point) const;
   Step stepOf(const Event &event, const Point &target) const;
 
@@ -98,7 +110,7 @@ private:
   Relations::Choice someHighEvent = Never;
   bool hasBackward = false, isWatching = false, hasSeenError = false;
   /// The images that were under way when ERROR was seen.
-  llvm::DenseMap<std::pair<Node, RelationId>, Node> unfinished;
+  llvm::DenseMap<std::tuple<Node, RelationId, Node, Node>, Node> unfinished;
   std::minstd_rand random;
 };
 

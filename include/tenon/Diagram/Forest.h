@@ -12,8 +12,8 @@
 #include "tenon/Diagram/Meter.h"
 
 #include "llvm/ADT/ArrayRef.h"
-#include "llvm/Support/Allocator.h"
 
+#include <tuple>
 #include <vector>
 
 namespace tenon::diagram {
@@ -31,18 +31,44 @@ struct Edge {
 /// The value of level k is element k - 1.
 using Point = std::vector<uint32_t>;
 
-/// The operands of an operation and its result. An entry whose `node` is Empty is free.
+inline uint32_t mix(uint64_t a, uint64_t b) {
+  uint64_t mixed = (a + b * 0xD6E8FEB86659FD93) * 0x9E3779B97F4A7C15;
+  return static_cast<uint32_t>((mixed ^ mixed >> 32) * 0xD6E8FEB86659FD93 >> 32);
+}
+
+/// The operands of an operation and its result, in a cache. An entry whose `node` is Empty is free.
 struct CacheEntry {
   Node node = Empty;
-  uint32_t operand = 0, extra = 0;
+  uint32_t operand = 0, tag = 0;
   Node result = Empty;
 
-  bool hasKey(const CacheEntry &key) const { return node == key.node && operand == key.operand && extra == key.extra; }
-  uint32_t hash() const {
-    uint64_t mixed = ((uint64_t(node) << 32 | operand) + extra * 0xD6E8FEB86659FD93) * 0x9E3779B97F4A7C15;
-    return static_cast<uint32_t>((mixed ^ mixed >> 32) * 0xD6E8FEB86659FD93 >> 32);
-  }
+  bool hasKey(const CacheEntry &key) const { return node == key.node && operand == key.operand && tag == key.tag; }
+  uint32_t hash() const { return mix(uint64_t(node) << 32 | operand, tag); }
 };
+
+/// The same for an operation on up to three sets.
+struct ImageEntry {
+  Node node = Empty;
+  uint32_t relation = 0;
+  Node base = Empty, within = Empty, result = Empty;
+
+  auto key() const { return std::tuple(node, relation, base, within); }
+  uint32_t hash() const { return mix(uint64_t(node) << 32 | relation, uint64_t(within) << 32 | base); }
+};
+
+/// Memory in large pages where it is large enough, because nearly every access to a table goes to another page.
+struct TableMemory {
+  static void *allocate(size_t bytes);
+  static void release(void *start, size_t bytes);
+};
+
+template <typename T> struct TableAllocator {
+  using value_type = T;
+  T *allocate(size_t count) { return static_cast<T *>(TableMemory::allocate(count * sizeof(T))); }
+  void deallocate(T *start, size_t count) { TableMemory::release(start, count * sizeof(T)); }
+  bool operator==(const TableAllocator &) const = default;
+};
+template <typename T> using Table = std::vector<T, TableAllocator<T>>;
 
 /// Owns nodes and the caches of operations on them. All work goes to the meter, which is stopped with Limit::Memory if
 /// a table may not grow, or if there are more nodes than the budget allows states. An operation on two sets takes time
@@ -79,7 +105,7 @@ public:
   }
   Node subtract(Node a, Node b);
 
-  /// The cache for cheap operations, which forgets at will. Their `extra` is a tag, from FirstFreeTag on for callers.
+  /// The cache for cheap operations, which forgets at will. The tags from FirstFreeTag on are the caller's.
   static constexpr uint32_t FirstFreeTag = 2;
   bool recall(CacheEntry &key) const {
     const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
@@ -87,9 +113,9 @@ public:
     return entry.hasKey(key);
   }
   Node remember(CacheEntry key, Node result);
-  /// The cache for costly operations, which forgets only results about garbage. Their `extra` is a node.
-  bool lookUp(CacheEntry &key) const;
-  Node store(CacheEntry key, Node result);
+  /// The cache for costly operations, which forgets only results about garbage.
+  bool lookUp(ImageEntry &key) const;
+  Node store(ImageEntry key, Node result);
 
   /// Counts the work of so many accesses to tables, which cost more in a large forest.
   bool spend(size_t accesses) { return meter.spend(accesses * accessCost); }
@@ -111,21 +137,23 @@ private:
   };
   enum Tag : uint32_t { Union, Difference };
 
-  size_t bytesInUse() const { return edgeCount * sizeof(Edge) + nodeCount() * 40 + storedCount * 32; }
+  size_t bytesInUse() const { return edgeCount * sizeof(Edge) + nodeCount() * 40 + storedCount * 48; }
   Node merge(Node a, Node b);
   Node intern(llvm::ArrayRef<Edge> edges);
+  const Edge *place(llvm::ArrayRef<Edge> edges);
   bool mayGrow(size_t more);
   void fillUnique(size_t slots);
   void fillStored(size_t slots);
   void mark(Node root, std::vector<bool> &isAlive) const;
 
   Meter &meter;
-  llvm::BumpPtrAllocator arena;
-  std::vector<Record> records;
-  std::vector<double> sizes;
+  std::vector<Table<Edge>> arena; ///< No piece grows beyond its first capacity.
+  Table<Record> records;
+  Table<double> sizes;
   std::vector<Node> unused;
-  std::vector<Slot> unique;
-  std::vector<CacheEntry> recent, stored;
+  Table<Slot> unique;
+  Table<CacheEntry> recent;
+  Table<ImageEntry> stored;
   std::vector<Edge> pending;
   size_t edgeCount = 0, recentCount = 0, storedCount = 0, nextCollection;
   Work accessCost = 0;

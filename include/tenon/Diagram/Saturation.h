@@ -21,7 +21,7 @@
 namespace tenon {
 
 /// The recursion takes some hundred bytes of stack for each component.
-constexpr size_t MaxSaturatedComponents = 10'000;
+constexpr size_t MaxSaturatedComponents = 8000;
 
 /// The network must have no observer, and at most MaxSaturatedComponents components.
 struct SaturationOptions {
@@ -30,6 +30,8 @@ struct SaturationOptions {
   /// If it is set, it gets the reachable states once they are all known.
   StateDiagram *evidence = nullptr;
   size_t firstCollection = diagram::Forest::UsualGarbage; ///< Garbage is first collected at so many bytes.
+  unsigned firstOrder = 0;                 ///< The list of orders is tried from here on, round and round.
+  Work firstTurn = 8 * WorkPerMillisecond; ///< The work of the first order before others join; at least 8.
 };
 
 /// Finds ERROR and deadlocks. The counts are those of searchSafety() when that explores everything. If only ERROR

@@ -66,9 +66,14 @@ Network networkFor(RandomSystems &random) {
   return network;
 }
 
-/// Half of the runs collect garbage all the time.
+/// Each order goes first in some runs. Some collect garbage all the time, and some pause all the time.
 SaturationOptions optionsFor(uint64_t seed, StateDiagram *evidence = nullptr) {
-  return {0, evidence, seed % 2 == 0 ? 8 : diagram::Forest::UsualGarbage};
+  SaturationOptions options{.evidence = evidence, .firstOrder = static_cast<unsigned>(seed / 4)};
+  if (seed % 2 == 0)
+    options.firstCollection = 8;
+  if (seed % 4 < 2)
+    options.firstTurn = 200;
+  return options;
 }
 
 /// Takes the very steps, with their targets, and fails the test if one is not possible.
@@ -217,6 +222,22 @@ TEST(Saturation, CountsBeyondAnyMachineNumber) {
   EXPECT_EQ(counts.states, uint64_t(INT64_MAX));
   EXPECT_EQ(counts.manyStates, "1" + std::string(400, '0'));
   EXPECT_EQ(counts.manyTransitions, "4" + std::string(402, '0'));
+}
+
+TEST(Saturation, HasStackForTheMostComponents) {
+  Network network = cycles(MaxSaturatedComponents, 1);
+  LabelId start = network.table->intern("start");
+  LtsBuilder builder(network.table);
+  builder.reserveStates(2);
+  builder.add(0, start, 1);
+  auto once = std::make_shared<const Lts>(builder.build("ONCE"));
+  for (Component &component : network.components)
+    component.lts = once;
+  StateDiagram set;
+  SafetySearch search = saturateSafety(network, {}, Unlimited, {0, &set});
+  EXPECT_EQ(search.deadlock.value().trace.size(), 1u);
+  EXPECT_EQ(search.statistics.states, 2u);
+  EXPECT_EQ(certifyInvariant(network, set, ReplayOutcome::Error, Unlimited), true);
 }
 
 TEST(Saturation, StopsWhereverTheBudgetEnds) {
