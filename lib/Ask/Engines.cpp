@@ -3,6 +3,8 @@
 #include "tenon/Ask/Engines.h"
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Check/WalkEngine.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/SymbolicEngine.h"
 
 using namespace llvm;
@@ -18,13 +20,14 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(directEngine(options.search), {{Glance, Few}, {Opening, Many}, {Race, 4 * Many}});
   table->add(reducedEngine(options.search));
   table->add(compositionalEngine(options.search), {{Glance, Few / 2}, {Opening, Many / 2}, {Race, Many / 2}});
+  table->add(walkEngine(options.seed, checkMonitorConstraints));
   table->add(ruleEngine(Rule::AsymLearn, options.rules), RuleTurn);
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules), RuleTurn);
   table->add(ruleEngine(Rule::Circular, options.rules), RuleTurn);
   table->add(ruleEngine(Rule::NWay, options.rules), RuleTurn);
   table->add(ruleEngine(Rule::Simulation, options.rules));
-  table->add(symbolicEngine());
+  table->add(symbolicEngine(options.seed));
   table->add(interfaceEngine(options.interface));
   return table;
 }

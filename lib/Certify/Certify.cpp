@@ -160,6 +160,10 @@ static bool canBeDistinct(const std::vector<std::set<uint32_t>> &claims) {
 }
 
 std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget) {
+  // The runs can be replayed, however large the sets are.
+  if (llvm::any_of(claim.sets,
+                   [&](const TerminalSet *set) { return loopingConfigurations(network, set->run).empty(); }))
+    return false;
   ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
   std::vector<std::set<uint32_t>> sets;
   for (const TerminalSet *set : claim.sets)

@@ -166,7 +166,8 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   const Budget &budget = lowering.theBudget();
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::None) {
-    result.notes.push_back("not certified: too large for the independent check");
+    result.notes.push_back(std::string("not certified: too large for the independent check") +
+                           (result.verdict == Verdict::Violated ? ", which has only replayed the run" : ""));
   } else if (result.verdict == Verdict::Holds) {
     result.verdict = Verdict::Unknown;
     result.reason = "it holds, but was not certified: " + budget.describe(limit);
@@ -190,6 +191,9 @@ Answer Checker::safetyResult(const Task &task, const Finding &finding, bool isDe
       result.counterexample = runOf(network, found->trace.steps);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
+    } else if (!finding.reason.empty()) {
+      result.reason = finding.reason;
+      result.searched = false;
     } else if (search->limit != Budget::Limit::None) {
       result.reason = limitReason(task, finding);
     } else {

@@ -375,7 +375,10 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   result.notes = finding.notes;
   result.statistics = search.statistics;
   result.searched = search.statistics.states != 0;
-  if (search.limit != Budget::Limit::None) {
+  if (!finding.reason.empty()) {
+    result.reason = finding.reason;
+    result.searched = false;
+  } else if (search.limit != Budget::Limit::None) {
     result.reason = lowering.theBudget().describe(search.limit);
   } else if (search.found) {
     explain(result, network, question, *search.found);

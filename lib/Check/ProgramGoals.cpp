@@ -20,7 +20,8 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
   const SystemModel *data = model.findSystem(question.system);
   if (!data || model.findObserver(question.property))
     return data != nullptr;
-  if (const Engine *engine = question.method.engine; engine && engine->input != Engine::Input::Source)
+  if (const Engine *engine = question.method.engine;
+      engine && engine->input != Engine::Input::Source && !engine->alsoReadsPrograms())
     if (bool wantsPrograms = engine->input == Engine::Input::Programs; wantsPrograms || whyNotExplicit(*data).empty())
       return wantsPrograms;
   std::optional<DefinitionRef> property = model.findDefinition(question.property);

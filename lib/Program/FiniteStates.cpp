@@ -43,6 +43,12 @@ std::optional<SmallDomain> FiniteStates::domainOf(const ProgramVariable &variabl
   return SmallDomain{static_cast<int64_t>(variable.low->numerator), static_cast<int64_t>(variable.high->numerator)};
 }
 
+bool FiniteStates::canEnumerate(const ProgramSystem &system) {
+  return all_of(system.variables, [](const ProgramVariable &variable) {
+    return domainOf(variable) && (!variable.initial || variablesOf(variable.initial).empty());
+  });
+}
+
 const Program &FiniteStates::program(uint32_t component) const {
   return component < system.components.size() ? system.components[component] : system.monitor->program;
 }
@@ -90,6 +96,14 @@ bool FiniteStates::isLive(const Place &place, VariableId variable) const {
     return true;
   uint32_t owner = system.variables[variable].component;
   return place[owner] != ErrorLocation && live[owner][place[owner]][variable];
+}
+
+/// Puts the state in `from` and `before` into `after`.
+void FiniteStates::pack() {
+  for (auto [field, location] : zip(locations, from))
+    field.set(after.data(), static_cast<int32_t>(location));
+  for (auto [field, number] : zip(numbers, before))
+    field.set(after.data(), number);
 }
 
 /// The number of the state in `after`.
@@ -172,24 +186,26 @@ uint64_t FiniteStates::initialCount() const {
   return count;
 }
 
+/// Makes the initial state in `after` whose arbitrary numbers are those in `before`.
+void FiniteStates::initialize() {
+  from = initialPlace(system);
+  pack();
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    if (Term initial = system.variables[id].initial; initial && isLive(from, id)) {
+      DataValue value = terms.evaluate(initial, before);
+      for (auto [i, element] : enumerate(value.elements))
+        store(id, i, element);
+    }
+}
+
 void FiniteStates::initialStates(function_ref<bool(uint32_t)> visitState) {
-  Place place = initialPlace(system);
   std::vector<std::pair<size_t, VariableId>> open = openNumbers();
   std::vector<int64_t> row;
   for (VariableId id = 0; id < system.variables.size(); ++id)
     row.insert(row.end(), layout.size(id), domains[id].low);
   for (bool more = true; more;) {
     before = row;
-    for (auto [field, location] : zip(locations, place))
-      field.set(after.data(), static_cast<int32_t>(location));
-    for (auto [field, number] : zip(numbers, row))
-      field.set(after.data(), number);
-    for (VariableId id = 0; id < system.variables.size(); ++id)
-      if (Term initial = system.variables[id].initial; initial && isLive(place, id)) {
-        DataValue value = terms.evaluate(initial, before);
-        for (auto [i, element] : enumerate(value.elements))
-          store(id, i, element);
-      }
+    initialize();
     if (!visitState(intern()))
       return;
     more = false;
@@ -252,6 +268,7 @@ FiniteStates::Move FiniteStates::compile(const SystemStep &step) const {
   move.inputCount = countValues(step.inputs);
   move.message = step.message;
   move.delivery = step.delivery;
+  append_range(move.movers, make_first_range(step.movers));
   move.updates.assign(step.updates.begin(), step.updates.end());
   for (uint32_t component = 0; component < from.size(); ++component)
     if (step.target[component] != from[component])
@@ -292,13 +309,14 @@ ArrayRef<FiniteStates::Move> FiniteStates::movesOf(uint32_t component, const Lea
   return *known;
 }
 
-/// Completes the state in `after`, whose variables are assigned.
-uint32_t FiniteStates::arrive(const Move &move) {
+/// Takes the state in `after`, which is also in `before`, along the move.
+void FiniteStates::arrive(const Move &move) {
+  for (const SystemStep::Update &update : move.updates)
+    assign(update.variable, update.value);
   for (const Field &field : move.cleared)
     field.set(after.data(), 0);
   for (auto [component, location] : move.targets)
     locations[component].set(after.data(), static_cast<int32_t>(location));
-  return intern();
 }
 
 /// `successor` comes with the state that the move starts from.
@@ -311,9 +329,8 @@ bool FiniteStates::take(const Move &move, Successor successor, uint64_t &maxStep
     if (move.filter && !terms.holds(move.filter, before))
       return;
     std::copy_n(&packed[start * width], width, after.begin());
-    for (const SystemStep::Update &update : move.updates)
-      assign(update.variable, update.value);
-    successor.state = arrive(move);
+    arrive(move);
+    successor.state = intern();
     visit(successor);
   };
   if (move.inputs.empty())
@@ -341,6 +358,58 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, Visitor visit)
         ++position;
       }
   return true;
+}
+
+//===----------------------------------------------------------------------===//
+// States that are not stored
+//===----------------------------------------------------------------------===//
+
+bool FiniteStates::unpack(Loose &state) {
+  state.place.resize(locations.size());
+  state.row.resize(numbers.size());
+  for (auto [field, location] : zip(locations, state.place))
+    location = static_cast<Location>(field.get(after.data()));
+  for (auto [field, number] : zip(numbers, state.row))
+    number = field.get(after.data());
+  return !std::exchange(overflowed, false);
+}
+
+bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, Loose &state) {
+  for (auto [field, number] : zip(numbers, before))
+    number = field.low;
+  for (auto [position, id] : openNumbers())
+    before[position] = choose(domains[id]);
+  initialize();
+  return unpack(state);
+}
+
+uint32_t FiniteStates::offers(const Loose &state, std::vector<Offer> &list) {
+  from = state.place;
+  before = state.row;
+  list.clear();
+  auto fails = [&](auto target) { return target.first < system.components.size() && target.second == ErrorLocation; };
+  uint32_t position = 0;
+  for (uint32_t component = 0; component < from.size() && from[component] != ErrorLocation; ++component)
+    for (const Leader &leader : leaders[component][from[component]])
+      for (auto [variant, move] : enumerate(movesOf(component, leader))) {
+        if (move.inputCount != 0 && terms.holds(move.guard, before))
+          list.push_back({&leader.transition->action, uint64_t(leader.root) << 32 | variant, position, move.inputs,
+                          move.movers, move.filter != nullptr, any_of(move.targets, fails), &move});
+        ++position;
+      }
+  return position;
+}
+
+bool FiniteStates::admits(const Offer &offer, ArrayRef<DataValue> inputs) {
+  terms.inputs = inputs;
+  return terms.holds(offer.move->filter, before);
+}
+
+bool FiniteStates::follow(const Offer &offer, ArrayRef<DataValue> inputs, Loose &state) {
+  terms.inputs = inputs;
+  pack();
+  arrive(*offer.move);
+  return unpack(state);
 }
 
 } // namespace tenon

@@ -91,6 +91,21 @@ void tenon::forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<vo
   }
 }
 
+std::optional<std::vector<DataValue>> tenon::chooseValues(llvm::ArrayRef<StepInput> inputs,
+                                                          llvm::function_ref<int64_t(SmallDomain)> choose) {
+  std::vector<DataValue> values;
+  for (const StepInput &input : inputs) {
+    std::optional<SmallDomain> domain = domainOfInput(input);
+    if (!domain && input.low)
+      return std::nullopt;
+    DataValue &value = values.emplace_back(DataValue{input.name->sort(), {}});
+    value.elements.resize(std::max<uint64_t>(value.sort.length, 1));
+    for (Rational &number : value.elements)
+      number.numerator = choose(domain.value_or(SmallDomain{0, UINT8_MAX}));
+  }
+  return values;
+}
+
 LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                           Delivery delivery) {
   std::string text = labels.text(action.label).str();

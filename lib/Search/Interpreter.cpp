@@ -16,34 +16,45 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
 }
 
-std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const {
-  std::vector<Move> result;
-  if (isInError(c))
-    return result;
-  llvm::SmallVector<LabelId, 32> offered; // By all who have them.
+/// The labels that all who have them offer, sorted, and tau if anybody has a silent step.
+llvm::SmallVector<LabelId, 32> Interpreter::offeredRules(const Configuration &c) const {
+  llvm::SmallVector<LabelId, 32> offered;
   auto offers = [&](auto owner) {
     return !network.components[owner.first].lts->successors(c[owner.first], owner.second).empty();
   };
   for (uint32_t i = 0; i < c.size(); ++i) {
     const Lts &lts = *network.components[i].lts;
     for (const Transition &t : lts.successors(c[i])) {
-      if (t.action != TauAction) {
-        const auto &[label, all] = *owners.find(lts.alphabet().label(t.action));
-        if (all.front().first == i && llvm::all_of(llvm::drop_begin(all), offers))
-          offered.push_back(label);
+      if (t.action == TauAction) {
+        offered.push_back(LabelTable::Tau);
         continue;
       }
+      const auto &[label, all] = *owners.find(lts.alphabet().label(t.action));
+      if (all.front().first == i && llvm::all_of(llvm::drop_begin(all), offers))
+        offered.push_back(label);
+    }
+  }
+  llvm::sort(offered);
+  offered.erase(llvm::unique(offered), offered.end());
+  return offered;
+}
+
+std::vector<Interpreter::Move> Interpreter::moves(const Configuration &c) const {
+  std::vector<Move> result;
+  if (isInError(c))
+    return result;
+  llvm::SmallVector<LabelId, 32> offered = offeredRules(c);
+  result.reserve(offered.size());
+  for (uint32_t i = 0; i < c.size() && llvm::is_contained(offered, LabelTable::Tau); ++i)
+    for (const Transition &t : network.components[i].lts->successors(c[i], TauAction)) {
       Move &move = result.emplace_back();
       move.movers = {i};
       move.target = c;
       move.target[i] = t.target;
     }
-  }
-  llvm::sort(offered);
-  offered.erase(llvm::unique(offered), offered.end());
-  result.reserve(result.size() + offered.size());
   for (LabelId label : offered)
-    addSynchronized(c, label, result);
+    if (label != LabelTable::Tau)
+      addSynchronized(c, label, result);
   applyPriority(result);
   for (Move &move : result)
     move.label = network.visible(move.label);
@@ -75,10 +86,31 @@ void Interpreter::applyPriority(std::vector<Move> &moves) const {
     llvm::erase_if(moves, isLow);
 }
 
+bool Interpreter::canMove(const Configuration &c) const {
+  return !isInError(c) && !offeredRules(c).empty();
+}
+
+bool Interpreter::allows(const Configuration &c, const Step &step) const {
+  LabelId rule = step.visibleLabel;
+  llvm::SmallVector<std::pair<uint32_t, Action>, 2> movers = owners.lookup(rule);
+  if (rule == LabelTable::Tau && step.movers.size() == 1 && step.movers.front() < c.size())
+    movers = {{step.movers.front(), TauAction}};
+  if (isInError(c) || movers.empty() || movers.size() != step.movers.size() || step.label != network.visible(rule))
+    return false;
+  for (auto [i, action] : movers) {
+    const uint32_t *mover = llvm::find(step.movers, i);
+    if (mover == step.movers.end() ||
+        !llvm::is_contained(network.components[i].lts->successors(c[i], action),
+                            Transition{action, step.targets[mover - step.movers.begin()]}))
+      return false;
+  }
+  return !network.isLow(rule) || llvm::all_of(offeredRules(c), [&](LabelId other) { return network.isLow(other); });
+}
+
 ReplayOutcome Interpreter::outcome(const Configuration &c) const {
   if (isInError(c))
     return ReplayOutcome::Error;
-  if (!moves(c).empty())
+  if (canMove(c))
     return ReplayOutcome::Running;
   bool rests = rest.mayRest([&](size_t i) { return rest.standing(i, *network.components[i].lts, c[i]); });
   return rests ? ReplayOutcome::Terminated : ReplayOutcome::Deadlock;

@@ -6,17 +6,24 @@
 
 namespace tenon {
 
-/// The configurations that steps can lead to.
+/// The configurations that steps can lead to. Only steps without targets can make them more.
 static std::set<Configuration> follow(const Interpreter &interpreter, std::set<Configuration> current,
                                       llvm::ArrayRef<Step> steps) {
   for (const Step &step : steps) {
     llvm::SmallVector<uint32_t, 2> movers = step.movers;
     llvm::sort(movers);
     std::set<Configuration> next;
-    for (const Configuration &c : current)
-      for (Interpreter::Move &move : interpreter.moves(c))
-        if (move.label == step.label && move.visibleLabel == step.visibleLabel && move.movers == movers)
-          next.insert(std::move(move.target));
+    for (Configuration c : current) {
+      if (step.targets.size() < step.movers.size()) {
+        for (Interpreter::Move &move : interpreter.moves(c))
+          if (move.label == step.label && move.visibleLabel == step.visibleLabel && move.movers == movers)
+            next.insert(std::move(move.target));
+      } else if (interpreter.allows(c, step)) {
+        for (auto [mover, target] : llvm::zip(step.movers, step.targets))
+          c[mover] = target;
+        next.insert(std::move(c));
+      }
+    }
     current = std::move(next);
   }
   return current;
@@ -48,7 +55,7 @@ std::set<Configuration> loopingConfigurations(const Network &network, const Lass
   bool rests = run.cycle.empty() || (run.cycle.size() == 1 && run.cycle.front().movers.empty());
   std::set<Configuration> result;
   for (const Configuration &c : follow(interpreter, {interpreter.initial()}, run.prefix.steps))
-    if (!isInError(c) && (rests ? interpreter.moves(c).empty() : follow(interpreter, {c}, run.cycle).count(c) != 0))
+    if (!isInError(c) && (rests ? !interpreter.canMove(c) : follow(interpreter, {c}, run.cycle).count(c) != 0))
       result.insert(c);
   return result;
 }

@@ -11,12 +11,6 @@ using namespace llvm;
 
 namespace tenon {
 
-bool FiniteSearch::canSearch(const ProgramSystem &system) {
-  return all_of(system.variables, [](const ProgramVariable &variable) {
-    return FiniteStates::domainOf(variable) && (!variable.initial || variablesOf(variable.initial).empty());
-  });
-}
-
 //===----------------------------------------------------------------------===//
 // Forward
 //===----------------------------------------------------------------------===//

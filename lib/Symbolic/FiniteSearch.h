@@ -19,9 +19,6 @@ public:
   FiniteSearch(const ProgramSystem &system, ReachabilityGoal goal, const Budget &budget)
       : system(system), goal(goal), budget(budget), states(system) {}
 
-  /// Whether it can try this system. It ends for certain only if all domains are small.
-  static bool canSearch(const ProgramSystem &system);
-
   /// Takes a portion of steps, which is doubled if one state has more. Gives up where a state has millions of them, a
   /// number does not fit, or the states would take the memory that other engines need.
   Status advance();

@@ -14,6 +14,7 @@
 #include "HornEngine.h"
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
+#include "tenon/Check/ProgramWalks.h"
 #include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Support/Host/Worker.h"
@@ -29,7 +30,7 @@ using namespace llvm;
 namespace tenon {
 
 StringRef programEngineName(ProgramEngine engine) {
-  static constexpr const char *Names[] = {"states", "search", "intervals", "induction", "spacer"};
+  static constexpr const char *Names[] = {"states", "search", "intervals", "induction", "spacer", "walk"};
   return Names[static_cast<size_t>(engine)];
 }
 
@@ -80,7 +81,7 @@ public:
   Portfolio(const ProgramSystem &programSystem, const ProgramCheckOptions &checkOptions, const Budget &limits)
       : system(programSystem), options(checkOptions), budget(limits), graph(programSystem, checkOptions.goal),
         isFinite(all_of(programSystem.variables, smallDomainOf)) {
-    if (uses(ProgramEngine::States) && FiniteSearch::canSearch(system))
+    if (uses(ProgramEngine::States) && FiniteStates::canEnumerate(system))
       finite.emplace(system, options.goal, budget);
   }
 
@@ -103,6 +104,7 @@ private:
   bool isAnswered() const { return answer.engine.has_value(); }
   /// Each says whether the question is answered.
   bool tryStates();
+  bool tryWalks();
   bool advanceStates(double seconds);
   bool proveByStates();
   bool buildGraph();
@@ -134,6 +136,7 @@ private:
   std::optional<FiniteSearch> finite; ///< Where it is possible, and not given up.
   bool isEnumerated = false;          ///< It has seen all states, and its proof waits to be confirmed.
   double statesCredit = 0;            ///< Seconds that it may still take. Negative if it has taken more.
+  std::optional<ProgramWalks> walks;
   StepGraph graph;
   bool isFinite;
   /// Finite data in buffers and operations makes large terms, on which the solvers are rarely faster than single
@@ -262,6 +265,25 @@ bool Portfolio::proveByStates() {
   return isAnswered();
 }
 
+/// The walks get about a tenth of the work of single states. They begin late, and later still where the search on sets
+/// is quick, so that a violation keeps its shortest run if that is within reach.
+bool Portfolio::tryWalks() {
+  constexpr size_t FewStates = 100'000, ManyStates = 1'000'000;
+  constexpr Work WorkOfState = 200;
+  if (!options.walkSeed || !isFinite ||
+      finite->stateCount() < (favorsStates || graph.size() > ManyPlaces ? FewStates : ManyStates))
+    return false;
+  if (!walks)
+    walks.emplace(system, options.goal == ReachabilityGoal::Deadlock, *options.walkSeed, budget);
+  answer.run = walks->run(WorkOfState * finite->stateCount());
+  if (!answer.run)
+    return false;
+  answer.verdict = Verdict::Violated;
+  answer.engine = ProgramEngine::Walk;
+  finite.reset();
+  return true;
+}
+
 bool Portfolio::tryStates() {
   constexpr size_t QuicklyConfirmed = 20'000;
   FiniteSearch::Status status = finite->advance();
@@ -269,7 +291,7 @@ bool Portfolio::tryStates() {
   answer.depth = finite->depth();
   answer.reachesError = finite->reachesError();
   if (status == FiniteSearch::Status::Running)
-    return false;
+    return tryWalks();
   if (status == FiniteSearch::Status::Exhausted) {
     // Another engine may have a shorter invariant before a long one would be confirmed.
     isEnumerated = options.wantInvariant && finite->stateCount() > QuicklyConfirmed;
@@ -554,7 +576,7 @@ ProgramAnswer Portfolio::run() {
     if (!isAnswered() && !analyzeIntervals() && !race())
       giveUp();
   }
-  if (answer.engine != ProgramEngine::States) {
+  if (answer.engine != ProgramEngine::States && answer.engine != ProgramEngine::Walk) {
     answer.states = search->stateCount();
     answer.depth = search->depth();
   }

@@ -41,7 +41,7 @@ static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoa
   result.reason = "it holds, but was not certified: the queries about the invariant are too hard, or there is no time";
 }
 
-static ProgramAnswer search(const Task &task, ReachabilityGoal asked, const Budget &budget) {
+static ProgramAnswer search(const Task &task, ReachabilityGoal asked, uint64_t seed, const Budget &budget) {
   const Question *question = task.question;
   if (question && !question->aim && asked == ReachabilityGoal::Violation && !task.certify &&
       isSafeByParts(*task.programs, question->system, *task.lowering)) {
@@ -54,7 +54,8 @@ static ProgramAnswer search(const Task &task, ReachabilityGoal asked, const Budg
                           .jobs = task.jobs,
                           .maxSets = task.maxSets,
                           .maxStates = task.maxStates,
-                          .wantInvariant = task.certify};
+                          .wantInvariant = task.certify,
+                          .walkSeed = seed};
   if (task.maxSets != 0)
     how.engines = {/*States=*/true, /*Search=*/true};
   return checkProgram(*task.programs, how, budget);
@@ -64,8 +65,9 @@ namespace {
 
 class SymbolicEngine : public Engine {
 public:
-  SymbolicEngine()
-      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs) {}
+  explicit SymbolicEngine(uint64_t seed)
+      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs), seed(seed) {
+  }
 
   std::string obstacle(const Task &task) const override {
     return task.programs ? "" : "it is for deadlock and safety of systems with data";
@@ -78,7 +80,7 @@ public:
       return Finding();
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ReachabilityGoal asked = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
-    ProgramAnswer answer = search(task, asked, budget);
+    ProgramAnswer answer = search(task, asked, seed, budget);
     Answer result;
     result.verdict = answer.verdict;
     result.reason = answer.reason;
@@ -103,12 +105,15 @@ public:
       certify(result, system, asked, answer, budget);
     return Finding{std::move(result), answer.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None};
   }
+
+private:
+  uint64_t seed;
 };
 
 } // namespace
 
-std::unique_ptr<Engine> symbolicEngine() {
-  return std::make_unique<SymbolicEngine>();
+std::unique_ptr<Engine> symbolicEngine(uint64_t seed) {
+  return std::make_unique<SymbolicEngine>(seed);
 }
 
 } // namespace tenon

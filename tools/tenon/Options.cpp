@@ -169,6 +169,8 @@ ChoiceListOption<EnginePart>
                        clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(askingCommands), cl::cat(category));
+cl::opt<uint64_t> seed("seed", cl::desc("Take other random walks; the same seed gives the same ones (default: 1)"),
+                       cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
 
 cl::opt<unsigned> unwind("unwind",
                          cl::desc("C: follow each loop for at most N rounds, and recursion N deep (default: 5)"),
@@ -490,6 +492,7 @@ static void readCheckOptions(Options &options) {
   options.engines.search.reductions = {!is_contained(without, EnginePart::PartialOrder),
                                        !is_contained(without, EnginePart::Symmetry)};
   options.engines.search.compress = !is_contained(without, EnginePart::Compression);
+  options.engines.seed = seed;
   options.system = canonicalName(systemName);
   options.component = canonicalName(componentName);
   options.property = canonicalName(propertyName);

@@ -6,14 +6,16 @@
 #include "tenon/AssumeGuarantee/Verifier.h"
 #include "tenon/Check/SearchEngines.h"
 #include "tenon/Interface/InterfaceGoals.h"
+#include "tenon/Search/Walk.h"
 
 namespace tenon {
 
-/// What tunes single engines. Nothing here changes a verdict.
+/// What tunes single engines. Nothing here turns one verdict into the opposite one.
 struct EngineOptions {
   SearchOptions search = {};
   VerifyOptions rules = {};
   InterfaceOptions interface = {};
+  uint64_t seed = DefaultSeed; ///< Of random walks.
 };
 
 /// All engines of Tenon, with their turns in `auto`.

@@ -67,6 +67,8 @@ struct Finding {
   std::vector<std::string> components = {};
   std::vector<AssumptionReport> assumptions = {};
   std::vector<Attempt> attempts = {};
+  /// Why it has given up by itself, with Budget::Limit::States. It is said in place of that limit.
+  std::string reason = {};
 
   /// Violated if any fault was found, and Holds if nothing is left to look at.
   Verdict verdict() const;
@@ -87,6 +89,8 @@ public:
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
   /// run(), which also fails if there is an obstacle.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
+  /// Whether an engine for networks also reads programs, where the default would lower a system to them.
+  virtual bool alsoReadsPrograms() const { return false; }
   /// The sentence for the user about an obstacle.
   std::string refusal(llvm::Error obstacle) const;
 

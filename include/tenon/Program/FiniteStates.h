@@ -19,9 +19,14 @@ namespace tenon {
 /// A state is packed into a few words. Nothing is kept for a place, since there can be as many places as states: the
 /// steps of a transition are kept by the locations of the few components that can take part in them.
 class FiniteStates {
+  struct Move;
+
 public:
-  /// Every variable has a domainOf().
+  /// canEnumerate() must hold.
   explicit FiniteStates(const ProgramSystem &system);
+
+  /// Whether every variable has a domainOf(), and an initial value that depends on no other.
+  static bool canEnumerate(const ProgramSystem &system);
 
   /// The small domain of a variable. Any other integer gets 32 bits on trial: see hasOverflowed().
   static std::optional<SmallDomain> domainOf(const ProgramVariable &variable);
@@ -55,6 +60,31 @@ public:
   /// and returns false if they run out. `visit` must not ask for successors.
   bool successors(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
 
+  /// A state that is not stored and has no number. The following functions take single steps on such states.
+  struct Loose {
+    Place place;
+    std::vector<int64_t> row;
+  };
+  /// A step whose guard holds, apart from what that says about the inputs.
+  struct Offer {
+    const ProgramAction *action;
+    uint64_t name;     ///< It is the same for the like step of another state.
+    uint32_t position; ///< The index of the step in stepsFrom().
+    llvm::ArrayRef<StepInput> inputs;
+    llvm::ArrayRef<uint32_t> movers;
+    bool isFiltered; ///< Not all inputs may do.
+    bool fails;      ///< It takes a component to ERROR.
+    const Move *move;
+  };
+  /// Makes an initial state, in which `choose` gives the arbitrary numbers. Returns false if a value does not fit.
+  bool start(llvm::function_ref<int64_t(SmallDomain)> choose, Loose &state);
+  /// Lists the offers of a state in which no component is in ERROR, and returns how many guards it has evaluated.
+  uint32_t offers(const Loose &state, std::vector<Offer> &list);
+  /// Whether an offer of the last call of offers() is possible with these inputs.
+  bool admits(const Offer &offer, llvm::ArrayRef<DataValue> inputs);
+  /// Makes the state that such an offer leads to. Returns false if a value does not fit.
+  bool follow(const Offer &offer, llvm::ArrayRef<DataValue> inputs, Loose &state);
+
 private:
   /// The bits of a packed state that hold a number or a location.
   struct Field {
@@ -72,6 +102,7 @@ private:
     Term guard = nullptr;                ///< Null: always.
     llvm::SmallVector<Field, 2> cleared; ///< Numbers that matter no longer, joined within a word.
     llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
+    llvm::SmallVector<uint32_t, 2> movers;
     std::vector<SystemStep::Update> updates;
     std::vector<StepInput> inputs;
     uint64_t inputCount = 1;
@@ -99,7 +130,10 @@ private:
   Move compile(const SystemStep &step) const;
   llvm::ArrayRef<Move> movesOf(uint32_t component, const Leader &leader);
   bool take(const Move &move, Successor successor, uint64_t &maxSteps, Visitor visit);
-  uint32_t arrive(const Move &move);
+  void arrive(const Move &move);
+  void pack();
+  bool unpack(Loose &state);
+  void initialize();
   uint32_t intern();
   std::vector<std::pair<size_t, VariableId>> openNumbers() const;
   void store(VariableId variable, size_t element, const Rational &value);

@@ -48,6 +48,11 @@ uint64_t countValues(llvm::ArrayRef<StepInput> inputs);
 /// Goes through these rows, the last number fastest.
 void forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<void(llvm::ArrayRef<DataValue>)> visit);
 
+/// One of these rows, whose numbers `choose` gives. A number of a type without small bounds is taken from 0..255.
+/// Returns nullopt if a range needs more than 32 bits.
+std::optional<std::vector<DataValue>> chooseValues(llvm::ArrayRef<StepInput> inputs,
+                                                   llvm::function_ref<int64_t(SmallDomain)> choose);
+
 /// `ch.v`, with the single values of the message one after the other; `ch.undefined`; `op.v.failed`.
 LabelId valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                    Delivery delivery = Delivery::Whole);

@@ -36,9 +36,14 @@ public:
   /// Returns every move that priority allows, including moves into ERROR. ERROR itself has no moves. The time is
   /// proportional to the offered labels times the components that share them, plus the number of moves.
   std::vector<Move> moves(const Configuration &c) const;
+  /// Whether there is any move. Unlike moves(), this and the next two never multiply the choices of the components.
+  bool canMove(const Configuration &c) const;
   ReplayOutcome outcome(const Configuration &c) const;
+  /// Whether a step, which must have a target for each mover, is among the moves.
+  bool allows(const Configuration &c, const Step &step) const;
 
 private:
+  llvm::SmallVector<LabelId, 32> offeredRules(const Configuration &c) const;
   void addSynchronized(const Configuration &c, LabelId label, std::vector<Move> &moves) const;
   void applyPriority(std::vector<Move> &moves) const;
 

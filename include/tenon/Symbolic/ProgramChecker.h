@@ -23,7 +23,9 @@ enum class ProgramEngine {
   Intervals, ///< Uses octagons (Mine, 2006) with widening. It finds a proof, or facts for the other engines.
   Induction, ///< Searches backwards from the goal, within the facts that Intervals has found.
   Spacer,    ///< Solves Horn clauses, in a process of its own.
+  Walk,      ///< Walks at random beside States, once that has seen many states. Its trace may not be the shortest.
 };
+/// The number of engines that can decide a question alone, which are all but Walk.
 constexpr size_t ProgramEngineCount = 5;
 llvm::StringRef programEngineName(ProgramEngine engine);
 
@@ -41,6 +43,8 @@ struct ProgramCheckOptions {
   size_t maxStates = 0;
   /// If set, Holds has to come with an invariant, or the verdict is Unknown.
   bool wantInvariant = false;
+  /// With a seed, there are random walks too. A large system with finite data may then get a run that is not canonical.
+  std::optional<uint64_t> walkSeed = {};
 };
 
 struct ProgramAnswer {

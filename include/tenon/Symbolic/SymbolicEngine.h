@@ -4,12 +4,14 @@
 #define TENON_SYMBOLIC_SYMBOLICENGINE_H
 
 #include "tenon/Check/Engine.h"
+#include "tenon/Search/Walk.h"
 
 namespace tenon {
 
 /// Decides deadlock and safety of programs by checkProgram(). Its engines are one row of the table, because they
-/// exchange facts. A limit on states leaves only single states, and one on sets only the searches.
-std::unique_ptr<Engine> symbolicEngine();
+/// exchange facts. A limit on states leaves only single states, and one on sets only the searches. The seed is
+/// that of its random walks.
+std::unique_ptr<Engine> symbolicEngine(uint64_t seed = DefaultSeed);
 
 } // namespace tenon
 

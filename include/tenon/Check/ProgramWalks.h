@@ -1,0 +1,31 @@
+//===- tenon/Check/ProgramWalks.h - Random walks with finite data ---------===//
+
+#ifndef TENON_CHECK_PROGRAMWALKS_H
+#define TENON_CHECK_PROGRAMWALKS_H
+
+#include "tenon/Program/TraceFormula.h"
+#include "tenon/Search/Walk.h"
+
+namespace tenon {
+
+/// Takes the walks of Search/Walkable.h through the concrete states of programs, so no component is ever enumerated.
+/// Inputs and arbitrary initial values are drawn at random. A step is not taken if a value would need more than 32
+/// bits.
+class ProgramWalks {
+public:
+  /// They look for a deadlock, or else for a violation. FiniteStates::canEnumerate() must hold.
+  ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget);
+  ~ProgramWalks();
+
+  /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one.
+  std::optional<ProgramRun> run(Work until, bool mayTire = false);
+  const WalkCounts &counts() const;
+
+private:
+  struct Walks;
+  std::unique_ptr<Walks> walks;
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_PROGRAMWALKS_H

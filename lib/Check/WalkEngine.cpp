@@ -1,0 +1,115 @@
+//===- WalkEngine.cpp - Random walks, as an engine ------------------------===//
+
+#include "tenon/Check/WalkEngine.h"
+
+#include "tenon/Check/ProgramWalks.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Program/FiniteStates.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class WalkEngine : public Engine {
+public:
+  WalkEngine(uint64_t seed, ConstraintCheck check)
+      : Engine("walk", "take random runs; this finds deep violations, but proves nothing", Input::Network), seed(seed),
+        checkConstraints(std::move(check)) {}
+
+  bool alsoReadsPrograms() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (task.programs && task.method.engine != this)
+      return "the engines for data have walks of their own";
+    if (task.programs)
+      return FiniteStates::canEnumerate(*task.programs) ? "" : "the data is not finite";
+    if (!task.network)
+      return "the question is not about transition systems";
+    const auto *formula = std::get_if<FormulaAim>(&task.aim);
+    const auto *safety = std::get_if<SafetyAim>(&task.aim);
+    if (!safety)
+      return formula && formula->monitor ? "" : "no finite run can refute liveness";
+    auto hasError = [](const Component &component) { return component.lts->hasError(); };
+    return safety->wantDeadlock || any_of(task.network->components, hasError) ? "" : "no component has a step to ERROR";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    constexpr Work Patience = 3000 * WorkPerMillisecond, WorkOfState = 200;
+    bool isNamed = task.method.engine == this;
+    WalkOptions how{seed, isNamed ? Patience : UINT64_MAX, isNamed};
+    if (task.maxStates != 0)
+      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfState));
+    if (task.programs)
+      return walkPrograms(task, how, budget);
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (!aim)
+      return badPrefix(*task.network, std::get<FormulaAim>(task.aim), how, budget);
+    WalkSearch search =
+        searchByWalks(*task.network, {aim->wantError, aim->wantDeadlock, aim->stopAtFirst}, how, budget);
+    Finding finding = ending(search, how);
+    finding.isRough = true;
+    finding.found = SafetySearch(std::move(search));
+    return finding;
+  }
+
+private:
+  static std::string nothingFound(const WalkCounts &counts) {
+    return counts.text() + " found no violation, but walks cannot prove that there is none; --seed gives other walks";
+  }
+
+  static Finding ending(const WalkSearch &search, const WalkOptions &how) {
+    bool hasGivenUp = how.mayTire && search.limit == Budget::Limit::States;
+    return {.found = {}, .limit = search.limit, .reason = hasGivenUp ? nothingFound(search.counts) : ""};
+  }
+
+  static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
+    network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    WalkSearch search = searchByWalks(network, {.wantDeadlock = false}, how, budget);
+    // The monitor can fail, even if no step of this system has the label for that.
+    if (!search.error && search.limit == Budget::Limit::None)
+      search.limit = Budget::Limit::States;
+    Finding finding = ending(search, how);
+    auto &result = finding.found.emplace<AcceptanceSearch>();
+    result.limit = search.limit;
+    result.statistics = search.statistics;
+    if (search.error)
+      result.found = {shortenTrace(network, *search.error, budget).trace, {}};
+    return finding;
+  }
+
+  Finding walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
+    const ProgramSystem &system = *task.programs;
+    if (checkConstraints && task.question && task.lowering->theModel().findObserver(task.question->property) &&
+        !checkConstraints(system, task.lowering->theDiagnostics(), budget))
+      return {};
+    bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+    ProgramWalks walks(system, isDeadlock, seed, budget);
+    std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire);
+    Answer result;
+    result.method = name;
+    result.statistics = walks.counts().statistics();
+    if (!found) {
+      Budget::Limit limit = budget.exceeded();
+      result.reason = limit == Budget::Limit::None ? nothingFound(walks.counts()) : budget.describe(limit);
+      return {std::move(result), limit == Budget::Limit::None ? Budget::Limit::States : limit};
+    }
+    result.verdict = Verdict::Violated;
+    result.counterexample = runOf(system, *found);
+    if (task.certify)
+      result.certified = !found->replay.problem && (isDeadlock || found->replay.isViolation);
+    return {std::move(result)};
+  }
+
+  uint64_t seed;
+  ConstraintCheck checkConstraints;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> walkEngine(uint64_t seed, ConstraintCheck checkConstraints) {
+  return std::make_unique<WalkEngine>(seed, std::move(checkConstraints));
+}
+
+} // namespace tenon
