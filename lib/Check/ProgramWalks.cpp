@@ -89,7 +89,8 @@ void WalkedPrograms::update() {
   offered.assign(state().front() == 0, Start);
   if (!offered.empty())
     return offers.clear();
-  count(50 + 2 * owners.size() + 70 * Work(states.offers(now, offers)));
+  count(50 + 2 * owners.size() + 50 * Work(states.offers(now, offers)));
+  count(6 * std::exchange(states.evaluator().operations, 0));
   for (const FiniteStates::Offer &offer : offers) {
     auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
     if (isNew) {

@@ -46,6 +46,7 @@ private:
   struct Rule {
     LabelId label = LabelTable::Tau;
     bool isLow = false, mayFail = false;
+    bool isInert = true; ///< It never changes the state, as is common for the transitions of nets that only test.
     llvm::SmallVector<Holder, 2> holders = {};
     /// Those that are not passive, and the observer. A passive one can always take part, and never moves by it.
     llvm::SmallVector<Holder, 2> active = {};
@@ -70,7 +71,8 @@ private:
   void update();
   void recount(const Part &part, StateId state, bool offers);
   void setReady(uint32_t rule, bool isReady);
-  llvm::ArrayRef<uint32_t> allowed();
+  bool hasReady(bool isLow);
+  bool isStuck() { return !hasReady(false) && !hasReady(true); }
   llvm::ArrayRef<Transition> rowOf(Holder holder) {
     llvm::ArrayRef<Transition> row = parts[holder.component].lts->successors(state()[holder.component]);
     count(8 + 3 * llvm::bit_width(row.size()));
@@ -91,7 +93,8 @@ private:
   std::vector<uint32_t> silentRule; ///< For each component.
   uint32_t stutter = None;          ///< The rule by which the observer goes on alone.
   std::vector<Readiness> readiness;
-  std::vector<uint32_t> ready[2]; ///< The rules that all their components offer: those that are not low, and the rest.
+  /// The rules that all their components offer, by whether they are low and whether they are inert.
+  std::vector<uint32_t> ready[2][2];
   uint32_t failing = None;
   bool wantsError = false, wantsDeadlock = false;
   std::optional<uint32_t> blamed;
@@ -151,6 +154,7 @@ void WalkedNetwork::addComponent(uint32_t component) {
     Rule &rule = rules[number];
     rule.holders.push_back({component, action});
     rule.mayFail |= uses[action].fails && !network.observer;
+    rule.isInert &= !uses[action].moves;
     bool blocks = uses[action].offers != lts.stateCount();
     if (blocks || uses[action].moves)
       rule.active.push_back({component, action});
@@ -184,6 +188,7 @@ void WalkedNetwork::addObserver() {
     Action action = lts.alphabet().find(network.visible(rule.label)).value_or(TauAction);
     if (matters[action])
       rule.active.push_back({observer, action});
+    rule.isInert &= !matters[action];
     rule.mayFail = fails[action];
   }
 }
@@ -199,7 +204,7 @@ void WalkedNetwork::lookFor(bool error, bool deadlock, std::optional<uint32_t> c
 //===----------------------------------------------------------------------===//
 
 void WalkedNetwork::setReady(uint32_t rule, bool isReady) {
-  std::vector<uint32_t> &list = ready[network.priority && rules[rule].isLow];
+  std::vector<uint32_t> &list = ready[rules[rule].isLow][rules[rule].isInert];
   count(6);
   if (isReady) {
     readiness[rule].position = list.size();
@@ -230,10 +235,10 @@ void WalkedNetwork::update() {
   stale.clear();
 }
 
-/// The rules that priority allows. The observer has not looked yet.
-llvm::ArrayRef<uint32_t> WalkedNetwork::allowed() {
+/// Whether a rule of this priority is ready. The observer has not looked yet.
+bool WalkedNetwork::hasReady(bool isLow) {
   update();
-  return ready[ready[0].empty()];
+  return !ready[isLow][false].empty() || !ready[isLow][true].empty();
 }
 
 /// The first component that a ready rule can take to ERROR, or None. An observer sees only steps that need not fail.
@@ -247,9 +252,9 @@ uint32_t WalkedNetwork::culpritOf(uint32_t rule) {
 }
 
 llvm::ArrayRef<uint32_t> WalkedNetwork::enabled() {
-  llvm::ArrayRef<uint32_t> all = allowed();
-  if (all.empty() && stutter != None)
+  if (stutter != None && isStuck())
     return stutter;
+  llvm::ArrayRef<uint32_t> all = ready[!hasReady(false)][false];
   if (!wantsError)
     return all;
   count(all.size());
@@ -267,7 +272,7 @@ uint64_t WalkedNetwork::choices(uint32_t rule) {
 }
 
 bool WalkedNetwork::isDeadlock() {
-  if (!wantsDeadlock || hasFailed() || !allowed().empty())
+  if (!wantsDeadlock || hasFailed() || !isStuck())
     return false;
   count(20 + 5 * parts.size());
   return !rest.mayRest([&](size_t c) { return rest.standing(c, *parts[c].lts, state()[c]); });
@@ -283,7 +288,7 @@ bool WalkedNetwork::apply(Move move) {
   for (Holder holder : rule.active)
     if (rows.emplace_back(rowOf(holder)).empty())
       return false;
-  if (move.rule == stutter ? !allowed().empty() : rule.isLow && (update(), !ready[0].empty()))
+  if (move.rule == stutter ? !isStuck() : rule.isLow && hasReady(false))
     return false;
   auto canFail = [](llvm::ArrayRef<Transition> row) { return row.back().target == ErrorState; };
   uint32_t culprit = rule.mayFail && llvm::any_of(rows, canFail) ? culpritOf(move.rule) : None;

@@ -33,7 +33,7 @@ void Walkable::set(uint32_t cell, uint32_t value) {
 
 bool Walkable::take(Move move) {
   changed.clear();
-  done += 12;
+  done += 16;
   return !failed && apply(move);
 }
 

@@ -28,7 +28,7 @@ static uint64_t lubyAt(uint64_t index) {
 //===----------------------------------------------------------------------===//
 
 void Walker::drawBias() {
-  constexpr unsigned Biases = 5, Strengths = 5;
+  constexpr unsigned Biases = 6, Strengths = 5;
   bias = static_cast<Bias>(below(Biases));
   strength = bias == Bias::None ? 1 : 2U << below(Strengths);
   stretch = random();
@@ -41,11 +41,11 @@ int64_t Walker::weightOf(uint64_t trait) const {
 }
 
 int64_t Walker::scoreOf(uint32_t rule) {
-  if (rule >= infos.size())
-    infos.resize(rule + 1);
-  RuleInfo &info = infos[rule];
+  RuleInfo &info = infoOf(rule);
   if (bias == Bias::Seldom)
     return -info.uses;
+  if (bias == Bias::Novel)
+    return info.novelty;
   if (std::exchange(info.stretch, stretch) == stretch)
     return info.score;
   info.score = bias == Bias::Rules ? weightOf(rule) : 0;
@@ -89,18 +89,21 @@ uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
 // Walks
 //===----------------------------------------------------------------------===//
 
-void Walker::noteRareValues() {
+void Walker::noteRareValues(uint32_t rule) {
   bool isRarest = false;
+  int64_t &novelty = infoOf(rule).novelty = 0;
   for (Walkable::Change change : system.changes()) {
     size_t slot = Walkable::hashOf(change.cell, system.state()[change.cell]) & (visits.size() - 1);
     visits[slot] += visits[slot] != UINT32_MAX;
+    int64_t before = visits[Walkable::hashOf(change.cell, change.before) & (visits.size() - 1)], after = visits[slot];
+    novelty += (before - after) * 1024 / (before + after);
     if (visits[slot] <= rarestVisits) {
       rarestVisits = visits[slot];
       rarest.slot = slot;
       isRarest = true;
     }
   }
-  system.count(5 * system.changes().size());
+  system.count(12 * system.changes().size());
   if (!isRarest)
     return;
   rarest.state = system.state();
@@ -130,7 +133,7 @@ bool Walker::walk(size_t length) {
       continue;
     taken.push_back(move);
     if (!visits.empty())
-      noteRareValues();
+      noteRareValues(move.rule);
     if (watchesStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
       lastNews = counted.steps + counted.walks;
   }
@@ -151,13 +154,14 @@ void Walker::moveOutpost(bool beganThere) {
 }
 
 bool Walker::isTired() const {
-  constexpr uint64_t LeastSteps = 1000, StepsOfState = 200;
+  constexpr uint64_t LeastSteps = 1000, StepsOfState = 100;
   return seen.size() < FewWalkedStates &&
          counted.steps + counted.walks - lastNews > LeastSteps + StepsOfState * seen.size();
 }
 
 bool Walker::run(Work until, bool mayTire) {
   constexpr uint64_t ShortestWalk = 128, LongestWalk = uint64_t(1) << 20, Slots = uint64_t(1) << 16;
+  system.count(Slots - visits.size());
   visits.resize(Slots);
   watchesStates = mayTire;
   while (system.work() < until && system.goesOn() && !(mayTire && isTired())) {
@@ -171,6 +175,7 @@ bool Walker::run(Work until, bool mayTire) {
     rarest.steps = 0;
     rarestVisits = UINT32_MAX;
     system.count(100);
+    Work before = system.work();
     bool isFault = walk(std::min(ShortestWalk * lubyAt(counted.walks + 1), LongestWalk));
     counted.depth = std::max<uint64_t>(counted.depth, taken.size() + (resumes ? toOutpost.size() : 0));
     if (isFault) {
@@ -179,7 +184,7 @@ bool Walker::run(Work until, bool mayTire) {
       return true;
     }
     moveOutpost(resumes);
-    if (counted.walks % 1024 == 1)
+    if (before / WorkPerMillisecond != system.work() / WorkPerMillisecond)
       system.theBudget().progress({.text = counted.text()});
   }
   return false;

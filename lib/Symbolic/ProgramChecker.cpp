@@ -136,6 +136,7 @@ private:
   std::optional<FiniteSearch> finite; ///< Where it is possible, and not given up.
   bool isEnumerated = false;          ///< It has seen all states, and its proof waits to be confirmed.
   double statesCredit = 0;            ///< Seconds that it may still take. Negative if it has taken more.
+  Budget quiet; ///< The walks are a small part of the work, so they do not tell of their progress.
   std::optional<ProgramWalks> walks;
   StepGraph graph;
   bool isFinite;
@@ -273,8 +274,10 @@ bool Portfolio::tryWalks() {
   if (!options.walkSeed || !isFinite ||
       finite->stateCount() < (favorsStates || graph.size() > ManyPlaces ? FewStates : ManyStates))
     return false;
-  if (!walks)
-    walks.emplace(system, options.goal == ReachabilityGoal::Deadlock, *options.walkSeed, budget);
+  if (!walks) {
+    quiet.inherit(budget);
+    walks.emplace(system, options.goal == ReachabilityGoal::Deadlock, *options.walkSeed, quiet);
+  }
   answer.run = walks->run(WorkOfState * finite->stateCount());
   if (!answer.run)
     return false;

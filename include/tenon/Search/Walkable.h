@@ -120,11 +120,12 @@ public:
   const WalkCounts &counts() const { return counted; }
 
 private:
-  /// What makes a rule preferred: nothing, chance, its parts, the words of its label, or having been taken seldom.
-  enum class Bias { None, Rules, Parts, Words, Seldom };
+  /// What makes a rule preferred: nothing, chance, its parts, the words of its label, having been taken seldom, or
+  /// having led to rarer values when it was last taken.
+  enum class Bias { None, Rules, Parts, Words, Seldom, Novel };
   struct RuleInfo {
     uint64_t stretch = 0; ///< In which `score` was drawn.
-    int64_t score = 0, uses = 0;
+    int64_t score = 0, uses = 0, novelty = 0;
   };
   /// A state in which a cell has a rare value, which is counted in `visits[slot]`.
   struct Outpost {
@@ -134,11 +135,16 @@ private:
 
   uint64_t random() { return scramble(generator += 0x9E3779B97F4A7C15); }
   size_t below(size_t bound) { return (random() >> 32) * bound >> 32; }
+  RuleInfo &infoOf(uint32_t rule) {
+    if (rule >= infos.size())
+      infos.resize(rule + 1);
+    return infos[rule];
+  }
   void drawBias();
   int64_t weightOf(uint64_t trait) const;
   int64_t scoreOf(uint32_t rule);
   uint32_t choose(llvm::ArrayRef<uint32_t> rules);
-  void noteRareValues();
+  void noteRareValues(uint32_t rule);
   void moveOutpost(bool beganThere);
   bool isTired() const;
 
