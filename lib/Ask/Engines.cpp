@@ -4,6 +4,8 @@
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Diagram/SaturationEngine.h"
+#include "tenon/Check/WalkEngine.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/SymbolicEngine.h"
 
 using namespace llvm;
@@ -16,13 +18,14 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(reducedEngine(options.search), Turn{2});
   table->add(compositionalEngine(options.search), Turn{2});
   table->add(saturationEngine());
+  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{1, /*onlyRefutes=*/true});
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules));
   table->add(ruleEngine(Rule::Circular, options.rules));
   table->add(ruleEngine(Rule::NWay, options.rules));
   table->add(ruleEngine(Rule::Simulation, options.rules));
-  table->add(symbolicEngine());
+  table->add(symbolicEngine(options.seed));
   table->add(interfaceEngine(options.interface));
   return table;
 }

@@ -69,6 +69,8 @@ struct Finding {
   std::vector<std::string> components = {};
   std::vector<AssumptionReport> assumptions = {};
   std::vector<Attempt> attempts = {};
+  /// Why it has given up by itself, with Budget::Limit::States. It is said in place of that limit.
+  std::string reason = {};
   Work work = 0; ///< Of all engines together. decide() sets it.
   /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
   /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
@@ -97,6 +99,8 @@ public:
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
   /// run(), which also fails if there is an obstacle.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
+  /// Whether an engine for networks also reads programs, where the default would lower a system to them.
+  virtual bool alsoReadsPrograms() const { return false; }
   /// The sentence for the user about an obstacle.
   std::string refusal(llvm::Error obstacle) const;
 

@@ -48,6 +48,11 @@ uint64_t countValues(llvm::ArrayRef<StepInput> inputs);
 /// Goes through these rows, the last number fastest.
 void forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<void(llvm::ArrayRef<DataValue>)> visit);
 
+/// One of these rows, whose numbers `choose` gives. A number of a type without small bounds is taken from 0..255.
+/// Returns nullopt if a range needs more than 32 bits.
+std::optional<std::vector<DataValue>> chooseValues(llvm::ArrayRef<StepInput> inputs,
+                                                   llvm::function_ref<int64_t(SmallDomain)> choose);
+
 /// `ch.v`, with the single values of the message one after the other; `ch.undefined`; `op.v.failed`.
 LabelId valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                    Delivery delivery = Delivery::Whole);
@@ -66,6 +71,7 @@ public:
   bool holds(Term condition, ValueRow row);
 
   llvm::ArrayRef<DataValue> inputs; ///< The inputs of the step being evaluated. They fit into 32 bits.
+  uint64_t operations = 0; ///< How many it has carried out, as a measure of work.
 
 private:
   struct Instruction {
