@@ -15,7 +15,7 @@ public:
   /// transition of s to somewhere else and a silent way on. All implied transitions may go at once, as silent ways have
   /// no cycles.
   llvm::Expected<Lts> run(LtsBuilder::Keep keep) {
-    if (!computeWeakMoves())
+    if (watch.ranOut(graph.cost()) || !computeWeakMoves())
       return watch.error("weak bisimulation");
     std::vector<size_t> rowStart{0};
     std::vector<Transition> kept;
@@ -27,7 +27,7 @@ public:
           kept.push_back(t);
       }
       rowStart.push_back(kept.size());
-      if (watch.ranOut(implied.size()))
+      if (watch.ranOut(2 * implied.size() + 4))
         return watch.error("weak bisimulation");
     }
     return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(kept), lts.end(), keep,
@@ -47,7 +47,7 @@ private:
       std::vector<uint32_t> reached{node};
       for (const Transition &t : graph.silentEdges(node))
         reached.insert(reached.end(), reachSets[reach[t.target]].begin(), reachSets[reach[t.target]].end());
-      if (watch.ranOut(reached.size()))
+      if (watch.ranOut(reached.size() + 8))
         return false;
       reach.push_back(reachSets.internUnsorted(reached));
     }
@@ -59,7 +59,7 @@ private:
         else
           for (uint32_t target : reachSets[reach[t.target]])
             implied.push_back(pack(t.action, target));
-      if (watch.ranOut(implied.size()))
+      if (watch.ranOut(2 * implied.size() + 4))
         return false;
       moves.push_back(moveSets.internUnsorted(implied));
     }

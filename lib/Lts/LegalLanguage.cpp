@@ -4,6 +4,7 @@
 
 #include "Dangers.h"
 #include "SetStore.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "llvm/ADT/BitVector.h"
 
@@ -12,7 +13,7 @@ namespace tenon {
 /// The system as the environment sees it, and the subsets of its states that have occurred.
 class LegalLanguage::Subsets {
 public:
-  Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible);
+  Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible, const Budget &budget);
 
   /// Collects what `letter` leads to from the members of a subset; false if ERROR is among it.
   bool moveAll(State subset, Action letter);
@@ -23,6 +24,8 @@ public:
 
   bool sees(Action letter) const { return actionOf[letter] != TauAction; }
   bool isDeterministic() const;
+
+  BudgetWatch watch;
 
 private:
   /// False if the state can silently come to ERROR. What can never come there does not matter.
@@ -45,9 +48,10 @@ private:
   SetStore<StateId> store;
 };
 
-LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible)
-    : lts(source), actionOf(interface.size() + size_t(1), TauAction), silent(lts.alphabet().size() + 1, true),
-      isMember(lts.stateCount()) {
+LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible,
+                                const Budget &budget)
+    : watch(budget), lts(source), actionOf(interface.size() + size_t(1), TauAction),
+      silent(lts.alphabet().size() + 1, true), isMember(lts.stateCount()) {
   bool sameTable = interface.table() == lts.alphabet().table();
   for (Action letter : visible) {
     std::optional<Action> action =
@@ -59,9 +63,11 @@ LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, ll
   }
   dangers = findDangers(lts, silent);
   store.intern({}); // Free.
+  watch.ranOut(3 * (lts.transitionCount() + lts.stateCount()) + 2 * visible.size() + 128);
 }
 
 bool LegalLanguage::Subsets::moveAll(State subset, Action letter) {
+  watch.ranOut(3 * store[subset].size() + 4);
   for (StateId member : store[subset])
     for (const Transition &t : lts.successors(member, actionOf[letter]))
       if (!add(t.target)) {
@@ -75,10 +81,13 @@ bool LegalLanguage::Subsets::moveAll(State subset, Action letter) {
 
 LegalLanguage::State LegalLanguage::Subsets::close() {
   // No member is doomed, so none silently comes to a state that is.
-  for (size_t next = 0; next != members.size();)
-    for (const Transition &t : lts.successors(members[next++]))
+  for (size_t next = 0; next != members.size();) {
+    llvm::ArrayRef<Transition> row = lts.successors(members[next++]);
+    watch.ranOut(row.size() / 2 + 4);
+    for (const Transition &t : row)
       if (silent[t.action])
         add(t.target);
+  }
   for (StateId s : members)
     isMember.reset(s);
   State id = store.internUnsorted(members);
@@ -103,7 +112,7 @@ bool LegalLanguage::Subsets::isDeterministic() const {
 LegalLanguage::LegalLanguage(const Lts &lts, const Alphabet &interface, llvm::ArrayRef<Action> visible,
                              const Budget &limits)
     : letterCount(visible.size()), positionOf(interface.size() + size_t(1)),
-      subsets(std::make_unique<Subsets>(lts, interface, visible)), budget(limits) {
+      subsets(std::make_unique<Subsets>(lts, interface, visible, limits)), budget(limits) {
   for (size_t i = 0; i < visible.size(); ++i)
     positionOf[visible[i]] = static_cast<uint32_t>(i);
   addSubset();
@@ -121,10 +130,11 @@ void LegalLanguage::addSubset() {
 }
 
 LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
-  constexpr size_t CheckInterval = 1024;
+  constexpr size_t ReportInterval = 1024;
   State &known = rows[size_t(s) * letterCount + positionOf[letter]];
   if (!subsets->sees(letter))
     return known = s;
+  limitReached = subsets->watch.limit();
   if (limitReached != Budget::Limit::None)
     return Free;
   if (!subsets->moveAll(s, letter))
@@ -134,10 +144,9 @@ LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
   if (target != count)
     return target;
   addSubset(); // Invalidates `known`.
-  if (target % CheckInterval == 0) {
+  subsets->watch.ranOut(letterCount / 8);
+  if (target % ReportInterval == 0)
     budget.progress({target, 0, 0});
-    limitReached = budget.exceeded();
-  }
   return target;
 }
 

@@ -106,6 +106,8 @@ llvm::Expected<Lts> minimized(const Lts &lts, Equivalence equivalence, const Bud
                                                                                 : refineWeak(lts, budget);
   if (!partition)
     return partition.takeError();
+  if (BudgetWatch watch(budget); watch.ranOut(lts.transitionCount() + 2 * size_t(lts.stateCount()) + 64))
+    return watch.error("minimization");
   Lts result = quotient(lts, *partition, equivalence != Equivalence::Strong, Keep::Reachable);
   if (equivalence != Equivalence::Weak)
     return result;

@@ -62,10 +62,11 @@ SignatureRefinement::SignatureRefinement(const TauGraph &input, Equivalence rela
 
 llvm::Error SignatureRefinement::run(uint32_t first, uint32_t second) {
   bool wantsPair = first != second;
+  watch.ranOut(graph.cost());
   while (!wantsPair || blockOf(first) == blockOf(second)) {
     ++roundNumber;
     recomputeDirty();
-    if (watch.ranOut(graph.nodeCount() / 64 + changed.size()))
+    if (watch.ranOut(graph.nodeCount() / 256 + 6 * changed.size()))
       return watch.error("refinement");
     splitBlocks();
     if (partition.movedNodes().empty() && dirty.none() && (equivalence != Equivalence::Weak || reachDirty.none()))
@@ -82,7 +83,7 @@ bool SignatureRefinement::recomputeReach(uint32_t node) {
     llvm::ArrayRef<uint32_t> more = reachSets[reach[t.target]];
     reachBuffer.insert(reachBuffer.end(), more.begin(), more.end());
   }
-  watch.ranOut(reachBuffer.size());
+  watch.ranOut(reachBuffer.size() + 2);
   uint32_t set = reachSets.internUnsorted(reachBuffer);
   return std::exchange(reach[node], set) != set;
 }
@@ -110,7 +111,7 @@ void SignatureRefinement::collectSignature(uint32_t node) {
 
 bool SignatureRefinement::recompute(uint32_t node) {
   collectSignature(node);
-  watch.ranOut(moveBuffer.size());
+  watch.ranOut(2 * moveBuffer.size() + 4);
   uint32_t set = moveSets.internUnsorted(moveBuffer);
   return std::exchange(moves[node], set) != set;
 }

@@ -56,6 +56,8 @@ public:
   llvm::Error run(size_t workFactor) {
     Predecessors predecessors(lts);
     size_t work = 0, limit = workFactor * (lts.transitionCount() + states);
+    // This is for the predecessors, and for the check at the end.
+    watch.ranOut(lts.transitionCount() + states + 64);
     do {
       for (int s = dirty.find_first(); s >= 0; s = dirty.find_next(s)) {
         collect(static_cast<StateId>(s));
@@ -64,7 +66,7 @@ public:
           partition.reportChange(static_cast<uint32_t>(s), hash);
         hashes[s] = hash;
         work += signature.size() + 1;
-        if (watch.ranOut(signature.size() + 1))
+        if (watch.ranOut(signature.size() + 5))
           return watch.error("strong bisimulation");
       }
       dirty.reset();
@@ -73,6 +75,7 @@ public:
         for (StateId source : predecessors.of(s))
           dirty.set(source);
       work += states / 64;
+      watch.ranOut(states / 512);
     } while (dirty.any() && work < limit);
     return llvm::Error::success();
   }
@@ -231,6 +234,8 @@ public:
 
   /// Bisimilarity; `start` must not be finer, and separate ERROR, END and idle states from the other states.
   llvm::Expected<Partition> run(const RoundPartition &start) {
+    if (watch.ranOut(6 * (lts.transitionCount() + states)))
+      return watch.error("strong bisimulation");
     indexTransitions();
     std::vector<uint32_t> order(states + 1);
     std::iota(order.begin(), order.end(), 0);
@@ -247,7 +252,7 @@ public:
       uint32_t bunch = unready.back();
       uint32_t splitter = detachSmall(bunch);
       refineBy(splitter);
-      if (watch.ranOut(splitters.size(splitter)))
+      if (watch.ranOut(4 * size_t(splitters.size(splitter)) + 4))
         return watch.error("strong bisimulation");
     }
     std::vector<uint32_t> classOf(states);

@@ -38,35 +38,37 @@ uint32_t TauGraph::numberSilentComponents(const Lts &lts) {
 }
 
 void TauGraph::collectEdges(const Lts &lts, uint32_t nodes, bool contracted) {
-  struct Edge {
-    uint32_t source;
-    Transition transition;
-    auto operator<=>(const Edge &) const = default;
-  };
-  std::vector<Edge> edges;
-  edges.reserve(lts.transitionCount() + 2);
-  for (StateId s = 0; s < lts.stateCount(); ++s)
-    for (const Transition &t : lts.successors(s)) {
-      uint32_t source = nodeOf(s), target = t.target == ErrorState ? errorNode() : nodeOf(t.target);
-      if (!contracted || t.action != TauAction || source != target)
-        edges.push_back({source, {t.action, target}});
+  auto forEachEdge = [&](auto visit) {
+    for (StateId s = 0; s < lts.stateCount(); ++s) {
+      uint32_t source = nodeOf(s);
+      for (const Transition &t : lts.successors(s)) {
+        uint32_t target = t.target == ErrorState ? errorNode() : nodeOf(t.target);
+        if (!contracted || t.action != TauAction || source != target)
+          visit(source, Transition{t.action, target});
+      }
+      if (lts.mayRest(s))
+        visit(source, Transition{lts.isIdle(s) ? idleMark : endMark, source});
     }
-  edges.push_back({errorNode(), {errorMark, errorNode()}});
-  if (lts.end())
-    edges.push_back({nodeOf(*lts.end()), {endMark, nodeOf(*lts.end())}});
-  for (StateId s = 0; s < lts.idleStates().size(); ++s)
-    if (lts.isIdle(s))
-      edges.push_back({nodeOf(s), {idleMark, nodeOf(s)}});
-  std::sort(edges.begin(), edges.end());
-  edges.erase(std::unique(edges.begin(), edges.end()), edges.end());
-
+    visit(errorNode(), Transition{errorMark, errorNode()});
+  };
   rowStart.assign(nodes + 1, 0);
-  successors.reserve(edges.size());
-  for (const Edge &e : edges) {
-    ++rowStart[e.source + 1];
-    successors.push_back(e.transition);
-  }
+  forEachEdge([&](uint32_t source, Transition) { ++rowStart[source + 1]; });
   std::partial_sum(rowStart.begin(), rowStart.end(), rowStart.begin());
+  successors.resize(rowStart.back());
+  std::vector<size_t> next(rowStart.begin(), rowStart.end() - 1);
+  forEachEdge([&](uint32_t source, Transition t) { successors[next[source]++] = t; });
+
+  size_t kept = 0;
+  for (uint32_t node = 0; node < nodes; ++node) {
+    Transition *first = successors.data() + rowStart[node], *last = successors.data() + next[node];
+    std::sort(first, last);
+    last = std::unique(first, last);
+    rowStart[node] = kept;
+    for (; first != last; ++first)
+      successors[kept++] = *first;
+  }
+  rowStart.back() = kept;
+  successors.resize(kept);
 }
 
 void TauGraph::collectIncoming() {

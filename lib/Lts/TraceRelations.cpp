@@ -92,7 +92,7 @@ private:
       }
     for (StateId s : result)
       seen[s] = false;
-    watch.ranOut(result.size() + 1);
+    watch.ranOut(3 * (members.size() + result.size()) + 12);
     if (reachesError && absorbing)
       result.clear();
     if (reachesError)
@@ -146,7 +146,7 @@ public:
           right = rightRow[k++].second;
         visit(left, right, {at, place});
       }
-      if (watch.ranOut())
+      if (watch.ranOut(2 * (leftRow.size() + rightRow.size()) + 8))
         return watch.error("trace comparison");
     }
     return std::move(result);
@@ -255,7 +255,7 @@ private:
           return report(link, true);
       }
     }
-    watch.ranOut(group.size());
+    watch.ranOut(6 * (candidates.size() + group.size()) + 8);
     if (group.empty())
       return;
     groups.push_back(std::move(group));

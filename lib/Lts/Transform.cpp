@@ -2,6 +2,7 @@
 
 #include "tenon/Lts/Transform.h"
 #include "tenon/Lts/Minimize.h"
+#include "tenon/Lts/Refinement.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -107,7 +108,7 @@ struct SubsetHash {
 class SubsetConstruction {
 public:
   SubsetConstruction(const Lts &source, const Budget &limits)
-      : lts(source), budget(limits), builder(source.alphabet()), isMember(source.stateCount()) {}
+      : lts(source), budget(limits), watch(limits), builder(source.alphabet()), isMember(source.stateCount()) {}
 
   llvm::Expected<Lts> run();
 
@@ -120,11 +121,11 @@ private:
 
   const Lts &lts;
   const Budget &budget;
+  BudgetWatch watch;
   LtsBuilder builder;
   llvm::BitVector isMember;
   std::unordered_map<std::vector<StateId>, StateId, SubsetHash> numbers;
   std::vector<const std::vector<StateId> *> subsets;
-  size_t members = 0;
 };
 
 } // namespace
@@ -145,6 +146,7 @@ bool SubsetConstruction::close(std::vector<StateId> &subset) {
   for (StateId s : subset)
     isMember.reset(s);
   llvm::sort(subset);
+  watch.ranOut(4 * subset.size() + 12);
   return isSafe;
 }
 
@@ -157,7 +159,6 @@ bool SubsetConstruction::isIdle(llvm::ArrayRef<StateId> subset) const {
 StateId SubsetConstruction::numberOf(std::vector<StateId> subset) {
   auto [entry, isNew] = numbers.try_emplace(std::move(subset), builder.stateCount());
   if (isNew) {
-    members += entry->first.size();
     subsets.push_back(&entry->first);
     StateId number = builder.addState();
     if (entry->first.size() == 1 && lts.end() == entry->first.front())
@@ -174,6 +175,7 @@ void SubsetConstruction::expand(StateId number) {
     for (const Transition &t : lts.successors(s))
       if (t.action != TauAction)
         moves.push_back(t);
+  watch.ranOut(4 * moves.size() + 16);
   llvm::sort(moves);
   moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
 
@@ -197,15 +199,12 @@ llvm::Expected<Lts> SubsetConstruction::run() {
     return builder.build(lts.name());
   }
   numberOf(std::move(start));
-  size_t membersAtCheck = 0;
   for (StateId next = 0; next < subsets.size(); ++next) {
     expand(next);
-    if (next % 1024 == 0 || members - membersAtCheck > 100000) {
-      membersAtCheck = members;
+    if (next % 1024 == 0)
       budget.progress({builder.stateCount(), 0, 0});
-      if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
-        return llvm::createStringError("determinization of '" + lts.name() + "': " + budget.describe(limit));
-    }
+    if (Budget::Limit limit = next == 0 ? budget.exceeded() : watch.limit(); limit != Budget::Limit::None)
+      return budgetError(budget, limit, "determinization of '" + lts.name() + "'");
   }
   return builder.build(lts.name());
 }

@@ -119,7 +119,7 @@ std::optional<RunFinder::Run> RunFinder::search(const Group &group, const RunGoa
   };
   for (size_t next = 0; next < nodes.size(); ++next, ++visited) {
     if (next % CheckInterval == CheckInterval - 1) {
-      reached = budget.exceeded();
+      reached = budget.spend(400 * CheckInterval);
       if (reached != Budget::Limit::None)
         return std::nullopt;
     }

@@ -79,9 +79,9 @@ llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actio
 CompositionalReducer::CompositionalReducer(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &limits)
     : common(alphabet), wants(std::move(goals)), budget(limits), holders(alphabet.markCount()) {}
 
-bool CompositionalReducer::ranOut() {
+bool CompositionalReducer::ranOut(Work work) {
   if (reached == Budget::Limit::None)
-    reached = budget.exceeded();
+    reached = budget.spend(work);
   if (reached == Budget::Limit::None && stateLimit != 0 &&
       (totalStates > stateLimit || totalTransitions / 8 > stateLimit || cap / 8 > stateLimit))
     reached = Budget::Limit::States;
@@ -105,7 +105,8 @@ std::shared_ptr<const Group> CompositionalReducer::run() {
       of.clear();
   examine();
   while (alive > (keepsRuns() ? 1 : 2) && (wants.deadlock || wants.error)) {
-    budget.progress({totalStates, totalTransitions, statistics.steps});
+    budget.progress({totalStates, totalTransitions, 0, 0,
+                     std::to_string(count - alive + 1) + " of " + std::to_string(count) + " components composed"});
     std::optional<Candidate> best = choose();
     if (!best)
       return nullptr;
@@ -222,6 +223,7 @@ CompositionalReducer::Candidate CompositionalReducer::smallestPair() const {
 std::optional<CompositionalReducer::Candidate> CompositionalReducer::choose() {
   constexpr unsigned Tries = 2;
   std::vector<Candidate> all = candidates();
+  ranOut(500 * all.size() + 10 * holders.size());
   if (all.empty())
     all.push_back(smallestPair());
   for (;; cap = cap > Unlimited / 16 ? Unlimited : cap * 8) {
@@ -312,11 +314,12 @@ std::optional<Lts> CompositionalReducer::composed(Group &group, size_t maxStates
   std::vector<Transition> transitions;
   ++statistics.steps;
   for (size_t next = 0; next < states.size(); ++next) {
-    if (next % CheckInterval == CheckInterval - 1 && ranOut())
+    if (next % CheckInterval == CheckInterval - 1 && ranOut(200 * CheckInterval))
       return std::nullopt;
     if (states.size() > maxStates || transitions.size() / 32 > maxStates) {
       totalStates += states.size();
       totalTransitions += transitions.size();
+      ranOut(25 * transitions.size());
       return std::nullopt;
     }
     if (!budget.allowsStates(states.size())) {
@@ -413,7 +416,7 @@ llvm::Expected<Lts> CompositionalReducer::minimizedWithCycles(Group &group, cons
 }
 
 bool CompositionalReducer::reduce(Group &group, const Lts &lts) {
-  if (ranOut())
+  if (ranOut(5000 + 90 * lts.transitionCount() + 100 * Work(lts.stateCount())))
     return false;
   auto minimal = [&](const Lts &small) {
     return minimized(small, affordsWeak(small) ? Equivalence::Weak : Equivalence::Branching, budget);

@@ -152,7 +152,7 @@ private:
   Lts contracted(const Lts &lts) const;
   void merge(const Candidate &candidate);
   void examine();
-  bool ranOut();
+  bool ranOut(Work work = 0);
 
   static constexpr size_t Unlimited = std::numeric_limits<size_t>::max();
 

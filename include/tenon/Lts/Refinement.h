@@ -10,6 +10,7 @@
 #include "llvm/Support/Error.h"
 
 #include <optional>
+#include <utility>
 
 namespace tenon {
 
@@ -18,23 +19,30 @@ constexpr uint32_t None = ~uint32_t(0);
 /// The error for a budget that ran out while `what` was going on.
 llvm::Error budgetError(const Budget &budget, Budget::Limit limit, llvm::StringRef what);
 
-/// Calls Budget::exceeded every thousand steps or so.
+/// Counts the steps of an algorithm, and spends them from the budget in portions. A step is about what it takes to
+/// visit a transition, or to sort it into a short list.
 class BudgetWatch {
 public:
   explicit BudgetWatch(const Budget &limits) : budget(limits) {}
-  /// Whether the budget has run out, asked after `work` more steps.
-  bool ranOut(size_t work = 1) {
-    steps += work;
+  BudgetWatch(const BudgetWatch &) = delete;
+  ~BudgetWatch() {
+    if (steps != 0 && reached == Budget::Limit::None)
+      budget.spend(steps * WorkPerStep);
+  }
+  /// Whether the budget has run out, asked after `more` steps.
+  bool ranOut(size_t more = 1) {
+    steps += more;
     if (steps < Interval || reached != Budget::Limit::None)
       return reached != Budget::Limit::None;
-    steps = 0;
-    reached = budget.exceeded();
+    reached = budget.spend(std::exchange(steps, 0) * WorkPerStep);
     return reached != Budget::Limit::None;
   }
+  Budget::Limit limit() const { return reached; }
   llvm::Error error(llvm::StringRef what) const { return budgetError(budget, reached, what); }
 
 private:
-  static constexpr size_t Interval = 4096;
+  static constexpr size_t Interval = 16384;
+  static constexpr Work WorkPerStep = 12;
   const Budget &budget;
   size_t steps = 0;
   Budget::Limit reached = Budget::Limit::None;
