@@ -281,6 +281,8 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (technique == Technique::Compositional && task.maxStates != 0)
+      return runForWorkOfStates(task, budget);
     const Network &network = *task.network;
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
       return safety(network, *aim, task, budget);
@@ -298,6 +300,16 @@ public:
   }
 
 private:
+  /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
+  Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
+    constexpr Work WorkPerState = 200;
+    Budget share;
+    share.inherit(budget);
+    share.onProgress = budget.onProgress;
+    share.limitWork(WorkPerState * std::min(std::exchange(task.maxStates, 0), UINT64_MAX / WorkPerState));
+    return run(task, share);
+  }
+
   /// The reductions do not keep what comes after ERROR apart from what comes beside it.
   template <typename Search> Expected<Finding> conclude(Search search) const {
     if (search.reachesError && technique != Technique::Direct)

@@ -38,6 +38,13 @@ llvm::Expected<Partition> refineQuotient(const Lts &lts, llvm::Expected<Partitio
 
 } // namespace
 
+llvm::Expected<Partition> refineBySignatures(const Lts &lts, Equivalence equivalence, const Budget &budget) {
+  llvm::Expected<std::vector<uint32_t>> classOf = classes(lts, equivalence, budget);
+  if (!classOf)
+    return classOf.takeError();
+  return canonicalPartition(*classOf, lts.stateCount());
+}
+
 llvm::Expected<Partition> refineBranching(const Lts &lts, const Budget &budget) {
   return refineQuotient(lts, refineStrong(lts, budget), Equivalence::Branching, budget);
 }

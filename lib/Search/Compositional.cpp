@@ -1,15 +1,19 @@
 //===- Compositional.cpp - Verdicts by compositional minimization ---------===//
 //
-// The last two groups are searched. What is found there is a run of hidden labels; it says for each part which labels
-// it has to do and how it has to end, and a run of the part is searched in turn, down to the components.
+// No order of composition suits all systems, so several take turns. Whenever one cannot go on within its cap, the
+// groups that it has left are searched directly for about as long. There they all restrain each other, so that this
+// often ends where the product of any two is too large.
 //
 //===----------------------------------------------------------------------===//
 
 #include "CompositionalReducer.h"
+#include "CompositionalRuns.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
+#include <map>
 
 namespace tenon {
 
@@ -17,255 +21,139 @@ using namespace detail;
 
 namespace {
 
-/// What a run of a group must be like.
-struct RunGoal {
-  enum class Ending {
-    Any,
-    Stable, ///< No silent step is possible, and no label but those in `offers`.
-    Error,
-    InState, ///< In `state` of the group's LTS.
+/// Lets the strategies take turns until `step` says that one has finished, and returns that one. The next turn goes to
+/// the one that has worked least. Returns null at a limit, which includes that each has composed more than `maxStates`.
+std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::ArrayRef<Strategy> strategies,
+                                                uint64_t maxStates,
+                                                llvm::function_ref<bool(CompositionalReducer &)> step) {
+  // Most systems are easy for any strategy, and should not pay for several.
+  constexpr Work HeadStart = 10 * WorkPerMillisecond;
+  struct Runner {
+    Strategy strategy;
+    Work work;
+    uint64_t states = 0;
+    std::unique_ptr<CompositionalReducer> reducer = nullptr;
   };
-  /// Done from first to last, hidden ones between them. The divergence mark stands for at least one hidden step.
-  std::vector<Action> labels;
-  Ending ending = Ending::Any;
-  std::vector<Action> offers; ///< Ascending.
-  StateId state = 0;
-};
-
-/// A step of some components.
-struct Event {
-  Action action;
-  llvm::SmallVector<std::pair<uint32_t, StateId>, 2> targets; ///< The components that move, and where to.
-};
-
-/// A step of a group's two parts, or of a component.
-struct Move {
-  Action action = TauAction;
-  bool left = false, right = false;
-  StateId toLeft = 0, toRight = 0;
-  bool toError() const { return toLeft == ErrorState || toRight == ErrorState; }
-};
-
-class RunFinder {
-public:
-  RunFinder(const CommonAlphabet &labels, const Budget &limits)
-      : states(labels.network().components.size()), common(labels), budget(limits) {}
-
-  /// A run of the components of a group, or nothing if there is none. Whether the budget has run out: limit().
-  std::optional<std::vector<Event>> find(const Group &group, const RunGoal &goal);
-  Budget::Limit limit() const { return reached; }
-  uint64_t stateCount() const { return visited; }
-
-  std::vector<StateId> states; ///< Of the components. Runs begin here, and those that preserve cycles move them on.
-
-private:
-  struct Run {
-    std::vector<Move> moves;
-    StateId left = 0, right = 0;
-  };
-  struct Node {
-    StateId left, right;
-    uint32_t position, parent;
-    Move move;
-  };
-  template <typename Expand> std::optional<Run> search(const Group &group, const RunGoal &goal, Expand expand);
-  std::pair<StateId, StateId> startOf(const Group &group) const {
-    auto stateOf = [&](const Group &part) {
-      return part.stateOf.empty() ? Lts::initial() : part.stateOf.at(std::apply(pairOf, startOf(part)));
-    };
-    return group.component ? std::pair(states[*group.component], StateId(0))
-                           : std::pair(stateOf(*group.left), stateOf(*group.right));
-  }
-  template <typename Expand>
-  bool isStable(const Node &node, const llvm::BitVector &hidden, const RunGoal &goal, Expand expand) const;
-  std::vector<Event> eventsOf(uint32_t component, const Run &run) const;
-  RunGoal goalOfPart(const Group &part, const Run &run, const RunGoal &goal, bool isLeft) const;
-  std::vector<Event> interleaved(const Run &run, const std::vector<Event> &left, const std::vector<Event> &right) const;
-
-  const CommonAlphabet &common;
-  const Budget &budget;
-  Budget::Limit reached = Budget::Limit::None;
-  uint64_t visited = 0;
-};
-
-template <typename Expand>
-bool RunFinder::isStable(const Node &node, const llvm::BitVector &hidden, const RunGoal &goal, Expand expand) const {
-  bool stable = true;
-  expand(node.left, node.right, [&](const Move &move) {
-    stable &= move.action != TauAction && move.action != common.divergenceMark() && !hidden[move.action] &&
-              llvm::binary_search(goal.offers, move.action);
-  });
-  return stable;
-}
-
-/// Breadth first over states and how many labels of the goal have been done.
-template <typename Expand>
-std::optional<RunFinder::Run> RunFinder::search(const Group &group, const RunGoal &goal, Expand expand) {
-  constexpr size_t CheckInterval = 4096;
-  using Ending = RunGoal::Ending;
-  const llvm::BitVector &hidden = group.hidden;
-  auto [startLeft, startRight] = startOf(group);
-  std::vector<Node> nodes{{startLeft, startRight, 0, 0, {}}};
-  llvm::DenseMap<std::pair<uint64_t, uint32_t>, bool> seen;
-  seen[{pairOf(startLeft, startRight), 0}] = true;
-  auto pathTo = [&](size_t at) {
-    Run run;
-    run.left = nodes[at].left;
-    run.right = nodes[at].right;
-    for (; at != 0; at = nodes[at].parent)
-      run.moves.push_back(nodes[at].move);
-    std::reverse(run.moves.begin(), run.moves.end());
-    return run;
-  };
-  for (size_t next = 0; next < nodes.size(); ++next, ++visited) {
-    if (next % CheckInterval == CheckInterval - 1) {
-      reached = budget.spend(400 * CheckInterval);
-      if (reached != Budget::Limit::None)
-        return std::nullopt;
+  std::vector<Runner> runners;
+  for (const Strategy &strategy : strategies)
+    runners.push_back({strategy, runners.empty() ? 0 : HeadStart});
+  const CompositionalReducer start(builder);
+  size_t components = builder.common.network().components.size(), fewest = SIZE_MAX;
+  while (!builder.meter.ranOut() && !runners.empty()) {
+    auto runner = std::ranges::min_element(runners, {}, &Runner::work);
+    if (!runner->reducer) {
+      runner->reducer = std::make_unique<CompositionalReducer>(start);
+      runner->reducer->strategy = runner->strategy;
     }
-    Node node = nodes[next];
-    bool isDone = node.position == goal.labels.size();
-    if (isDone && (goal.ending == Ending::Any ||
-                   (goal.ending == Ending::InState && group.stateOf.at(pairOf(node.left, node.right)) == goal.state) ||
-                   (goal.ending == Ending::Stable && isStable(node, hidden, goal, expand))))
-      return pathTo(next);
-    std::optional<Move> intoError;
-    expand(node.left, node.right, [&](const Move &move) {
-      uint32_t position = node.position;
-      if (move.action == common.endMark())
-        return;
-      if (move.action != TauAction && !hidden[move.action]) {
-        if (isDone || goal.labels[position] != move.action)
-          return;
-        ++position;
-      } else if (!isDone && goal.labels[position] == common.divergenceMark() &&
-                 (move.action != TauAction || group.component)) {
-        ++position;
-      }
-      if (move.toError()) {
-        // The other part has its way as soon as the whole is in ERROR.
-        if ((goal.ending == Ending::Any || goal.ending == Ending::Error) && position == goal.labels.size() &&
-            !intoError)
-          intoError = move;
-        return;
-      }
-      if (seen.try_emplace({pairOf(move.toLeft, move.toRight), position}, true).second)
-        nodes.push_back({move.toLeft, move.toRight, position, static_cast<uint32_t>(next), move});
-    });
-    if (intoError) {
-      Run run = pathTo(next);
-      run.moves.push_back(*intoError);
-      run.left = intoError->toLeft;
-      run.right = intoError->toRight;
-      return run;
+    if (size_t left = runner->reducer->groupCount(); left < fewest) {
+      fewest = left;
+      builder.meter.budget.progress({builder.totals.states, builder.totals.transitions, 0, 0,
+                                     std::to_string(components - left + (left < components)) + " of " +
+                                         std::to_string(components) + " components composed"});
     }
+    Work work = builder.meter.total();
+    SearchStatistics before = builder.totals;
+    if (step(*runner->reducer))
+      return std::move(runner->reducer);
+    runner->work += builder.meter.total() - work;
+    runner->states +=
+        std::max(builder.totals.states - before.states, (builder.totals.transitions - before.transitions) / 8);
+    if (maxStates != 0 && runner->states > maxStates)
+      runners.erase(runner);
   }
-  return std::nullopt;
+  builder.meter.stop(Budget::Limit::States);
+  return nullptr;
 }
 
-std::optional<std::vector<Event>> RunFinder::find(const Group &group, const RunGoal &goal) {
-  if (group.component) {
-    Lts lts = common.component(*group.component);
-    std::optional<Run> run = search(group, goal, [&](StateId s, StateId, auto visit) {
-      for (const Transition &t : lts.successors(s))
-        visit(Move{t.action, true, false, t.target, 0});
-    });
-    if (!run)
-      return std::nullopt;
-    if (!group.stateOf.empty())
-      states[*group.component] = run->left;
-    return eventsOf(*group.component, *run);
+/// The groups as components. A mark that is not shared becomes a silent loop, so that it too rules out a deadlock.
+Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
+  const Alphabet &numbers = builder.common.alphabet();
+  Network network;
+  network.table = numbers.table();
+  std::vector<Action> own(builder.common.markCount());
+  for (const Group *group : reducer.groups()) {
+    std::vector<LabelId> labels;
+    own[builder.common.endMark()] = TauAction;
+    for (const Group::Label &label : group->labels)
+      if (!reducer.isBlocked(label.action)) {
+        labels.push_back(numbers.label(label.action));
+        own[label.action] = labels.size();
+      }
+    std::vector<size_t> rowStart{0};
+    std::vector<Transition> transitions;
+    for (StateId s = 0; s < group->lts.stateCount(); ++s) {
+      for (const Transition &t : group->lts.successors(s))
+        if (!reducer.isBlocked(t.action))
+          transitions.push_back({own[t.action], t.target});
+      rowStart.push_back(transitions.size());
+    }
+    builder.meter.ranOut(2000 + 20 * group->size() + 500 * labels.size());
+    network.components.push_back({"", std::make_shared<const Lts>(LtsBuilder::fromRows(
+                                          "", Alphabet(network.table, std::move(labels)), std::move(rowStart),
+                                          std::move(transitions), std::nullopt, LtsBuilder::Keep::All))});
   }
-  const Group &left = *group.left, &right = *group.right;
-  llvm::BitVector shared = sharedLabels(left, right, common.markCount());
-  std::optional<Run> run = search(group, goal, [&](StateId l, StateId r, auto visit) {
-    expandPair(left.lts, right.lts, shared, l, r,
-               [&](Action action, bool leftMoves, bool rightMoves, StateId toLeft, StateId toRight) {
-                 visit(Move{action, leftMoves, rightMoves, toLeft, toRight});
-               });
-  });
-  if (!run)
-    return std::nullopt;
-  std::optional<std::vector<Event>> leftEvents = find(left, goalOfPart(left, *run, goal, true));
-  if (!leftEvents)
-    return std::nullopt;
-  std::optional<std::vector<Event>> rightEvents = find(right, goalOfPart(right, *run, goal, false));
-  if (!rightEvents)
-    return std::nullopt;
-  return interleaved(*run, *leftEvents, *rightEvents);
+  return network;
 }
 
-RunGoal RunFinder::goalOfPart(const Group &part, const Run &run, const RunGoal &goal, bool isLeft) const {
-  RunGoal result;
-  for (const Move &move : run.moves)
-    if (move.action != TauAction && (isLeft ? move.left : move.right))
-      result.labels.push_back(move.action);
-  StateId last = isLeft ? run.left : run.right;
-  if (last == ErrorState) {
-    result.ending = RunGoal::Ending::Error;
-  } else if (goal.ending == RunGoal::Ending::InState) {
-    result.ending = goal.ending;
-    result.state = last;
-  } else if (goal.ending == RunGoal::Ending::Stable) {
-    result.ending = RunGoal::Ending::Stable;
-    for (const Transition &t : part.lts.successors(last))
-      result.offers.push_back(t.action);
-  }
+/// Searches the product of the groups for as long as their cap says. It drops each goal that it decides.
+void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, const SafetyOptions &options,
+                  SafetySearch &result) {
+  ReductionGoals &wants = builder.wants;
+  // A state costs the more, the more groups there are. With the last two, there is nothing else to do.
+  size_t groups = reducer.groupCount();
+  uint64_t maxStates = 8 * reducer.strategy.cap / (groups <= 2 ? 1 : groups) + 1;
+  Work work = 0;
+  Budget counted;
+  counted.inherit(builder.meter.budget);
+  counted.onWork = [&](Work more) {
+    work += more;
+    return true;
+  };
+  SafetySearch found =
+      searchSafety(networkOf(reducer, builder),
+                   {wants.error, wants.deadlock, options.stopAtFirst, maxStates, 1, options.compress}, counted);
+  builder.meter.note(work);
+  builder.totals.states += found.statistics.states;
+  builder.totals.transitions += found.statistics.transitions;
+  if (found.limit != Budget::Limit::States)
+    builder.meter.stop(found.limit);
+
+  auto refine = [&](const std::optional<SafetySearch::Finding> &rough, RunRefiner::Ending ending,
+                    std::optional<SafetySearch::Finding> &finding, bool &isWanted) {
+    if (rough) {
+      RunRefiner refiner(builder.common, reducer.history(), builder.meter);
+      refiner.begin(reducer.groups());
+      for (const Step &step : rough->trace.steps)
+        refiner.add(*builder.common.alphabet().find(step.visibleLabel), step.movers, step.targets);
+      finding = refiner.refine(ending);
+    }
+    isWanted &= rough ? !finding : found.limit != Budget::Limit::None;
+  };
+  refine(found.error, RunRefiner::Ending::Error, result.error, wants.error);
+  refine(found.deadlock, RunRefiner::Ending::Deadlock, result.deadlock, wants.deadlock);
+  if (options.stopAtFirst && (result.error || result.deadlock))
+    wants.error = wants.deadlock = false;
+}
+
+SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, const ReductionGoals &goals,
+                             llvm::ArrayRef<Strategy> strategies, const Budget &budget,
+                             CompositionalStatistics *statistics) {
+  GroupBuilder builder(common, goals, budget);
+  SafetySearch result;
+  auto isDecided = [&] { return !builder.wants.error && !builder.wants.deadlock; };
+  auto step = [&](CompositionalReducer &reducer) {
+    if (!isDecided() && (reducer.groupCount() <= 2 || !reducer.composeTwo()) && !builder.meter.ranOut()) {
+      searchGroups(reducer, builder, options, result);
+      reducer.raiseCap();
+    }
+    return isDecided();
+  };
+  if (!takeTurns(builder, strategies, options.maxStates, step))
+    result.limit = builder.meter.limit();
+  result.statistics = builder.totals;
+  if (statistics)
+    *statistics = builder.statistics;
   return result;
-}
-
-std::vector<Event> RunFinder::eventsOf(uint32_t component, const Run &run) const {
-  std::vector<Event> events;
-  for (const Move &move : run.moves)
-    events.push_back({move.action, {{component, move.toLeft}}});
-  return events;
-}
-
-/// Merges the runs of the parts along the run of the group: before each label, what a part does on its own until then.
-/// A label of the group is in a part's run, where it may be between labels that are hidden in the part.
-std::vector<Event> RunFinder::interleaved(const Run &run, const std::vector<Event> &left,
-                                          const std::vector<Event> &right) const {
-  std::vector<Event> events;
-  auto advance = [&](const std::vector<Event> &from, size_t &next, Action upTo) {
-    while (from[next].action != upTo)
-      events.push_back(from[next++]);
-    return from[next++];
-  };
-  size_t nextLeft = 0, nextRight = 0;
-  for (const Move &move : run.moves) {
-    if (move.action == TauAction || move.action == common.divergenceMark())
-      continue;
-    Event event{move.action, {}};
-    if (move.left)
-      llvm::append_range(event.targets, advance(left, nextLeft, move.action).targets);
-    if (move.right)
-      llvm::append_range(event.targets, advance(right, nextRight, move.action).targets);
-    events.push_back(event);
-  }
-  events.insert(events.end(), left.begin() + nextLeft, left.end());
-  events.insert(events.end(), right.begin() + nextRight, right.end());
-  return events;
-}
-
-SafetySearch::Finding findingOf(const CommonAlphabet &common, const std::vector<Event> &events) {
-  SafetySearch::Finding finding;
-  const Network &network = common.network();
-  for (Event event : events) {
-    Step &step = finding.trace.steps.emplace_back();
-    if (event.action != TauAction)
-      step.visibleLabel = common.label(event.action);
-    step.label = network.visible(step.visibleLabel);
-    llvm::sort(event.targets);
-    for (auto [component, target] : event.targets) {
-      step.movers.push_back(component);
-      step.targets.push_back(target);
-      if (target == ErrorState && !finding.culprit)
-        finding.culprit = component;
-    }
-    if (finding.culprit)
-      break;
-  }
-  return finding;
 }
 
 void keepShorter(SafetySearch &result) {
@@ -277,119 +165,109 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, const ReductionGoals &goals,
-                             const Budget &budget, CompositionalStatistics *statistics) {
-  CompositionalReducer reducer(common, goals, budget);
-  reducer.stateLimit = options.maxStates;
-  std::shared_ptr<const Group> root = reducer.run();
-  SafetySearch result;
-  result.limit = reducer.limit();
-  RunFinder finder(common, budget);
-  auto findTo = [&](RunGoal::Ending ending, std::optional<SafetySearch::Finding> &finding) {
-    RunGoal goal;
-    goal.ending = ending;
-    if (std::optional<std::vector<Event>> events = finder.find(*root, goal))
-      finding = findingOf(common, *events);
-    if (result.limit == Budget::Limit::None)
-      result.limit = finder.limit();
-  };
-  if (root && reducer.errorPossible())
-    findTo(RunGoal::Ending::Error, result.error);
-  if (root && reducer.deadlockPossible())
-    findTo(RunGoal::Ending::Stable, result.deadlock);
-  result.statistics.states = reducer.totalStates + finder.stateCount();
-  result.statistics.transitions = reducer.totalTransitions;
-  if (statistics)
-    *statistics = reducer.statistics;
-  return result;
-}
-
-/// The cycle is done again and again, until the components are where they have been before.
-std::optional<Lasso> liftLasso(const CommonAlphabet &common, const Group &root, const Lasso &run,
+/// The last of the groups has all components. The cycle is done again and again, until they are where they have been
+/// before.
+std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<GroupRef> history, const Lasso &run,
                                const Budget &budget) {
-  RunFinder finder(common, budget);
+  WorkMeter meter(budget);
+  RunRefiner refiner(common, history, meter);
   Lasso result;
   std::vector<Step> &steps = result.prefix.steps;
-  auto follow = [&](const RunGoal &goal) {
-    std::optional<std::vector<Event>> events = finder.find(root, goal);
-    assert((events || finder.limit() != Budget::Limit::None) && "bisimilar systems have the same runs");
-    if (events)
-      llvm::append_range(steps, findingOf(common, *events).trace.steps);
-    result.entry = finder.states;
-    return events && budget.exceeded() == Budget::Limit::None;
+  auto follow = [&](llvm::ArrayRef<Action> actions, RunRefiner::Ending ending) {
+    refiner.begin(history.back().get());
+    for (Action action : actions)
+      refiner.add(action, 0, run.entry.front());
+    refiner.add(TauAction, 0, run.entry.front());
+    std::optional<SafetySearch::Finding> found = refiner.refine(ending);
+    if (found)
+      llvm::append_range(steps, found->trace.steps);
+    result.entry = refiner.states;
+    return found.has_value();
   };
-  auto along = [&](llvm::ArrayRef<Step> seen) {
-    RunGoal goal{{}, RunGoal::Ending::InState, {}, run.entry.front()};
+  auto actionsOf = [&](llvm::ArrayRef<Step> seen) {
+    std::vector<Action> actions;
     for (const Step &step : seen)
       if (step.label != LabelTable::Tau)
-        goal.labels.push_back(*common.action(step.visibleLabel));
-    return goal;
+        actions.push_back(*common.action(step.visibleLabel));
+    return actions;
   };
-  if (!follow(along(run.prefix.steps)))
+  if (!follow(actionsOf(run.prefix.steps), RunRefiner::Ending::SameState))
     return std::nullopt;
   if (run.cycle.empty() || run.cycle.front().movers.empty()) {
     result.cycle = run.cycle;
-    return follow({{}, RunGoal::Ending::Stable, {common.endMark()}}) ? std::optional(result) : std::nullopt;
+    return follow({}, RunRefiner::Ending::Rest) ? std::optional(result) : std::nullopt;
   }
-  RunGoal round = along(run.cycle);
-  if (round.labels.empty())
-    round.labels.push_back(common.divergenceMark());
+  std::vector<Action> round = actionsOf(run.cycle);
+  if (round.empty())
+    round.push_back(common.divergenceMark());
   std::map<std::vector<StateId>, size_t> reachedAfter;
   while (reachedAfter.try_emplace(result.entry, steps.size()).second)
-    if (!follow(round))
+    if (!follow(round, RunRefiner::Ending::SameState))
       return std::nullopt;
   result.cycle = llvm::ArrayRef(steps).drop_front(reachedAfter[result.entry]);
   steps.resize(reachedAfter[result.entry]);
   return result;
 }
 
+/// The group of all components, over the labels of the network and without the marks.
+Lts projectionOf(const CommonAlphabet &common, const Lts &whole) {
+  const Network &network = common.network();
+  LtsBuilder builder(network.table);
+  builder.reserveStates(whole.stateCount());
+  RestRule rule = network.restRule();
+  for (StateId s = 0; s < whole.stateCount(); ++s)
+    for (const Transition &t : whole.successors(s))
+      if (t.action != common.endMark())
+        builder.add(s, t.action == common.divergenceMark() ? LabelTable::Tau : common.label(t.action), t.target);
+      else if (rule.hasIdle())
+        builder.setIdle(s);
+      else if (rule.canEnd() && whole.successors(s).size() == 1)
+        builder.setEnd(s);
+  return builder.build(network.name, LtsBuilder::Keep::All);
+}
+
 } // namespace
 
+namespace detail {
+
 ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
-                         const Budget &budget) {
+                         llvm::ArrayRef<Strategy> strategies, const Budget &budget) {
   auto common = std::make_shared<const CommonAlphabet>(network);
   ReductionGoals goals;
   goals.seen.resize(common->markCount());
   llvm::DenseSet<LabelId> wanted(seen.begin(), seen.end());
   for (Action action = 1; action < common->endMark(); ++action)
     goals.seen[action] = wanted.contains(network.visible(common->label(action)));
-  CompositionalReducer reducer(*common, goals, budget);
-  reducer.stateLimit = maxStates;
-  std::shared_ptr<const Group> root = reducer.run();
-  ProjectedNetwork result{{}, {}, reducer.limit(), {reducer.totalStates, reducer.totalTransitions}};
-  if (!root)
+  GroupBuilder builder(*common, goals, budget);
+  std::unique_ptr<CompositionalReducer> winner = takeTurns(builder, strategies, maxStates, [](auto &reducer) {
+    if (reducer.groupCount() > 1 && !reducer.composeTwo())
+      reducer.raiseCap();
+    return reducer.groupCount() == 1;
+  });
+  ProjectedNetwork result{{}, {}, winner ? Budget::Limit::None : builder.meter.limit(), builder.totals};
+  if (!winner)
     return result;
-  LtsBuilder builder(network.table);
-  builder.reserveStates(root->lts.stateCount());
-  RestRule rule = network.restRule();
-  for (StateId s = 0; s < root->lts.stateCount(); ++s)
-    for (const Transition &t : root->lts.successors(s))
-      if (t.action != common->endMark())
-        builder.add(s, t.action == common->divergenceMark() ? LabelTable::Tau : common->label(t.action), t.target);
-      else if (rule.hasIdle())
-        builder.setIdle(s);
-      else if (rule.canEnd() && root->lts.successors(s).size() == 1)
-        builder.setEnd(s);
+  std::vector<GroupRef> history = winner->history();
+  builder.meter.ranOut(40 * history.back()->size());
   result.network.table = network.table;
   result.network.seenAs = network.seenAs;
   result.network.components.push_back(
-      {network.name, std::make_shared<const Lts>(builder.build(network.name, LtsBuilder::Keep::All))});
-  result.lift = [common, root, &budget](const Lasso &run) { return liftLasso(*common, *root, run, budget); };
+      {network.name, std::make_shared<const Lts>(projectionOf(*common, history.back()->lts))});
+  result.lift = [common, history, &budget](const Lasso &run) { return liftLasso(*common, history, run, budget); };
   return result;
 }
 
-namespace detail {
-
 SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
-                                 const Budget &budget, CompositionalStatistics *statistics) {
-  SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, budget, statistics);
+                                 llvm::ArrayRef<Strategy> strategies, const Budget &budget,
+                                 CompositionalStatistics *statistics) {
+  SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, strategies, budget, statistics);
   // The end mark tells of one condition for a rest, so each further one takes a search of its own.
   RestRule rule = network.restRule();
   goals.error = false;
   for (const RestRule::Cover &cover : rule.covers()) {
     if (!goals.deadlock || !rule.isPossible() || result.deadlock || result.limit != Budget::Limit::None)
       break;
-    SafetySearch more = reduceAndSearch(CommonAlphabet(network, cover), options, goals, budget, nullptr);
+    SafetySearch more = reduceAndSearch(CommonAlphabet(network, cover), options, goals, strategies, budget, nullptr);
     result.deadlock = std::move(more.deadlock);
     result.limit = more.limit;
     result.statistics.states += more.statistics.states;
@@ -401,6 +279,11 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
 }
 
 } // namespace detail
+
+ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
+                         const Budget &budget) {
+  return detail::project(network, seen, maxStates, StandardStrategies, budget);
+}
 
 llvm::Expected<SafetySearch> searchCompositional(const Network &network, const SafetyOptions &options,
                                                  const Budget &budget, CompositionalStatistics *statistics) {
@@ -414,8 +297,8 @@ llvm::Expected<SafetySearch> searchCompositional(const Network &network, const S
       result.deadlock.emplace();
     return result;
   }
-  return detail::searchCompositional(network, options, {options.wantDeadlock, options.wantError, true}, budget,
-                                     statistics);
+  return detail::searchCompositional(network, options, {options.wantDeadlock, options.wantError}, StandardStrategies,
+                                     budget, statistics);
 }
 
 } // namespace tenon

@@ -1,436 +1,330 @@
-//===- CompositionalReducer.cpp - Groups of components --------------------===//
-//
-// Weak bisimilarity alone would take a part that moves silently for ever for one that has stopped, and so invent
-// deadlocks. With the divergence mark, minimization keeps traces, ERROR, and where a part can rest with which labels
-// refused. Composition and hiding preserve all of these.
-//
-//===----------------------------------------------------------------------===//
+//===- CompositionalReducer.cpp - Which groups to compose -----------------===//
 
 #include "CompositionalReducer.h"
 
-#include "tenon/Lts/Refinement.h"
-#include "tenon/Lts/TauGraph.h"
-
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
+
+#include <algorithm>
 
 namespace tenon::detail {
 
-//===----------------------------------------------------------------------===//
-// CommonAlphabet
-//===----------------------------------------------------------------------===//
+/// Of a label that more groups have, only those in neighboring slots count as linked.
+static constexpr size_t ManyHolders = 16;
 
-/// The labels are replaced by their numbers, so that the table of the network does not get new ones.
-CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
-    : net(source), rule(source.restRule()), cover(std::move(cover)) {
-  names = net.rules();
-  labelCount = names.size();
-  auto numbers = std::make_shared<LabelTable>();
-  std::vector<LabelId> all;
-  for (Action a = 1; a <= labelCount + 2; ++a)
-    all.push_back(numbers->intern(std::to_string(a)));
-  actions = Alphabet(numbers, std::move(all));
-}
-
-Lts CommonAlphabet::component(uint32_t index) const {
-  const Lts &lts = *net.components[index].lts;
-  std::vector<Action> global(lts.alphabet().size() + size_t(1));
-  for (Action a = 1; a < global.size(); ++a)
-    global[a] = *names.find(lts.alphabet().label(a));
-  std::vector<size_t> rowStart{0};
-  std::vector<Transition> transitions;
-  transitions.reserve(lts.transitionCount() + 1);
-  for (StateId s = 0; s < lts.stateCount(); ++s) {
-    for (const Transition &t : lts.successors(s))
-      transitions.push_back({global[t.action], t.target});
-    RestRule::Standing standing = rule.standing(index, lts, s);
-    if (sharesEndMark(index) ? (rule.allowed(index) & standing) != 0
-                             : llvm::is_contained(cover, std::pair(index, standing)))
-      transitions.push_back({endMark(), s});
-    rowStart.push_back(transitions.size());
+CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
+    : builder(groupBuilder), slots(builder.common.network().components.size()), holders(builder.common.markCount()),
+      effects(holders.size()), blocked(holders.size()), known(std::make_shared<decltype(known)::element_type>()) {
+  for (uint32_t slot = 0; slot < slots.size() && !builder.meter.ranOut(); ++slot) {
+    enter(slot, builder.leaf(slot));
+    stale.insert(slot);
   }
-  return LtsBuilder::fromRows(lts.name(), actions, std::move(rowStart), std::move(transitions), std::nullopt,
-                              LtsBuilder::Keep::All);
+  refreshStale();
 }
 
-std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
-  const Lts &lts = *net.components[index].lts;
-  std::vector<Action> result;
-  for (LabelId label : lts.alphabet().labels())
-    result.push_back(*names.find(label));
-  if (sharesEndMark(index))
-    result.push_back(endMark());
+std::vector<const Group *> CompositionalReducer::groups() const {
+  std::vector<const Group *> result;
+  for (const Slot &slot : slots)
+    if (slot.group)
+      result.push_back(slot.group.get());
   return result;
 }
 
-llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actionCount) {
-  llvm::BitVector inLeft(actionCount), shared(actionCount);
-  for (Action a : left.labels)
-    inLeft.set(a);
-  for (Action a : right.labels)
-    if (inLeft[a])
-      shared.set(a);
-  return shared;
-}
-
 //===----------------------------------------------------------------------===//
-// CompositionalReducer
+// Labels
 //===----------------------------------------------------------------------===//
 
-CompositionalReducer::CompositionalReducer(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &limits)
-    : common(alphabet), wants(std::move(goals)), budget(limits), holders(alphabet.markCount()) {}
-
-bool CompositionalReducer::ranOut(Work work) {
-  if (reached == Budget::Limit::None)
-    reached = budget.spend(work);
-  if (reached == Budget::Limit::None && stateLimit != 0 &&
-      (totalStates > stateLimit || totalTransitions / 8 > stateLimit || cap / 8 > stateLimit))
-    reached = Budget::Limit::States;
-  return reached != Budget::Limit::None;
+static uint64_t effectOn(uint32_t slot, const Group::Label &label) {
+  return scattered(pairOf(slot, label.twin));
 }
 
-std::shared_ptr<const Group> CompositionalReducer::run() {
-  auto count = static_cast<uint32_t>(common.network().components.size());
-  for (uint32_t c = 0; c < count; ++c)
-    for (Action a : common.labelsOf(c))
-      holders[a].push_back(c);
-  for (uint32_t c = 0; c < count; ++c) {
-    std::shared_ptr<const Group> group = leaf(c);
-    if (!group)
-      return nullptr;
-    groups.push_back(std::move(group));
-    ++alive;
-  }
-  for (std::vector<uint32_t> &of : holders)
-    if (of.size() == 1 && &of != &holders[common.endMark()])
-      of.clear();
-  examine();
-  while (alive > (keepsRuns() ? 1 : 2) && (wants.deadlock || wants.error)) {
-    budget.progress({totalStates, totalTransitions, 0, 0,
-                     std::to_string(count - alive + 1) + " of " + std::to_string(count) + " components composed"});
-    std::optional<Candidate> best = choose();
-    if (!best)
-      return nullptr;
-    merge(*best);
-    examine();
-  }
-  if (!wants.deadlock && !wants.error)
-    return nullptr;
-  std::vector<std::shared_ptr<const Group>> rest;
-  llvm::copy_if(groups, std::back_inserter(rest), [](const std::shared_ptr<const Group> &g) { return g != nullptr; });
-  if (rest.size() == 1)
-    return rest.front();
-  auto root = std::make_shared<Group>();
-  root->left = rest[0];
-  root->right = rest[1];
-  root->hidden.resize(common.markCount(), true);
-  root->hidden.reset(common.endMark());
-  root->hidden.reset(common.divergenceMark());
-  return root;
+/// A key of a DenseMap, which keeps the two greatest values for itself.
+static uint64_t keyOf(uint64_t hash) {
+  return hash >> 1;
 }
 
-std::shared_ptr<const Group> CompositionalReducer::leaf(uint32_t component) {
-  auto group = std::make_shared<Group>();
-  group->component = component;
-  group->hidden.resize(common.markCount());
-  for (Action a : common.labelsOf(component))
-    if (holders[a].size() == 1 && canHide(a))
-      group->hidden.set(a);
-    else
-      group->labels.push_back(a);
-  Lts lts = common.component(component);
-  std::vector<size_t> rowStart{0};
-  std::vector<Transition> transitions;
-  transitions.reserve(lts.transitionCount());
-  for (StateId s = 0; s < lts.stateCount(); ++s) {
-    for (const Transition &t : lts.successors(s))
-      transitions.push_back({group->hidden[t.action] ? TauAction : t.action, t.target});
-    rowStart.push_back(transitions.size());
-    if (keepsRuns())
-      group->stateOf[pairOf(s, 0)] = s;
-  }
-  return reduce(*group, LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions),
-                                             std::nullopt, LtsBuilder::Keep::All))
-             ? group
-             : nullptr;
+bool CompositionalReducer::canHide(Action a) const {
+  return a != builder.common.endMark() && !(builder.wants.keepsRuns() && builder.wants.seen[a]);
 }
 
-/// Drops a goal that a part alone excludes.
-void CompositionalReducer::examine() {
-  if (keepsRuns())
-    return;
-  auto isStable = [&](const Lts &lts, StateId s) {
-    return llvm::none_of(lts.successors(s), [&](const Transition &t) {
-      return t.action == TauAction || t.action == common.divergenceMark();
-    });
+bool CompositionalReducer::areAlikeOutside(Action a, Action b, uint32_t left, uint32_t right) const {
+  auto outside = [&](Action action) {
+    return llvm::make_filter_range(holders[action], [=](uint32_t slot) { return slot != left && slot != right; });
   };
-  bool someError = false;
-  for (const std::shared_ptr<const Group> &group : groups) {
-    if (!group)
-      continue;
-    someError = someError || group->lts.hasError();
-    bool someStable = false;
-    for (StateId s = 0; s < group->lts.stateCount() && !someStable; ++s)
-      someStable = isStable(group->lts, s);
-    // The broken variant of the tests shows the mistake rather than hides it.
-    if (!someStable && wants.marksDivergence)
-      wants.deadlock = false;
+  builder.meter.ranOut(40 * holders[a].size());
+  return llvm::equal(outside(a), outside(b)) && llvm::all_of(outside(a), [&](uint32_t slot) {
+           return slots[slot].group->label(a).twin == slots[slot].group->label(b).twin;
+         });
+}
+
+/// A label that no other group has is hidden. Labels that do the same to each other group become one, so that states
+/// which differ only in who acts, such as which client holds a lock, can be merged.
+std::vector<LabelFate> CompositionalReducer::fatesOf(uint32_t left, uint32_t right) {
+  llvm::ArrayRef<Group::Label> ofLeft = slots[left].group->labels, ofRight;
+  if (right != NoSlot)
+    ofRight = slots[right].group->labels;
+  builder.meter.ranOut(200 + 50 * (ofLeft.size() + ofRight.size()));
+  std::vector<LabelFate> fates;
+  llvm::SmallDenseMap<uint64_t, Action, 32> firstWithEffect;
+  while (!ofLeft.empty() || !ofRight.empty()) {
+    Action a = std::min(ofLeft.empty() ? Blocked : ofLeft[0].action, ofRight.empty() ? Blocked : ofRight[0].action);
+    uint64_t effect = effects[a];
+    size_t inside = 0;
+    for (auto [slot, labels] : {std::pair(left, &ofLeft), std::pair(right, &ofRight)})
+      if (!labels->empty() && labels->front().action == a) {
+        effect -= effectOn(slot, labels->front());
+        *labels = labels->drop_front();
+        ++inside;
+      }
+    Action becomes = a;
+    if (blocked[a])
+      becomes = Blocked;
+    else if (canHide(a) && holders[a].size() == inside)
+      becomes = TauAction;
+    else if (canHide(a))
+      if (Action first = firstWithEffect.try_emplace(keyOf(effect), a).first->second;
+          first != a && areAlikeOutside(first, a, left, right))
+        becomes = first;
+    fates.push_back({a, becomes, inside == 2});
   }
-  if (!someError)
-    wants.error = false;
+  return fates;
+}
+
+/// Also drops a goal that the group alone excludes.
+void CompositionalReducer::enter(uint32_t slot, GroupRef group) {
+  slots[slot] = {std::move(group), made.size()};
+  const Group &entered = *slots[slot].group;
+  ++alive;
+  failing += entered.hasError;
+  builder.meter.ranOut(100 * entered.labels.size());
+  for (const Group::Label &label : entered.labels)
+    if (!blocked[label.action]) {
+      holders[label.action].insert(llvm::lower_bound(holders[label.action], slot), slot);
+      effects[label.action] += effectOn(slot, label);
+      ++slots[slot].openLabels;
+    }
+  for (const Group::Label &label : entered.labels)
+    if (label.twin == Blocked)
+      block(label.action);
+  if (!entered.hasStableState && !builder.wants.keepsRuns())
+    builder.wants.deadlock = false;
+}
+
+void CompositionalReducer::leave(uint32_t slot) {
+  GroupRef group = std::exchange(slots[slot].group, nullptr);
+  --alive;
+  failing -= group->hasError;
+  stale.erase(slot);
+  for (const Group::Label &label : group->labels)
+    if (!blocked[label.action]) {
+      holders[label.action].erase(llvm::lower_bound(holders[label.action], slot));
+      effects[label.action] -= effectOn(slot, label);
+    }
+  builder.meter.ranOut(10 * tooLarge.size());
+  std::erase_if(tooLarge, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
+}
+
+/// A group is minimized again when it has lost a good share of its labels, so that this happens only a few times.
+void CompositionalReducer::block(Action action) {
+  blocked.set(action);
+  for (uint32_t slot : std::exchange(holders[action], {})) {
+    Slot &holder = slots[slot];
+    --holder.openLabels;
+    if (holder.group->label(action).transitions != 0 && 3 * ++holder.lostLabels >= holder.openLabels)
+      stale.insert(slot);
+  }
+}
+
+void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group) {
+  leave(left);
+  if (right != NoSlot)
+    leave(right);
+  for (const LabelFate &fate : group->fates)
+    if (fate.becomes != fate.label && fate.becomes != TauAction && fate.becomes != Blocked) {
+      block(fate.label);
+      ++builder.statistics.joinedLabels;
+    }
+  made.push_back(group);
+  enter(left, std::move(group));
+  if (failing == 0 && !builder.wants.keepsRuns())
+    builder.wants.error = false;
+  if (credit != 0)
+    addCandidatesWith(left, /*onlyEarlier=*/false);
+}
+
+void CompositionalReducer::refreshStale() {
+  // Going round, as against always taking the first, lets a group with many neighbors wait for all of them.
+  for (uint32_t slot = 0; !stale.empty() && !builder.meter.ranOut(); ++slot) {
+    auto next = stale.lower_bound(slot);
+    slot = next != stale.end() ? *next : *stale.begin();
+    if (GroupRef group = builder.combine(slots[slot].group, nullptr, fatesOf(slot, NoSlot), {}, SIZE_MAX / 2))
+      replace(slot, NoSlot, std::move(group));
+  }
 }
 
 //===----------------------------------------------------------------------===//
 // Order
 //===----------------------------------------------------------------------===//
 
-/// The pairs that share a label. Of labels that very many have, neighbors only.
-std::vector<CompositionalReducer::Candidate> CompositionalReducer::candidates() const {
-  constexpr size_t ManyHolders = 16;
-  std::map<std::pair<uint32_t, uint32_t>, Candidate> found;
-  for (Action a = 1; a < common.endMark(); ++a) {
-    const std::vector<uint32_t> &of = holders[a];
-    for (size_t i = 0; i < of.size(); ++i)
-      for (size_t k = i + 1; k < (of.size() > ManyHolders ? std::min(i + 2, of.size()) : of.size()); ++k) {
-        Candidate &candidate = found.try_emplace({of[i], of[k]}, Candidate{of[i], of[k]}).first->second;
-        ++candidate.shared;
-        candidate.hidden += of.size() == 2 && canHide(a);
-      }
-  }
-  std::vector<Candidate> result;
-  for (auto &[pair, candidate] : found) {
-    const Group &left = *groups[pair.first], &right = *groups[pair.second];
-    double interface =
-        static_cast<double>(left.labels.size() + right.labels.size()) - candidate.shared - candidate.hidden + 1;
-    candidate.score = double(left.lts.stateCount()) * right.lts.stateCount() * interface;
-    result.push_back(candidate);
-  }
-  llvm::stable_sort(result, [](const Candidate &a, const Candidate &b) { return a.score < b.score; });
-  return result;
+/// What two groups have in common: the labels that they share, and those that will become one.
+struct CompositionalReducer::Link {
+  /// A label with h holders counts 1/(h - 1)^2, so that a global `reset` is next to no reason to compose two of them.
+  double weight = 0;
+  double savedLabels = 0; ///< So many fewer labels has the product than the two groups together.
+  /// The shared labels give at most so many transitions, and would give so many if they were not shared.
+  double jointSteps = 0, boundSteps = 0;
+};
+
+/// The least is the best.
+double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &link) const {
+  auto [fewer, more] = std::minmax<double>({double(slots[left].openLabels), double(slots[right].openLabels)});
+  if (strategy.order == Strategy::Order::CloseLink)
+    return -link.weight / std::max(fewer, 1.0);
+  const Lts &l = slots[left].group->lts, &r = slots[right].group->lts;
+  double freeSteps = double(l.transitionCount()) * r.stateCount() + double(r.transitionCount()) * l.stateCount();
+  double steps = std::max(0.0, freeSteps - link.boundSteps) + link.jointSteps + 1;
+  // What a group shows cannot be minimized away, and all later products pay for it. So the growth of the interface
+  // counts with its eighth power: a tenth more labels is as bad as twice as many transitions.
+  double growth = (std::max(0.0, fewer + more - link.savedLabels) + 1) / (more + 1);
+  for (int i = 0; i < 3; ++i)
+    growth *= growth;
+  return steps * growth / std::min(1.0, link.weight);
 }
 
-CompositionalReducer::Candidate CompositionalReducer::smallestPair() const {
-  std::vector<uint32_t> order;
-  for (uint32_t g = 0; g < groups.size(); ++g)
-    if (groups[g])
-      order.push_back(g);
-  llvm::stable_sort(order,
-                    [&](uint32_t a, uint32_t b) { return groups[a]->lts.stateCount() < groups[b]->lts.stateCount(); });
-  return {std::min(order[0], order[1]), std::max(order[0], order[1])};
-}
-
-/// Tries the few candidates with the best estimates and takes the one with the smallest result. What was tried is
-/// remembered as long as both parts exist.
-std::optional<CompositionalReducer::Candidate> CompositionalReducer::choose() {
-  constexpr unsigned Tries = 2;
-  std::vector<Candidate> all = candidates();
-  ranOut(500 * all.size() + 10 * holders.size());
-  if (all.empty())
-    all.push_back(smallestPair());
-  for (;; cap = cap > Unlimited / 16 ? Unlimited : cap * 8) {
-    if (ranOut())
-      return std::nullopt;
-    std::optional<Candidate> best;
-    size_t bestSize = 0;
-    unsigned succeeded = 0;
-    for (const Candidate &candidate : all) {
-      const Trial &trial = attempt(candidate);
-      if (reached != Budget::Limit::None)
-        return std::nullopt;
-      if (!trial.result)
+void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
+  const Group &group = *slots[slot].group;
+  llvm::SmallMapVector<uint32_t, Link, 8> links;
+  Work work = 0;
+  for (const Group::Label &label : group.labels) {
+    Action a = label.action;
+    if (blocked[a] || a == builder.common.endMark())
+      continue;
+    llvm::ArrayRef<uint32_t> linked = holders[a];
+    auto others = static_cast<double>(linked.size() - 1);
+    if (linked.size() > ManyHolders) {
+      size_t before = std::max<size_t>(llvm::lower_bound(linked, slot) - linked.begin(), 1) - 1;
+      linked = linked.drop_front(before).take_front(3);
+    }
+    work += 50 + 40 * linked.size();
+    for (uint32_t other : linked) {
+      if (other == slot || (onlyEarlier && other > slot))
         continue;
-      const Group &result = *trial.result;
-      size_t size = (result.lts.stateCount() + result.lts.transitionCount()) * (result.labels.size() + 1);
-      if (!best || size < bestSize) {
-        best = candidate;
-        bestSize = size;
-      }
-      if (++succeeded == Tries)
-        break;
+      Link &link = links[other];
+      const Group &partner = *slots[other].group;
+      double mine = label.transitions, theirs = partner.label(a).transitions;
+      link.savedLabels += others == 1 && canHide(a) ? 2 : 1;
+      link.weight += 1 / (others * others);
+      link.jointSteps += mine * theirs;
+      link.boundSteps += mine * partner.lts.stateCount() + theirs * group.lts.stateCount();
     }
-    if (best)
-      return best;
-  }
-}
-
-const CompositionalReducer::Trial &CompositionalReducer::attempt(const Candidate &candidate) {
-  Trial &trial = trials[{candidate.left, candidate.right}];
-  if (!trial.result && trial.cap < cap) {
-    trial.result = combined(candidate.left, candidate.right, cap);
-    trial.cap = cap;
-  }
-  return trial;
-}
-
-void CompositionalReducer::merge(const Candidate &candidate) {
-  std::shared_ptr<const Group> group = trials[{candidate.left, candidate.right}].result;
-  for (uint32_t part : {candidate.left, candidate.right}) {
-    for (Action a : groups[part]->labels)
-      llvm::erase(holders[a], part);
-    groups[part] = nullptr;
-    --alive;
-  }
-  std::erase_if(trials, [&](const auto &entry) {
-    auto [left, right] = entry.first;
-    return !groups[left] || !groups[right];
-  });
-  auto index = static_cast<uint32_t>(groups.size());
-  for (Action a : group->labels)
-    holders[a].push_back(index);
-  groups.push_back(std::move(group));
-  ++alive;
-}
-
-//===----------------------------------------------------------------------===//
-// One step
-//===----------------------------------------------------------------------===//
-
-std::shared_ptr<const Group> CompositionalReducer::combined(uint32_t left, uint32_t right, size_t maxStates) {
-  auto group = std::make_shared<Group>();
-  group->left = groups[left];
-  group->right = groups[right];
-  group->hidden.resize(common.markCount());
-  std::vector<Action> all;
-  std::set_union(group->left->labels.begin(), group->left->labels.end(), group->right->labels.begin(),
-                 group->right->labels.end(), std::back_inserter(all));
-  llvm::BitVector shared = sharedLabels(*group->left, *group->right, common.markCount());
-  for (Action a : all)
-    if (shared[a] && holders[a].size() == 2 && canHide(a))
-      group->hidden.set(a);
-    else
-      group->labels.push_back(a);
-  std::optional<Lts> lts = composed(*group, maxStates);
-  return lts && reduce(*group, *lts) ? group : nullptr;
-}
-
-/// The reachable product, hidden; nothing if it has more states than allowed or the budget runs out.
-std::optional<Lts> CompositionalReducer::composed(Group &group, size_t maxStates) {
-  const Group &left = *group.left, &right = *group.right;
-  constexpr size_t CheckInterval = 4096;
-  llvm::BitVector shared = sharedLabels(left, right, common.markCount());
-  llvm::DenseMap<uint64_t, StateId> numbers;
-  std::vector<uint64_t> states{0};
-  numbers[0] = 0;
-  std::vector<size_t> rowStart{0};
-  std::vector<Transition> transitions;
-  ++statistics.steps;
-  for (size_t next = 0; next < states.size(); ++next) {
-    if (next % CheckInterval == CheckInterval - 1 && ranOut(200 * CheckInterval))
-      return std::nullopt;
-    if (states.size() > maxStates || transitions.size() / 32 > maxStates) {
-      totalStates += states.size();
-      totalTransitions += transitions.size();
-      ranOut(25 * transitions.size());
-      return std::nullopt;
+    if (!canHide(a))
+      continue;
+    uint32_t &last = lastWithEffect.try_emplace(keyOf(effects[a] - effectOn(slot, label)), slot).first->second;
+    if (uint32_t other = std::exchange(last, slot); other != slot && slots[other].group) {
+      links[other].savedLabels += 1;
+      links[other].weight += 1;
     }
-    if (!budget.allowsStates(states.size())) {
-      reached = Budget::Limit::Memory;
-      return std::nullopt;
-    }
-    auto l = static_cast<StateId>(states[next] >> 32), r = static_cast<StateId>(states[next]);
-    expandPair(left.lts, right.lts, shared, l, r, [&](Action action, bool, bool, StateId toLeft, StateId toRight) {
-      StateId target = ErrorState;
-      if (toLeft != ErrorState && toRight != ErrorState) {
-        uint64_t state = pairOf(toLeft, toRight);
-        auto [entry, isNew] = numbers.try_emplace(state, static_cast<StateId>(states.size()));
-        if (isNew)
-          states.push_back(state);
-        target = entry->second;
-      }
-      transitions.push_back({group.hidden[action] ? TauAction : action, target});
-    });
-    rowStart.push_back(transitions.size());
   }
-  totalStates += states.size();
-  totalTransitions += transitions.size();
-  if (keepsRuns())
-    group.stateOf = std::move(numbers);
-  statistics.largestStates = std::max<uint64_t>(statistics.largestStates, states.size());
-  statistics.largestTransitions = std::max<uint64_t>(statistics.largestTransitions, transitions.size());
-  return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
-                              LtsBuilder::Keep::All);
+  for (const auto &[other, link] : links)
+    candidates.insert({scoreOf(slot, other, link), std::min(slot, other), std::max(slot, other), made.size()});
+  builder.meter.ranOut(work + 300 * links.size());
 }
 
-/// Contracts silent cycles, and marks those that have no silent way out. A state with one cannot be stable whether it
-/// has a silent loop or not. If only ERROR is wanted, silent ways to ERROR hide everything else.
-Lts CompositionalReducer::contracted(const Lts &lts) const {
-  TauGraph graph(lts, /*contractSilentCycles=*/true);
-  llvm::BitVector diverges(graph.nodeCount()), fails(graph.nodeCount());
-  for (StateId s = 0; s < lts.stateCount(); ++s)
-    for (const Transition &t : lts.successors(s)) {
-      bool isSilentCycle = t.action == TauAction && t.target != ErrorState && graph.nodeOf(s) == graph.nodeOf(t.target);
-      if (isSilentCycle || t.action == common.divergenceMark())
-        diverges.set(graph.nodeOf(s));
+/// A merge changes the ratings of other pairs a little. They are all rated anew whenever that adds little to the work.
+void CompositionalReducer::findCandidates() {
+  Work before = builder.meter.total();
+  candidates.clear();
+  lastWithEffect.clear();
+  std::vector<uint32_t> bySize;
+  for (uint32_t slot = 0; slot < slots.size() && !builder.meter.ranOut(5); ++slot)
+    if (slots[slot].group) {
+      addCandidatesWith(slot, /*onlyEarlier=*/true);
+      bySize.push_back(slot);
     }
-  fails.set(graph.errorNode());
-  std::vector<size_t> rowStart{0};
-  std::vector<Transition> transitions;
-  for (uint32_t node = 0; node < graph.nodeCount(); ++node) {
-    bool isError = node == graph.errorNode();
-    if (!wants.deadlock && !isError)
-      fails[node] = llvm::any_of(graph.silentEdges(node), [&](const Transition &t) { return fails[t.target]; });
-    if (fails[node] && !isError) {
-      transitions.push_back({TauAction, ErrorState});
-    } else if (!isError) {
-      for (const Transition &t : graph.edges(node))
-        if (t.action < common.divergenceMark() && (wants.deadlock || t.action != common.endMark()))
-          transitions.push_back({t.action, fails[t.target] ? ErrorState : t.target});
-      if (wants.deadlock && wants.marksDivergence && diverges[node] && !graph.hasSilentEdges(node))
-        transitions.push_back({common.divergenceMark(), node});
-    }
-    rowStart.push_back(transitions.size());
+  if (candidates.empty()) {
+    llvm::stable_sort(bySize, [&](uint32_t a, uint32_t b) { return slots[a].group->size() < slots[b].group->size(); });
+    for (size_t i = 1; i < bySize.size(); i += 2)
+      candidates.insert(
+          {double(i), std::min(bySize[i - 1], bySize[i]), std::max(bySize[i - 1], bySize[i]), made.size()});
+    builder.meter.ranOut(200 * bySize.size());
   }
-  return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
-                              LtsBuilder::Keep::Reachable, graph.nodeOf(Lts::initial()));
+  credit = 8 * (builder.meter.total() - before);
 }
 
-/// Weak bisimilarity costs too much where there are many silent steps: large systems are reduced by branching
-/// bisimilarity, which is finer.
-static bool affordsWeak(const Lts &lts) {
-  return lts.stateCount() <= 100'000;
+/// Those with the most labels in common come first. One that is far larger than the parts would cost more than it
+/// saves.
+Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelFate> fates) {
+  constexpr size_t MostNeighbors = 16;
+  double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
+  if (!strategy.restrains)
+    return {};
+  llvm::SmallMapVector<uint32_t, size_t, 8> common;
+  for (const LabelFate &fate : fates)
+    if (fate.label != builder.common.endMark())
+      for (uint32_t other : llvm::ArrayRef(holders[fate.label]).take_front(ManyHolders))
+        if (other != left && other != right &&
+            slots[other].group->size() <= std::min<double>(product + 256, strategy.cap))
+          ++common[other];
+  builder.meter.ranOut(40 * fates.size() + 40 * common.size());
+  auto sorted = common.takeVector();
+  llvm::stable_sort(sorted, [](const auto &a, const auto &b) { return a.second > b.second; });
+  Neighbors neighbors{{}, &blocked};
+  for (auto [other, count] : llvm::ArrayRef(sorted).take_front(MostNeighbors))
+    neighbors.groups.push_back(slots[other].group.get());
+  return neighbors;
 }
 
-/// States keep the numbers of their classes, so that a run can later be led into a given class.
-llvm::Expected<Lts> CompositionalReducer::minimizedWithCycles(Group &group, const Lts &lts) const {
-  TauGraph graph(lts, /*contractSilentCycles=*/true);
-  std::vector<size_t> rowStart{0};
-  std::vector<Transition> transitions;
-  for (StateId s = 0; s < lts.stateCount(); ++s) {
-    llvm::append_range(transitions, lts.successors(s));
-    if (llvm::any_of(lts.successors(s, TauAction), [&](const Transition &t) {
-          return t.target != ErrorState && graph.nodeOf(s) == graph.nodeOf(t.target);
-        }))
-      transitions.push_back({common.divergenceMark(), s});
-    rowStart.push_back(transitions.size());
-  }
-  Lts marked = LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
-                                    LtsBuilder::Keep::All);
-  llvm::Expected<Partition> classes = affordsWeak(lts) ? refineWeak(marked, budget) : refineBranching(marked, budget);
-  if (!classes)
-    return classes.takeError();
-  for (auto &entry : group.stateOf)
-    entry.second = classes->blockOf[entry.second];
-  Lts small = quotient(marked, *classes, /*silentInside=*/true, LtsBuilder::Keep::All);
-  if (!affordsWeak(lts))
-    return small;
-  return essentialTransitions(small, budget, LtsBuilder::Keep::All);
+/// A restrained result serves only the copy that made it, because in another a label may stand for further ones.
+GroupRef CompositionalReducer::attempt(uint32_t left, uint32_t right) {
+  if (tooLarge.contains({left, right}))
+    return nullptr;
+  std::vector<LabelFate> fates = fatesOf(left, right);
+  std::weak_ptr<const Group> &shared = (*known)[{slots[left].group.get(), slots[right].group.get()}];
+  if (GroupRef group = shared.lock(); group && group->fates == fates)
+    return group;
+  Neighbors neighbors = neighborsOf(left, right, fates);
+  GroupRef group = builder.combine(slots[left].group, slots[right].group, std::move(fates), neighbors, strategy.cap);
+  if (!group)
+    tooLarge.insert({left, right});
+  else if (!group->isRestrained)
+    shared = group;
+  return group;
 }
 
-bool CompositionalReducer::reduce(Group &group, const Lts &lts) {
-  if (ranOut(5000 + 90 * lts.transitionCount() + 100 * Work(lts.stateCount())))
-    return false;
-  auto minimal = [&](const Lts &small) {
-    return minimized(small, affordsWeak(small) ? Equivalence::Weak : Equivalence::Branching, budget);
+void CompositionalReducer::raiseCap() {
+  strategy.cap = 4 * std::min(strategy.cap, SIZE_MAX / 64);
+  tooLarge.clear();
+}
+
+/// Takes the best candidate that fits. To look far down the list would cost much, and find pairs that only postpone the
+/// large product and make it larger.
+bool CompositionalReducer::composeTwo() {
+  constexpr unsigned MostFailures = 6;
+  auto isCurrent = [&](const Candidate &c) {
+    return slots[c.left].group && slots[c.right].group &&
+           std::max(slots[c.left].since, slots[c.right].since) <= c.since;
   };
-  llvm::Expected<Lts> result = keepsRuns() ? minimizedWithCycles(group, lts) : minimal(contracted(lts));
-  if (!result) {
-    llvm::consumeError(result.takeError());
-    // Only a limit on memory can have gone away since.
-    if (!ranOut())
-      reached = Budget::Limit::Memory;
-    return false;
+  auto currentFrom = [&](std::set<Candidate>::iterator next) {
+    while (next != candidates.end() && !isCurrent(*next))
+      next = candidates.erase(next);
+    return next;
+  };
+  if (credit == 0 || currentFrom(candidates.begin()) == candidates.end())
+    findCandidates();
+  auto next = candidates.begin();
+  for (unsigned failures = 0; failures < MostFailures && next != candidates.end() && !builder.meter.ranOut();
+       ++failures) {
+    Work before = builder.meter.total();
+    GroupRef group = attempt(next->left, next->right);
+    credit -= std::min(credit, builder.meter.total() - before);
+    if (group) {
+      replace(next->left, next->right, std::move(group));
+      refreshStale();
+      return true;
+    }
+    next = currentFrom(std::next(next));
   }
-  group.lts = std::move(*result);
-  return true;
+  return false;
 }
 
 } // namespace tenon::detail

@@ -1,176 +1,109 @@
-//===- CompositionalReducer.h - Groups of components ------------*- C++ -*-===//
-//
-// All LTSs here are over one alphabet: the labels of the network, and two marks. The end mark is a loop of a
-// component's END and idle states and takes part in composition like a label that all components with such states
-// share, so that a group offers it when all of these rest. The divergence mark is a loop of states that move silently
-// for ever and silently nowhere else; it belongs to each component alone.
-//
-//===----------------------------------------------------------------------===//
+//===- CompositionalReducer.h - Which groups to compose ---------*- C++ -*-===//
 
 #ifndef TENON_LIB_SEARCH_COMPOSITIONALREDUCER_H
 #define TENON_LIB_SEARCH_COMPOSITIONALREDUCER_H
 
-#include "tenon/Search/Compose.h"
+#include "CompositionalGroup.h"
 
-#include "tenon/Lts/Minimize.h"
-#include "tenon/Search/Compositional.h"
-
-#include "llvm/ADT/BitVector.h"
-
-#include <limits>
-#include <map>
-#include <memory>
+#include <set>
 
 namespace tenon::detail {
 
-/// What has to be preserved.
-struct ReductionGoals {
-  bool deadlock = true;
-  bool error = true;
-  bool marksDivergence = true; ///< Off only in the test that shows what it is for.
-  /// If not empty: the actions that are never hidden. Infinite runs are then preserved, so every silent cycle is
-  /// marked.
-  llvm::BitVector seen = {};
+/// A way to choose and make the next composition.
+struct Strategy {
+  enum class Order {
+    SmallProduct, ///< The pair with the fewest expected transitions, if it keeps few labels and is closely linked.
+    CloseLink,    ///< The pair in which one group has most of its labels with the other, whatever their sizes.
+  };
+  Order order;
+  bool restrains;
+  size_t cap = 8192; ///< How many states and transitions a product may have at first.
 };
 
-inline uint64_t pairOf(StateId left, StateId right) {
-  return uint64_t(left) << 32 | right;
-}
+/// These take turns. The first builds a balanced tree, and the second lets a hub take in its neighbors one by one. Only
+/// one restrains, because to cut a step from one of two equivalent states keeps them from being merged.
+constexpr Strategy StandardStrategies[] = {{Strategy::Order::SmallProduct, true}, {Strategy::Order::CloseLink, false}};
 
-/// Components that have become one LTS.
-struct Group {
-  std::optional<uint32_t> component; ///< A single one; otherwise `left` and `right`.
-  std::shared_ptr<const Group> left, right;
-  llvm::BitVector hidden;     ///< Labels that are hidden here, by action.
-  std::vector<Action> labels; ///< Those that others have, too; the end mark included. Ascending.
-  Lts lts;                    ///< Hidden and minimized.
-  /// Where infinite runs are preserved: the state of `lts` for each pairOf() states of the parts, or of a component and
-  /// 0.
-  llvm::DenseMap<uint64_t, StateId> stateOf;
-};
-
-/// The labels and components of a network as the reduction sees them.
-class CommonAlphabet {
-public:
-  /// With a cover, the end mark is a loop that nobody shares, so that a group offers it when one of the members stands
-  /// as the cover asks.
-  explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
-
-  const Network &network() const { return net; }
-  const Alphabet &alphabet() const { return actions; }
-  Action endMark() const { return labelCount + 1; }
-  Action divergenceMark() const { return labelCount + 2; }
-  Action markCount() const { return labelCount + 3; } ///< Actions in all, tau included.
-  /// The network's label of an action that is no mark.
-  LabelId label(Action action) const { return names.label(action); }
-  std::optional<Action> action(LabelId label) const { return names.find(label); }
-  /// A component over this alphabet, not minimized.
-  Lts component(uint32_t index) const;
-  /// Its labels and, if it counts, the end mark.
-  std::vector<Action> labelsOf(uint32_t index) const;
-
-private:
-  bool sharesEndMark(uint32_t index) const { return cover.empty() && rule.isPossible() && rule.constrains(index); }
-
-  const Network &net;
-  Alphabet names;   ///< Of the network.
-  Alphabet actions; ///< Numbers instead of names, and the marks.
-  Action labelCount;
-  RestRule rule;
-  RestRule::Cover cover;
-};
-
-/// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` for the transitions of a pair of states, before
-/// hiding. ErrorState as one target means that the pair goes to ERROR. `isShared`: the labels of both.
-template <typename Emit>
-void expandPair(const Lts &left, const Lts &right, const llvm::BitVector &isShared, StateId l, StateId r, Emit emit) {
-  llvm::ArrayRef<Transition> leftRow = left.successors(l), rightRow = right.successors(r);
-  const Transition *other = rightRow.begin();
-  for (const Transition &t : leftRow) {
-    if (!isShared[t.action]) {
-      emit(t.action, true, false, t.target, r);
-      continue;
-    }
-    while (other != rightRow.end() && other->action < t.action)
-      ++other;
-    for (const Transition *u = other; u != rightRow.end() && u->action == t.action; ++u)
-      emit(t.action, true, true, t.target, u->target);
-  }
-  for (const Transition &t : rightRow)
-    if (!isShared[t.action])
-      emit(t.action, false, true, l, t.target);
-}
-
-/// The labels that two groups share, by action.
-llvm::BitVector sharedLabels(const Group &left, const Group &right, Action actionCount);
-
-/// Composes and minimizes until two groups are left, or one if some actions are seen.
+/// A network on its way to fewer and smaller groups. A copy goes on independently, but both use the compositions that
+/// the other has made.
 class CompositionalReducer {
 public:
-  CompositionalReducer(const CommonAlphabet &common, ReductionGoals goals, const Budget &budget);
+  /// Minimizes each component by itself, unless the budget runs out.
+  explicit CompositionalReducer(GroupBuilder &groupBuilder);
 
-  /// The network as one group, or null if the budget ran out or nothing that is wanted can happen.
-  std::shared_ptr<const Group> run();
+  /// Replaces two groups by one. Returns false if the promising pairs are all larger than the cap, or the budget runs
+  /// out.
+  bool composeTwo();
+  void raiseCap();
 
-  Budget::Limit limit() const { return reached; }
-  /// What can still happen after run(): a part that is never stable excludes deadlock, and ERROR needs a part that
-  /// moves there.
-  bool deadlockPossible() const { return wants.deadlock; }
-  bool errorPossible() const { return wants.error; }
+  size_t groupCount() const { return alive; }
+  std::vector<const Group *> groups() const;
+  /// All groups that have taken the place of their parts, in that order.
+  llvm::ArrayRef<GroupRef> history() const { return made; }
+  /// Whether the label has been found to be impossible, or has been replaced. Groups may still have transitions for it.
+  bool isBlocked(Action action) const { return blocked[action]; }
 
-  CompositionalStatistics statistics;
-  uint64_t totalStates = 0, totalTransitions = 0;
-  /// Give up with Budget::Limit::States when there are more states in all, or in one composition, or eight times as
-  /// many transitions in all; 0: never.
-  uint64_t stateLimit = 0;
+  Strategy strategy = StandardStrategies[0];
 
 private:
+  static constexpr uint32_t NoSlot = ~uint32_t(0);
+  /// A group takes the slot of its first part, so that those which were declared side by side stay so.
+  struct Slot {
+    GroupRef group;        ///< It is null after a merge into another slot.
+    size_t since = 0;      ///< The length of the history when the group came.
+    size_t openLabels = 0; ///< How many of its labels are not blocked.
+    size_t lostLabels = 0; ///< How many of the others it has transitions for.
+  };
   struct Candidate {
+    double score;
     uint32_t left, right;
-    uint32_t shared = 0, hidden = 0;
-    double score = 0;
+    size_t since;
+    friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
-  /// A composition that has been tried: null if it has more than `cap` states.
-  struct Trial {
-    std::shared_ptr<const Group> result;
-    size_t cap = 0;
-  };
+  struct Link;
 
-  std::shared_ptr<const Group> leaf(uint32_t component);
-  std::vector<Candidate> candidates() const;
-  Candidate smallestPair() const;
-  /// The best composition at present, or nothing if the budget ran out.
-  std::optional<Candidate> choose();
-  const Trial &attempt(const Candidate &candidate);
-  std::shared_ptr<const Group> combined(uint32_t left, uint32_t right, size_t cap);
-  std::optional<Lts> composed(Group &group, size_t cap);
-  /// Sets the group's LTS; false if the budget runs out.
-  bool reduce(Group &group, const Lts &lts);
-  llvm::Expected<Lts> minimizedWithCycles(Group &group, const Lts &lts) const;
-  bool keepsRuns() const { return !wants.seen.empty(); }
-  bool canHide(Action a) const { return a != common.endMark() && !(keepsRuns() && wants.seen[a]); }
-  Lts contracted(const Lts &lts) const;
-  void merge(const Candidate &candidate);
-  void examine();
-  bool ranOut(Work work = 0);
+  std::vector<LabelFate> fatesOf(uint32_t left, uint32_t right);
+  bool areAlikeOutside(Action a, Action b, uint32_t left, uint32_t right) const;
+  void enter(uint32_t slot, GroupRef group);
+  void leave(uint32_t slot);
+  void block(Action action);
+  void replace(uint32_t left, uint32_t right, GroupRef group);
+  void refreshStale();
+  bool canHide(Action a) const;
 
-  static constexpr size_t Unlimited = std::numeric_limits<size_t>::max();
+  double scoreOf(uint32_t left, uint32_t right, const Link &link) const;
+  void addCandidatesWith(uint32_t slot, bool onlyEarlier);
+  void findCandidates();
+  Neighbors neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelFate> fates);
+  GroupRef attempt(uint32_t left, uint32_t right);
 
-  const CommonAlphabet &common;
-  ReductionGoals wants;
-  const Budget &budget;
-  Budget::Limit reached = Budget::Limit::None;
-  std::vector<std::shared_ptr<const Group>> groups; ///< Null where merged.
-  size_t alive = 0;
-  std::vector<std::vector<uint32_t>> holders; ///< Of each action: the groups that have it, ascending.
-  std::map<std::pair<uint32_t, uint32_t>, Trial> trials;
-  size_t cap = 4096; ///< How many states a composition may have at present.
+  GroupBuilder &builder;
+  std::vector<Slot> slots;
+  size_t alive = 0, failing = 0; ///< The numbers of groups, and of those with ERROR.
+  std::vector<GroupRef> made;
+  std::vector<std::vector<uint32_t>> holders; ///< By action: the slots that have it, ascending.
+  /// By action: a hash of its holders and of its twin in each. Labels with the same hash do the same to all groups.
+  std::vector<uint64_t> effects;
+  llvm::BitVector blocked;
+  std::set<uint32_t> stale; ///< Slots whose groups are to be minimized again, because they have lost many labels.
+
+  std::set<Candidate> candidates;
+  llvm::DenseMap<uint64_t, uint32_t> lastWithEffect; ///< A slot that has a label with this effect on the other groups.
+  Work credit = 0; ///< Once compositions have taken this much more work, all candidates are rated anew.
+  std::set<std::pair<uint32_t, uint32_t>> tooLarge; ///< The pairs of slots whose products exceed the cap.
+  /// The compositions of all copies, by their parts.
+  std::shared_ptr<llvm::DenseMap<std::pair<const Group *, const Group *>, std::weak_ptr<const Group>>> known;
 };
 
-/// searchCompositional() with goals of one's own; the network must have components, and neither priority nor an
-/// observer.
+/// searchCompositional() with goals and strategies of one's own; the network must have components, and neither priority
+/// nor an observer.
 SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
-                                 const Budget &budget, CompositionalStatistics *statistics);
+                                 llvm::ArrayRef<Strategy> strategies, const Budget &budget,
+                                 CompositionalStatistics *statistics);
+
+/// project() with strategies of one's own.
+ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
+                         llvm::ArrayRef<Strategy> strategies, const Budget &budget);
 
 } // namespace tenon::detail
 

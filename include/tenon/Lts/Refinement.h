@@ -52,6 +52,8 @@ private:
 llvm::Expected<Partition> refineStrong(const Lts &lts, const Budget &budget, size_t roundWork = 24);
 llvm::Expected<Partition> refineBranching(const Lts &lts, const Budget &budget);
 llvm::Expected<Partition> refineWeak(const Lts &lts, const Budget &budget);
+/// Those two first divide by each finer relation. This one does not, which is faster if that would merge few states.
+llvm::Expected<Partition> refineBySignatures(const Lts &lts, Equivalence equivalence, const Budget &budget);
 
 /// Renumbers blocks in order of their least state. `classOf` may have one more entry, the class of ERROR.
 Partition canonicalPartition(llvm::ArrayRef<uint32_t> classOf, StateId states);

@@ -20,22 +20,26 @@ struct CompositionalStatistics {
   uint64_t steps = 0;              ///< Compositions carried out, those that were tried and not used included.
   uint64_t largestStates = 0;      ///< The most states that a composition had before it was minimized.
   uint64_t largestTransitions = 0; ///< Likewise.
+  uint64_t restrained = 0;         ///< Compositions from which their neighbors have cut something.
+  uint64_t joinedLabels = 0;       ///< Labels that have been replaced by others which mean the same to the rest.
 };
 
 /// Decides like searchSafety(), by compositional minimization (Graf, Steffen and Lüttgen, "Compositional minimisation
-/// of finite state systems using interface specifications", 1996; the order as in Crouzen and Lang, "Smart reduction",
-/// FASE 2011, by the size of what would result).
+/// of finite state systems using interface specifications", 1996). Two orders of composition take turns by work. They
+/// rate pairs by their labels and transitions, much as in Crouzen and Lang, "Smart reduction", FASE 2011. Time and
+/// memory are exponential in the worst case, and linear in the number of components where each step leaves few states.
 ///
-/// The equivalence is weak bisimilarity, in which a state that can move silently for ever, and silently nowhere else,
-/// differs from one that cannot move: a congruence for composition and hiding that preserves deadlock, END and ERROR.
-/// If only ERROR is wanted, divergence is ignored and what can silently go to ERROR is ERROR.
+/// Minimization keeps the traces, ERROR, and the labels that a part can refuse where it has no silent step. These are
+/// the stable failures of CSP, which composition and hiding preserve. If only ERROR is wanted, the traces suffice, and
+/// what can silently go to ERROR is ERROR.
 ///
 /// A finding has a trace of the network itself with all its steps, which replay() accepts. It is deterministic, but
-/// need be neither the shortest nor the least. With `stopAtFirst` the shorter one of two traces is kept.
+/// need be neither the shortest nor the least. With `stopAtFirst` there is at most one finding.
 ///
-/// `states` and `transitions` of the statistics are sums over all compositions. Fails if the method does not apply,
-/// which says why: a network with priority, or one that is observed, is not determined by its parts up to equivalence.
-/// When the budget runs out, the result's limit says so, as in searchSafety().
+/// `states` and `transitions` of the statistics are sums over all compositions and searches, and `maxStates` limits
+/// that sum for each order. Fails if the method does not apply, which says why: a network with priority, or one that is
+/// observed, is not determined by its parts up to equivalence. When the budget runs out, the result's limit says so, as
+/// in searchSafety().
 llvm::Expected<SafetySearch> searchCompositional(const Network &network, const SafetyOptions &options,
                                                  const Budget &budget, CompositionalStatistics *statistics = nullptr);
 
@@ -53,7 +57,7 @@ struct ProjectedNetwork {
   SearchStatistics statistics;               ///< Sums over all compositions.
 };
 
-/// Composes and minimizes as searchCompositional() does, up to `maxStates` in all (0: any number), but keeps `seen`.
+/// Composes and minimizes as searchCompositional() does, up to `maxStates` (0: any number), but keeps `seen`.
 /// The network needs components, has neither priority nor an observer, and outlives the result, as does the budget.
 ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
                          const Budget &budget);

@@ -3,12 +3,15 @@
 #include "../../../lib/Search/CompositionalReducer.h"
 #include "RandomSystems.h"
 
+#include "tenon/Lts/Relations.h"
 #include "tenon/Search/Compositional.h"
+#include "tenon/Search/Interpreter.h"
 
 #include <gtest/gtest.h>
 
 using namespace tenon;
 using namespace tenon::test;
+using detail::Strategy;
 
 namespace {
 
@@ -24,70 +27,191 @@ std::string describe(const Network &network) {
   return text + (network.ltsaEndRule ? "LTSA's END rule\n" : "");
 }
 
-/// Verdicts against those of the plain search, and the traces against the interpreter.
-void checkAgainstSearch(const Network &network) {
-  SCOPED_TRACE(describe(network));
-  SafetySearch expected = searchSafety(network, {}, Budget());
-  auto check = [&](const SafetySearch &found, bool error, bool deadlock) {
-    EXPECT_EQ(found.limit, Budget::Limit::None);
-    ASSERT_EQ(found.error.has_value(), error && expected.error);
-    ASSERT_EQ(found.deadlock.has_value(), deadlock && expected.deadlock);
-    if (found.error) {
-      EXPECT_TRUE(canReplayTo(network, found.error->trace, ReplayOutcome::Error));
-      ASSERT_TRUE(found.error->culprit.has_value());
-      EXPECT_TRUE(network.components[*found.error->culprit].lts->hasError());
-    }
-    if (found.deadlock) {
-      EXPECT_TRUE(canReplayTo(network, found.deadlock->trace, ReplayOutcome::Deadlock));
-    }
-  };
-  check(compositional(network), true, true);
-  check(compositional(network, {false, true, false}), false, true);
-  check(compositional(network, {true, false, false}), true, false);
-  SafetySearch first = compositional(network, {true, true, true});
-  EXPECT_EQ(first.error || first.deadlock, expected.error || expected.deadlock);
-  EXPECT_FALSE(first.error && first.deadlock);
+/// Each order by itself, with and without restraint. With a tiny cap, most compositions fail at first, so that the
+/// search gets many groups.
+std::vector<Strategy> singleStrategies() {
+  std::vector<Strategy> all;
+  for (Strategy::Order order : {Strategy::Order::SmallProduct, Strategy::Order::CloseLink})
+    for (bool restrains : {false, true})
+      for (size_t cap : {1, 1 << 20})
+        all.push_back({order, restrains, cap});
+  return all;
 }
 
-TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
-  RandomNetworkOptions options;
-  options.priority = false;
-  RandomNetworkOptions wide = options;
+SafetySearch compositional(const Network &network, const SafetyOptions &options, llvm::ArrayRef<Strategy> strategies,
+                           CompositionalStatistics *statistics = nullptr) {
+  return detail::searchCompositional(network, options, {options.wantDeadlock, options.wantError}, strategies, Budget(),
+                                     statistics);
+}
+
+/// Takes the very transitions that the steps name, and fails the test if the network has no such step.
+Configuration follow(const Network &network, llvm::ArrayRef<Step> steps, Configuration at = {}) {
+  Interpreter interpreter(network);
+  if (at.empty())
+    at = interpreter.initial();
+  for (const Step &step : steps) {
+    Configuration next = at;
+    for (auto [mover, target] : llvm::zip_equal(step.movers, step.targets))
+      next[mover] = target;
+    EXPECT_TRUE(llvm::any_of(interpreter.moves(at), [&](const Interpreter::Move &move) {
+      return move.visibleLabel == step.visibleLabel && move.movers == step.movers && move.target == next;
+    }));
+    at = next;
+  }
+  return at;
+}
+
+/// Copies of a client that share a server. The server cannot tell them apart, so their labels can be joined.
+void addClients(RandomSystems &random, const RandomLtsOptions &shape, Network &network) {
+  std::vector<std::string> prefixes{"p.1", "p.2", "p.3"};
+  Lts client = random.lts(shape);
+  for (const std::string &prefix : prefixes)
+    network.components.push_back(
+        {"C", std::make_shared<const Lts>(prefixed(random.chance(0.7) ? client : random.lts(shape), prefix))});
+  for (unsigned n = random.between(1, 2); n > 0; --n)
+    network.components.push_back({"S", std::make_shared<const Lts>(shared(random.lts(shape), prefixes))});
+}
+
+/// The networks for one seed. Those without STOP and idle labels go on for long enough that neighbors restrain them.
+std::vector<Network> randomNetworks(uint64_t seed, bool withError) {
+  RandomNetworkOptions plain;
+  plain.priority = false;
+  plain.property = plain.component.error = withError;
+  RandomNetworkOptions wide = plain;
   wide.minComponents = 4;
   wide.maxComponents = 6;
   wide.component.maxStates = 4;
   wide.component.labelPool = {"a", "b", "c", "d", "e", "f", "g"};
   wide.component.errorShare = 0.02;
-  RandomNetworkOptions silent = options;
+  RandomNetworkOptions lively = wide;
+  lively.component.minStates = lively.component.minLabels = 2;
+  lively.component.maxLabels = 3;
+  lively.component.density = 2.5;
+  lively.component.tauShare = 0.05;
+  lively.component.stop = lively.component.idleLabels = false;
+  RandomNetworkOptions silent = plain;
   silent.component.tauShare = 0.6;
-  silent.component.stop = false;
-  silent.component.error = false;
-  silent.property = false;
-  for (uint64_t seed = 0; seed < systemsToTry(1000); ++seed)
-    for (const RandomNetworkOptions &shape : {options, wide, silent}) {
-      RandomSystems random(seed);
-      Network network = random.network(shape);
-      network.ltsaEndRule = random.chance(0.3);
-      checkAgainstSearch(network);
-      if (HasFailure())
-        FAIL() << "seed " << seed;
+  silent.component.stop = silent.component.error = silent.property = false;
+  RandomNetworkOptions served = lively;
+  served.minComponents = served.maxComponents = 1;
+  served.component.labelPool = {"a", "b", "c"};
+
+  std::vector<Network> networks;
+  for (const RandomNetworkOptions *shape : {&plain, &wide, &lively, &silent, &served}) {
+    RandomSystems random(seed);
+    Network &network = networks.emplace_back(random.network(*shape));
+    if (shape == &served) {
+      network.components.clear();
+      addClients(random, served.component, network);
     }
+    network.ltsaEndRule = random.chance(0.3);
+    if (random.chance(0.3))
+      for (Component &c : network.components)
+        c.lts = std::make_shared<const Lts>(c.lts->withIdle({random.chance(0.7)}));
+  }
+  return networks;
 }
 
-/// Without the mark, a component that moves silently for ever is taken for one that has stopped.
-TEST(Compositional, DivergenceMustBeMarked) {
-  RandomNetworkOptions options;
-  options.priority = false;
-  unsigned wrong = 0;
-  for (uint64_t seed = 0; seed < systemsToTry(1000); ++seed) {
-    RandomSystems random(seed);
-    Network network = random.network(options);
-    bool expected = searchSafety(network, {false, true, false}, Budget()).deadlock.has_value();
-    SafetySearch broken =
-        detail::searchCompositional(network, {false, true, false}, {true, false, false}, Budget(), nullptr);
-    wrong += broken.deadlock.has_value() != expected;
+/// How often the comparisons have met what they are meant to test.
+struct Coverage {
+  uint64_t restrained = 0, joined = 0;
+
+  void add(const CompositionalStatistics &statistics) {
+    restrained += statistics.restrained != 0;
+    joined += statistics.joinedLabels != 0;
   }
-  EXPECT_GT(wrong, 0u);
+};
+
+/// Compares the verdicts with those of the plain search, and the traces with the interpreter. Only runs with a finding
+/// count for the coverage.
+void checkAgainstSearch(const Network &network, const SafetySearch &expected, llvm::ArrayRef<Strategy> strategies,
+                        Coverage &coverage) {
+  for (auto [error, deadlock] : {std::pair(true, true), std::pair(false, true), std::pair(true, false)}) {
+    CompositionalStatistics statistics;
+    SafetySearch found = compositional(network, {error, deadlock}, strategies, &statistics);
+    EXPECT_EQ(found.limit, Budget::Limit::None);
+    ASSERT_EQ(found.error.has_value(), error && expected.error);
+    ASSERT_EQ(found.deadlock.has_value(), deadlock && expected.deadlock);
+    if (found.error) {
+      ASSERT_TRUE(found.error->culprit.has_value());
+      EXPECT_EQ(follow(network, found.error->trace.steps)[*found.error->culprit], ErrorState);
+    }
+    if (found.deadlock) {
+      EXPECT_EQ(Interpreter(network).outcome(follow(network, found.deadlock->trace.steps)), ReplayOutcome::Deadlock);
+    }
+    if (found.error || found.deadlock)
+      coverage.add(statistics);
+  }
+  SafetySearch first = compositional(network, {true, true, true}, strategies);
+  EXPECT_EQ(first.error || first.deadlock, expected.error || expected.deadlock);
+  EXPECT_FALSE(first.error && first.deadlock);
+}
+
+TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
+  std::vector<Strategy> strategies = singleStrategies();
+  std::vector<Coverage> coverage(strategies.size());
+  uint64_t runs = systemsToTry(300);
+  for (uint64_t seed = 0; seed < runs; ++seed)
+    for (const Network &network : randomNetworks(seed, /*withError=*/true)) {
+      SCOPED_TRACE(describe(network));
+      SafetySearch expected = searchSafety(network, {}, Budget());
+      for (size_t i = 0; i < strategies.size(); ++i) {
+        checkAgainstSearch(network, expected, strategies[i], coverage[i]);
+        ASSERT_FALSE(HasFailure()) << "seed " << seed << ", strategy " << i;
+      }
+    }
+  for (auto [strategy, met] : llvm::zip(strategies, coverage)) {
+    EXPECT_GT(met.joined, runs / 2);
+    if (strategy.restrains && strategy.cap > 1) {
+      EXPECT_GT(met.restrained, runs / 4);
+    }
+  }
+}
+
+/// The projection on some labels must be weakly bisimilar to the whole, and a violation of progress that it has must
+/// become a run of the network.
+void checkProjection(const Network &network, llvm::ArrayRef<LabelId> seen, Strategy strategy, uint64_t &lifted) {
+  Budget budget;
+  ProjectedNetwork projection = detail::project(network, seen, 0, strategy, budget);
+  ASSERT_EQ(projection.limit, Budget::Limit::None);
+  if (!network.restRule().isPossible()) {
+    Lts whole = mapLabels(llvm::cantFail(compose(network, budget)), [&](LabelId label, auto &images) {
+      images.push_back(llvm::is_contained(seen, label) ? label : LabelTable::Tau);
+    });
+    EXPECT_TRUE(
+        llvm::cantFail(compareLts(whole, *projection.network.components[0].lts, Equivalence::Weak, budget)).equivalent);
+  }
+  ProgressRequirement requirement{false, {}, {seen.front()}};
+  ProgressSearch small = searchProgress(projection.network, requirement, budget);
+  ASSERT_EQ(small.sets.empty(), searchProgress(network, requirement, budget).sets.empty());
+  for (const TerminalSet &set : small.sets) {
+    std::optional<Lasso> run = projection.lift(set.run);
+    ASSERT_TRUE(run.has_value());
+    Configuration entry = follow(network, run->prefix.steps);
+    EXPECT_TRUE(llvm::equal(entry, run->entry));
+    EXPECT_EQ(follow(network, run->cycle, entry), entry);
+    EXPECT_EQ(run->cycle.empty(), Interpreter(network).moves(entry).empty());
+    EXPECT_TRUE(llvm::none_of(run->cycle, [&](const Step &step) { return step.label == seen.front(); }));
+    lifted += !run->cycle.empty();
+  }
+}
+
+TEST(Compositional, RandomProjectionsKeepTheRuns) {
+  uint64_t runs = systemsToTry(200), lifted = 0;
+  for (uint64_t seed = 0; seed < runs; ++seed)
+    for (const Network &network : randomNetworks(seed, /*withError=*/false)) {
+      SCOPED_TRACE(describe(network));
+      std::vector<LabelId> seen = network.visibleAlphabet().labels();
+      if (seen.empty())
+        continue;
+      std::rotate(seen.begin(), seen.begin() + seed % seen.size(), seen.end());
+      seen.resize(std::min<size_t>(seen.size(), 1 + seed % 3));
+      for (Strategy strategy : singleStrategies()) {
+        checkProjection(network, seen, strategy, lifted);
+        ASSERT_FALSE(HasFailure()) << "seed " << seed;
+      }
+    }
+  EXPECT_GT(lifted, runs);
 }
 
 /// A component from (from, label, to) triples; `end` is the END state, if any.
@@ -130,6 +254,14 @@ TEST(Compositional, EndRule) {
   EXPECT_FALSE(deadlocks({ended, ends}, true));
   EXPECT_TRUE(deadlocks({stopped}));
   EXPECT_TRUE(deadlocks({stopped, stopped, stopped}));
+}
+
+/// Once its label is hidden, the pair moves silently for ever, and is bisimilar to one that has stopped.
+TEST(Compositional, DivergenceIsNoDeadlock) {
+  auto table = std::make_shared<LabelTable>();
+  Component loops = component(table, {{0, "go", 1}, {1, "a", 1}}), waits = component(table, {{0, "go", 1}});
+  Network network{"S", table, {loops, loops, waits, waits}, {}, {}, false, {}};
+  EXPECT_FALSE(compositional(network).deadlock.has_value());
 }
 
 TEST(Compositional, SaysWhereItDoesNotApply) {
@@ -222,6 +354,81 @@ TEST(Compositional, LongChainsAndRings) {
     EXPECT_FALSE(result.deadlock.has_value());
     EXPECT_LT(statistics.largestStates, 10000u);
   }
+}
+
+/// Independent pairs of components, which are declared apart and all have one label in common.
+TEST(Compositional, ACommonLabelIsNoLink) {
+  Network network{"CELLS", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
+  for (unsigned side = 0; side < 2; ++side)
+    for (unsigned i = 0; i < 14; ++i) {
+      std::string on = "on." + std::to_string(i), off = "off." + std::to_string(i);
+      network.components.push_back(component(network.table, {{0, "reset", 0}, {0, on, 1}, {1, off, 0}}));
+    }
+  for (Strategy strategy : detail::StandardStrategies) {
+    CompositionalStatistics statistics;
+    EXPECT_FALSE(compositional(network, {}, strategy, &statistics).deadlock.has_value());
+    EXPECT_LT(statistics.largestStates, 10u);
+  }
+}
+
+/// A scheduler lets one worker run at a time, and the workers are linked most closely with each other.
+TEST(Compositional, NeighborsRestrain) {
+  Network network{"S", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
+  for (const char *name : {"p", "q"}) {
+    std::vector<std::tuple<StateId, std::string, StateId>> edges;
+    for (StateId s = 0; s < 20; ++s)
+      edges.emplace_back(s, name + std::to_string(s), (s + 1) % 20);
+    for (unsigned i = 0; i < 40; ++i)
+      for (StateId s : {i % 20, (i + i / 20) % 20})
+        edges.emplace_back(s, "talk." + std::to_string(i), s);
+    network.components.push_back(component(network.table, edges));
+  }
+  std::vector<std::string> turns;
+  for (unsigned s = 0; s < 40; ++s)
+    turns.push_back((s < 20 ? "p" : "q") + std::to_string(s % 20));
+  network.components.push_back(cycle(network.table, turns));
+  for (auto [restrains, states] : {std::pair(false, 400u), std::pair(true, 40u)}) {
+    CompositionalStatistics statistics;
+    compositional(network, {}, Strategy{Strategy::Order::CloseLink, restrains}, &statistics);
+    EXPECT_EQ(statistics.largestStates, states);
+  }
+}
+
+/// These networks are large enough to keep both orders busy beyond the head start of the first.
+TEST(Compositional, OrdersTakeTurnsAndCountTheirWork) {
+  RandomNetworkOptions options;
+  options.priority = options.property = false;
+  options.component = {.minStates = 5,
+                       .maxStates = 8,
+                       .minLabels = 3,
+                       .density = 4,
+                       .tauShare = 0.02,
+                       .end = false,
+                       .stop = false,
+                       .idleLabels = false};
+  options.component.labelPool = {"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"};
+  options.component.errorShare = 0.005;
+  options.minComponents = options.maxComponents = 7;
+  unsigned longRuns = 0;
+  for (uint64_t seed = 0; seed < 10; ++seed) {
+    Network network = RandomSystems(seed).network(options);
+    Coverage coverage;
+    checkAgainstSearch(network, searchSafety(network, {}, Budget()), detail::StandardStrategies, coverage);
+    auto run = [&](Work most) {
+      Work total = 0;
+      Budget budget;
+      budget.onWork = [&](Work work) { return (total += work) <= most; };
+      Budget::Limit limit = llvm::cantFail(searchCompositional(network, {}, budget)).limit;
+      return std::pair(total, limit);
+    };
+    Work needed = run(UINT64_MAX).first;
+    EXPECT_EQ(run(needed), std::pair(needed, Budget::Limit::None));
+    if (needed > 15 * WorkPerMillisecond) {
+      ++longRuns;
+      EXPECT_EQ(run(needed / 4).second, Budget::Limit::States);
+    }
+  }
+  EXPECT_GT(longRuns, 0u);
 }
 
 TEST(Compositional, Deterministic) {

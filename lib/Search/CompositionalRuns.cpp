@@ -1,0 +1,172 @@
+//===- CompositionalRuns.cpp - From groups back to components -------------===//
+//
+// The search of two parts need not know how their group was restrained. It follows labels that the other groups do, so
+// it takes no step that was cut, and it ends only where another group refuses all that the parts offer.
+//
+//===----------------------------------------------------------------------===//
+
+#include "CompositionalRuns.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+#include <cassert>
+
+namespace tenon::detail {
+
+RunRefiner::RunRefiner(const CommonAlphabet &alphabet, llvm::ArrayRef<GroupRef> made, WorkMeter &workMeter)
+    : states(alphabet.network().components.size()), common(alphabet), history(made), meter(workMeter), steps(alphabet) {
+  roles[nullptr];
+  for (const GroupRef &group : history)
+    for (const Group *member : {group.get(), group->left.get(), group->right.get()})
+      roles[member];
+}
+
+void RunRefiner::begin(llvm::ArrayRef<const Group *> groups) {
+  outermost = groups;
+  events.clear();
+  for (const GroupRef &group : history) {
+    for (const Group *part : {group->left.get(), group->right.get()})
+      if (part && part->component)
+        roleOf(part).first = states[*part->component];
+    StateId first = group->stateOf.lookup(pairOf(roleOf(group->left.get()).first, roleOf(group->right.get()).first));
+    roleOf(group.get()) = {first, first, {}};
+  }
+}
+
+void RunRefiner::add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::ArrayRef<StateId> targets) {
+  if (action != TauAction)
+    events.push_back({action});
+  for (auto [mover, target] : llvm::zip(movers, targets)) {
+    Role &role = roleOf(outermost[mover]);
+    role.last = target;
+    if (action != TauAction)
+      role.events.push_back(std::prev(events.end()));
+  }
+}
+
+void RunRefiner::countRefusals(const Group &group, int change) {
+  if (StateId last = roleOf(&group).last; last != ErrorState)
+    for (const Group::Label &label : group.labels)
+      if (group.lts.successors(last, label.action).empty())
+        refusals[label.action] += change;
+}
+
+bool RunRefiner::isEnd(const Group &group, const Node &node, Ending ending) {
+  bool isError = node.left == ErrorState || node.right == ErrorState;
+  if (ending == Ending::Error)
+    return isError || roleOf(&group).last != ErrorState;
+  if (isError)
+    return false;
+  if (ending == Ending::SameState)
+    return group.stateOf.at(pairOf(node.left, node.right)) == roleOf(&group).last;
+  bool isStuck = true;
+  steps.expand(node.left, node.right, [&](Action action, bool, bool, StateId, StateId) {
+    isStuck &= refusals[action] != 0 || (ending == Ending::Rest && action == common.endMark());
+  });
+  return isStuck;
+}
+
+/// Breadth first over the states of the parts and how many events of the group have been done.
+std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group &group, Ending ending) {
+  const std::vector<EventRef> &wanted = roleOf(&group).events;
+  std::vector<Node> nodes{{roleOf(group.left.get()).first, roleOf(group.right.get()).first}};
+  llvm::DenseSet<std::pair<uint64_t, uint32_t>> seen;
+  seen.insert({pairOf(nodes[0].left, nodes[0].right), 0});
+  for (size_t next = 0; next < nodes.size(); ++next) {
+    Node node = nodes[next];
+    bool isDone = node.position == wanted.size();
+    if (isDone && isEnd(group, node, ending)) {
+      std::vector<Node> path{node};
+      while (next != 0)
+        path.push_back(nodes[next = nodes[next].parent]);
+      std::reverse(path.begin(), path.end());
+      return path;
+    }
+    if (node.left == ErrorState || node.right == ErrorState)
+      continue;
+    Action awaited = isDone ? Blocked : wanted[node.position]->action;
+    Work work = 100;
+    work +=
+        4 * steps.expand(node.left, node.right, [&](Action a, bool leftMoves, bool rightMoves, StateId l, StateId r) {
+          Action outside = steps.becomes(a);
+          if (outside != TauAction && outside != awaited)
+            return;
+          // A silent step of a minimized part need not stand for any step of a component.
+          bool counts = outside == awaited || (awaited == common.divergenceMark() &&
+                                               (a != TauAction || (leftMoves ? group.left : group.right)->component));
+          work += 80;
+          if (seen.insert({pairOf(l, r), node.position + counts}).second)
+            nodes.push_back({l, r, node.position + counts, next, a, leftMoves, rightMoves});
+        });
+    if (meter.ranOut(work))
+      return std::nullopt;
+  }
+  assert(false && "the parts can do what their group does");
+  return std::nullopt;
+}
+
+/// Hidden steps concern no other group, so they are put just before the next event of this one. The other events get
+/// the labels that the parts have for them, which the other groups can do just as well.
+void RunRefiner::handToParts(const Group &group, llvm::ArrayRef<Node> path) {
+  const std::vector<EventRef> &own = roleOf(&group).events;
+  for (size_t i = 1; i < path.size(); ++i) {
+    const Node &node = path[i];
+    uint32_t position = path[i - 1].position;
+    if (node.action == TauAction && !(node.leftMoves ? group.left : group.right)->component)
+      continue;
+    auto event = position < own.size() ? own[position] : events.end();
+    if (node.position == position)
+      event = events.insert(event, Event{});
+    event->action = node.action;
+    auto hand = [&](const Group &part, StateId target) {
+      if (part.component)
+        event->targets.emplace_back(*part.component, target);
+      else
+        roleOf(&part).events.push_back(event);
+    };
+    if (node.leftMoves)
+      hand(*group.left, node.left);
+    if (node.rightMoves)
+      hand(*group.right, node.right);
+  }
+  roleOf(group.left.get()).last = path.back().left;
+  roleOf(group.right.get()).last = path.back().right;
+}
+
+std::optional<SafetySearch::Finding> RunRefiner::refine(Ending ending) {
+  refusals.assign(common.markCount(), 0);
+  for (const Group *group : outermost)
+    countRefusals(*group, 1);
+  for (const GroupRef &group : llvm::reverse(history)) {
+    steps.turnTo(*group);
+    countRefusals(*group, -1);
+    std::optional<std::vector<Node>> path = pathOfParts(*group, ending);
+    if (!path || meter.ranOut(1000 + 60 * group->fates.size() + 100 * path->size()))
+      return std::nullopt;
+    handToParts(*group, *path);
+    countRefusals(*group->left, 1);
+    if (group->right)
+      countRefusals(*group->right, 1);
+  }
+  SafetySearch::Finding finding;
+  for (Event &event : events) {
+    Step &step = finding.trace.steps.emplace_back();
+    if (event.action != TauAction)
+      step.visibleLabel = common.label(event.action);
+    step.label = common.network().visible(step.visibleLabel);
+    llvm::sort(event.targets);
+    for (auto [component, target] : event.targets) {
+      step.movers.push_back(component);
+      step.targets.push_back(target);
+      states[component] = target;
+      if (target == ErrorState && !finding.culprit)
+        finding.culprit = component;
+    }
+    if (finding.culprit)
+      break;
+  }
+  return finding;
+}
+
+} // namespace tenon::detail
