@@ -2,6 +2,7 @@
 
 #include "tenon/Ask/Engines.h"
 
+#include "tenon/AssumeGuarantee/PartsEngine.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Symbolic/SymbolicEngine.h"
 
@@ -18,6 +19,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(directEngine(options.search), {{Glance, Few}, {Opening, Many}, {Race, 4 * Many}});
   table->add(reducedEngine(options.search));
   table->add(compositionalEngine(options.search), {{Glance, Few / 2}, {Opening, Many / 2}, {Race, Many / 2}});
+  table->add(partsEngine());
   table->add(ruleEngine(Rule::AsymLearn, options.rules), RuleTurn);
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules), RuleTurn);

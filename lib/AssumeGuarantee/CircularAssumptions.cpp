@@ -78,7 +78,7 @@ CircularResult CircularProof::run() {
   if (!options.refineAlphabet)
     shared.showAll();
   result.interface = shared.all();
-  while (!attempt()) {
+  while (!attempt() && (result.limit = budget.exceeded()) == Budget::Limit::None) {
   }
   return std::move(result);
 }
@@ -129,12 +129,14 @@ bool CircularProof::attempt() {
   if (result.assumptions)
     return true;
   if (!search.suspicion()) {
-    result.limit = search.limit();
+    result.limit = budget.exceeded() == Budget::Limit::None ? search.limit() : budget.exceeded();
     return true;
   }
   std::vector<LabelId> word;
   for (Action letter : *search.suspicion())
     word.push_back(view.letters.label(letter));
+  for (const LtsRef &side : problem.sides)
+    budget.spend(60 * result.interface.size() + 10 * side->transitionCount() + 200 * word.size());
   result.violation = shared.findCommonRun(word);
   return result.violation.has_value();
 }
@@ -159,6 +161,10 @@ void CircularProof::takeChain() {
 
 /// The sides' own languages, those of a chain, or the smallest assumptions, whichever can be checked first.
 void CircularProof::proveSomehow(const View &view, CircularSearch &search) {
+  // Limit::States is the end of the effort of a round, unless it is that of the budget.
+  auto isOver = [&] {
+    return search.suspicion() || search.limit() != Budget::Limit::States || budget.exceeded() != Budget::Limit::None;
+  };
   for (unsigned round = 0;; ++round) {
     CircularEffort effort = effortOf(options.first, round);
     // With a proof in reserve, no product that is much larger than its premises is worth searching.
@@ -167,13 +173,13 @@ void CircularProof::proveSomehow(const View &view, CircularSearch &search) {
       effort.premiseStates = std::min(effort.premiseStates, MuchLarger * chain.largestPremise);
     if (std::optional<std::vector<Conjecture>> own = search.runWithProjections(effort))
       return improve(view, search, *own);
-    if (search.suspicion() || search.limit() != Budget::Limit::States)
+    if (isOver())
       return;
     if (chain.assumptions)
       return takeChain();
     if (std::optional<std::vector<Conjecture>> found = search.run(effort))
       return accept(view, search, *found);
-    if (search.suspicion() || search.limit() != Budget::Limit::States)
+    if (isOver())
       return;
   }
 }
@@ -195,6 +201,8 @@ View CircularProof::narrowed(const View &view, const std::vector<bool> &needed) 
 /// The proof may be about few of the sides, and smaller assumptions may do.
 void CircularProof::improve(const View &view, const CircularSearch &search, ArrayRef<Conjecture> found) {
   accept(view, search, found);
+  if (!options.improves)
+    return;
   View narrow = narrowed(view, search.needed());
   CircularSearch second(narrow.sides, problem.property, narrow.letters, options, budget);
   if (std::optional<std::vector<Conjecture>> own = second.runWithProjections(options.improving))

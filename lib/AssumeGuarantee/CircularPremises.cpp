@@ -18,6 +18,7 @@ AssumptionProduct::AssumptionProduct(llvm::ArrayRef<Conjecture> conjectures,
 }
 
 AssumptionProduct::State AssumptionProduct::intern(llvm::ArrayRef<uint32_t> states) {
+  work += 80 + 3 * states.size();
   auto known = ids.find(states);
   if (known != ids.end())
     return known->second;
@@ -25,11 +26,13 @@ AssumptionProduct::State AssumptionProduct::intern(llvm::ArrayRef<uint32_t> stat
   members.push_back(states.copy(memory));
   ids.try_emplace(members.back(), state);
   rows.resize(rows.size() + letterCount, Unknown);
+  work += 200 + 6 * states.size() + 4 * size_t(letterCount);
   return state;
 }
 
 AssumptionProduct::State AssumptionProduct::explore(State state, Action letter) {
   scratch.assign(members[state].begin(), members[state].end());
+  work += 10 + scratch.size() / 4 + 2 * viewersOf[letter].size();
   State result = Unknown;
   for (auto [i, local] : viewersOf[letter]) {
     if (!taking[i])
@@ -48,8 +51,8 @@ AssumptionProduct::State AssumptionProduct::explore(State state, Action letter) 
 }
 
 CircularPremises::CircularPremises(llvm::ArrayRef<LtsRef> sides, const Lts &property, const Alphabet &letters,
-                                   const Budget &limits)
-    : viewersOf(letters.size() + size_t(1)), letterCount(letters.size()), budget(limits) {
+                                   const Budget &limits, bool counts)
+    : viewersOf(letters.size() + size_t(1)), letterCount(letters.size()), budget(limits), countsWork(counts) {
   auto addSystem = [&](const Lts &lts) {
     System system{&lts, std::vector<Action>(lts.alphabet().size() + size_t(1)), {}};
     for (Action letter = 1; letter <= letterCount; ++letter) {
@@ -145,16 +148,20 @@ private:
 CircularPremises::Outcome CircularPremises::search(uint32_t premise, llvm::ArrayRef<Conjecture> conjectures,
                                                    const std::vector<bool> &taking, size_t most,
                                                    uint64_t maxStates) const {
-  constexpr uint32_t CheckInterval = 4096;
   const System &system = systems[premise];
   bool isInductive = premise + 1 < systems.size();
   AssumptionProduct assumptions(conjectures, viewersOf, taking,
                                 isInductive ? std::optional<uint32_t>(premise) : std::nullopt);
   PremiseProduct product(assumptions, letterCount, most);
   Outcome outcome;
+  Work work = 2000;
+  auto spend = [&] {
+    Work spent = std::exchange(work, 0);
+    return countsWork ? budget.spend(spent) : budget.exceeded();
+  };
   for (uint32_t entry = 0; entry < product.size() && !product.isEnough(); ++entry) {
-    if (entry % CheckInterval == CheckInterval - 1)
-      outcome.limit = budget.exceeded();
+    if (work > WorkPerMillisecond)
+      outcome.limit = spend();
     if (outcome.limit == Budget::Limit::None && product.size() > maxStates)
       outcome.limit = Budget::Limit::States;
     if (outcome.limit != Budget::Limit::None)
@@ -164,7 +171,9 @@ CircularPremises::Outcome CircularPremises::search(uint32_t premise, llvm::Array
       product.move(entry, system.letterOf[t.action], t.target);
     for (Action letter : system.foreign)
       product.move(entry, letter, from);
+    work += 50 + 12 * (system.lts->successors(from).size() + system.foreign.size()) + assumptions.takeWork();
   }
+  spend();
   outcome.words = product.words();
   outcome.states = product.size();
   return outcome;
@@ -233,7 +242,7 @@ CircularPremises::Outcome CircularPremises::check(uint32_t premise, llvm::ArrayR
     } while (more != few);
     // Few assumptions allow much; all together may allow little.
     Outcome outcome = attempt(all, share);
-    if (conclude(premise, conjectures, outcome, more) || share == maxStates)
+    if (conclude(premise, conjectures, outcome, more) || share == maxStates || budget.exceeded() != Budget::Limit::None)
       return outcome;
   }
 }

@@ -8,6 +8,8 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/Support/Allocator.h"
 
+#include <utility>
+
 namespace tenon {
 
 /// Assumptions in parallel, explored on demand: a deterministic automaton over the letters.
@@ -31,6 +33,8 @@ public:
   State stateCount() const { return static_cast<State>(members.size()); }
   /// The state of the watched assumption, or the product's own.
   uint32_t watchedState(State state) const { return watched ? members[state][*watched] : state; }
+  /// The work since the last call.
+  Work takeWork() { return std::exchange(work, 0); }
 
 private:
   static constexpr State Unknown = Blocked - 1;
@@ -47,13 +51,16 @@ private:
   std::vector<llvm::ArrayRef<uint32_t>> members;
   std::vector<uint32_t> scratch;
   std::vector<State> rows;
+  Work work = 0;
 };
 
 /// The premises of a circular rule over sides M_0, …, M_{n-1}: premise i < n is M_i |= (g_j for all j ≠ i) ▷ g_i, by
 /// Algorithm 1 of the paper that MembershipConstraint.h names; premise n is g_0 || … || g_{n-1} |= P.
 class CircularPremises {
 public:
-  CircularPremises(llvm::ArrayRef<LtsRef> sides, const Lts &property, const Alphabet &letters, const Budget &budget);
+  /// Work must not be counted if several threads check premises.
+  CircularPremises(llvm::ArrayRef<LtsRef> sides, const Lts &property, const Alphabet &letters, const Budget &budget,
+                   bool countsWork);
 
   struct Outcome {
     std::vector<std::vector<Action>> words; ///< Counterexamples, the shortest first.
@@ -89,6 +96,7 @@ private:
   std::vector<std::vector<AssumptionProduct::Viewer>> viewersOf; ///< By letter.
   Action letterCount;
   const Budget &budget;
+  bool countsWork;
 };
 
 } // namespace tenon

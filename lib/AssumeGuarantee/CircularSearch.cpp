@@ -35,7 +35,8 @@ static SideLetters sideLetters(const CircularLanguages &languages) {
 CircularSearch::CircularSearch(ArrayRef<LtsRef> systems, const Lts &property, const Alphabet &letters,
                                const CircularOptions &opts, const Budget &limits)
     : sides(systems), options(opts), budget(limits), languages(sides, property, letters, limits),
-      premises(sides, property, letters, limits) {
+      premises(sides, property, letters, limits, /*countsWork=*/opts.jobs == 1) {
+  budget.spend(5 * property.transitionCount() + sides.size() * (3000 + 60 * size_t(letters.size())));
   SideLetters seen = sideLetters(languages);
   encoding = options.encoding == SatEncoding::Binary ? makeBinaryEncoding(seen) : makeOneHotEncoding(seen);
 }
@@ -200,12 +201,11 @@ bool CircularSearch::learn(uint32_t premise, ArrayRef<Action> word) {
   if (violation)
     return false;
   encoding->add(*update.constraint);
-  constexpr size_t CheckInterval = 64;
+  budget.spend(2000 + 300 * word.size() * sides.size());
   for (size_t length = 1; length <= word.size() && isPossible(word.take_front(length)); ++length) {
     if (!addContinuations(word.take_front(length)))
       return false;
-    if (length % CheckInterval == 0)
-      limitReached = budget.exceeded();
+    limitReached = budget.spend(20 * length * sides.size());
     if (limitReached != Budget::Limit::None)
       return false;
   }
@@ -225,6 +225,7 @@ bool CircularSearch::isPossible(ArrayRef<Action> word) {
 bool CircularSearch::addContinuations(ArrayRef<Action> word) {
   if (!languages.isLegal(word) || !continued.insert(word.vec()).second)
     return true;
+  budget.spend((100 + 20 * word.size()) * (sides.size() + languages.letters().size()));
   std::vector<std::vector<Action>> after;
   for (uint32_t side = 0; side < languages.sideCount(); ++side) {
     after.push_back(languages.continuations(side, word));

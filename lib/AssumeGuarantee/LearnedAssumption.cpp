@@ -5,6 +5,7 @@
 #include "ReplicatedLabels.h"
 #include "RuleReport.h"
 #include "WordAutomaton.h"
+#include "WorkTally.h"
 
 #include "tenon/Lts/LegalLanguage.h"
 #include "tenon/Search/Compose.h"
@@ -43,6 +44,7 @@ private:
   std::vector<Action> enlarged(ArrayRef<Action> actions);
   void show(ArrayRef<Action> actions);
   SafetySearch search(std::vector<LtsRef> components);
+  SafetySearch searchCovered(LtsRef monitor);
   void showProgress() const { budget.proofProgress({statesNow, visible.size(), result.iterations, queries}); }
   bool isOver() const { return result.limit != Budget::Limit::None; }
 
@@ -51,6 +53,7 @@ private:
   const Alphabet interface;
   const LearningOptions &options;
   const Budget &budget;
+  WorkTally tally{budget};
   std::vector<Action> everything; ///< The interface.
   std::vector<Action> visible;
   LegalLanguage precise;              ///< Over the whole interface.
@@ -85,10 +88,10 @@ std::optional<bool> AssumptionLearning::isMember(ArrayRef<Letter> word) {
   constexpr uint64_t CheckInterval = 4096;
   LegalLanguage &language = own ? *own : precise;
   bool answer = language.isLegal(word);
-  if (++queries % CheckInterval == 0) {
+  if (++queries % CheckInterval == 0)
     showProgress();
-    result.limit = budget.exceeded();
-  }
+  if (!tally.add(200 + 15 * word.size())) // This includes the learner's share.
+    result.limit = tally.limit();
   if (language.limit() != Budget::Limit::None)
     result.limit = language.limit();
   if (isOver())
@@ -103,13 +106,25 @@ SafetySearch AssumptionLearning::search(std::vector<LtsRef> components) {
   return found;
 }
 
+SafetySearch AssumptionLearning::searchCovered(LtsRef monitor) {
+  if (!options.searchCovered) {
+    std::vector<LtsRef> components(covered.begin(), covered.end());
+    components.push_back(std::move(monitor));
+    return search(std::move(components));
+  }
+  SafetySearch found = options.searchCovered(std::move(monitor));
+  if (found.limit != Budget::Limit::None)
+    result.limit = found.limit;
+  return found;
+}
+
 std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findEscape(const Dfa &conjecture) {
   if (!conjecture.accepting[0])
     return InterfaceWord();
   auto monitor = std::make_shared<const Lts>(safetyLts(conjecture, interface, true, "A"));
-  if (covered.size() > 1)
+  if (covered.size() > 1 && !options.searchCovered)
     return findEscapeByRule(monitor);
-  SafetySearch found = search({covered.front(), monitor});
+  SafetySearch found = searchCovered(monitor);
   if (isOver() || !found.error)
     return std::nullopt;
   return projection(found.error->trace, interface);
@@ -148,13 +163,11 @@ std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::findEscapeB
 
 std::optional<AssumptionLearning::InterfaceWord> AssumptionLearning::runOfCovered(ArrayRef<Action> word,
                                                                                   ArrayRef<Action> letters) {
-  if (covered.size() == 1)
+  if (covered.size() == 1 && !options.searchCovered)
     return runAlong(*covered.front(), interface, letters, word);
   if (word.empty())
     return InterfaceWord();
-  std::vector<LtsRef> components(covered.begin(), covered.end());
-  components.push_back(std::make_shared<const Lts>(wordAutomaton(interface, letters, word, true)));
-  SafetySearch found = search(std::move(components));
+  SafetySearch found = searchCovered(std::make_shared<const Lts>(wordAutomaton(interface, letters, word, true)));
   if (!found.error)
     return std::nullopt;
   return projection(found.error->trace, interface);
@@ -231,6 +244,10 @@ AssumptionResult AssumptionLearning::run() {
     ++result.equivalenceQueries;
     statesNow = conjecture->stateCount();
     showProgress();
+    if (!tally.add(60 * conjecture->next.size() + 500 * size_t(interface.size())))
+      result.limit = tally.limit();
+    if (isOver())
+      break;
     // Premise 1: the conjecture allows no illegal word.
     std::optional<InterfaceWord> word = findIllegalWord(*conjecture, own ? *own : precise, budget, result.limit);
     if (isOver())

@@ -44,6 +44,7 @@ public:
   SatLiteral guard(uint32_t states);
   /// Words that are in the language and lead to different states.
   std::vector<NodeId> findClique() const;
+  size_t nodeCount() const { return nodes.size(); }
   SatLiteral is(NodeId node, uint32_t s) const { return nodes[node].is[s]; }
   Conjecture conjecture(uint32_t count) const { return conjectureOf(solver, variables, count); }
 
@@ -366,10 +367,12 @@ SatSolver::Answer OneHotEncoding::solve(const Budget &budget, uint64_t maxConfli
   std::vector<std::vector<NodeId>> cliques;
   for (uint32_t i = 0; i < sides.size(); ++i) {
     cliques.push_back(sides[i]->findClique());
+    budget.spend(40 * sides[i]->nodeCount() * cliques.back().size());
     search.atLeast(i, static_cast<uint32_t>(cliques.back().size()));
   }
   while (true) {
     const std::vector<uint32_t> &sizes = search.next();
+    budget.spend(search.takeWork());
     std::vector<SatLiteral> assumptions;
     for (size_t i = 0; i < sides.size(); ++i)
       assumptions.push_back(sides[i]->guard(sizes[i]));

@@ -4,6 +4,7 @@
 
 #include "RuleReport.h"
 #include "WordAutomaton.h"
+#include "WorkTally.h"
 
 #include "tenon/Lts/Minimize.h"
 
@@ -22,25 +23,28 @@ class Subsets {
 public:
   Subsets(const Lts &system, const Alphabet &letters, uint64_t maxWork, const Budget &limits)
       : side(system), alphabet(lettersOf(system, letters)), letterOf(system.alphabet().size() + size_t(1)),
-        isMember(system.stateCount()), most(maxWork), budget(limits) {
+        isMember(system.stateCount()), most(maxWork), tally(limits) {
+    tally.add(5000 + 300 * alphabet.size() + 20 * (letters.size() + letterOf.size()));
     for (Action action = 1; action <= side.alphabet().size(); ++action)
       letterOf[action] = alphabet.find(side.alphabet().label(action)).value_or(TauAction);
   }
 
-  /// Nullopt if it takes too long.
+  /// Nullopt if it takes too long, or if the empty word leads to ERROR.
   std::optional<Lts> run() {
     LtsBuilder builder(alphabet);
-    intern({Lts::initial()});
+    if (intern({Lts::initial()}) == ErrorState)
+      return std::nullopt;
     for (StateId from = 0; from < members.size(); ++from) {
       std::map<Action, std::vector<StateId>> moves;
       for (StateId s : *members[from])
         for (const Transition &t : side.successors(s))
           if (Action letter = letterOf[t.action]; letter != TauAction)
             moves[letter].push_back(t.target);
-      for (auto &[letter, targets] : moves)
+      for (auto &[letter, targets] : moves) {
         builder.addAction(from, letter, intern(std::move(targets)));
-      if (work > most || (from % 256 == 255 && budget.exceeded() != Budget::Limit::None))
-        return std::nullopt;
+        if (work > most || tally.limit() != Budget::Limit::None)
+          return std::nullopt;
+      }
     }
     builder.reserveStates(static_cast<StateId>(members.size()));
     return builder.build("projection");
@@ -48,9 +52,19 @@ public:
 
 private:
   StateId intern(std::vector<StateId> states) {
+    if (llvm::is_contained(states, ErrorState))
+      return ErrorState;
     closeSilently(side, letterOf, isMember, states);
-    for (StateId s : states)
+    uint64_t before = work;
+    bool fails = false;
+    for (StateId s : states) {
       work += side.successors(s).size() + 1;
+      for (const Transition &t : side.successors(s))
+        fails |= t.target == ErrorState && letterOf[t.action] == TauAction;
+    }
+    tally.add(400 + 20 * states.size() + 6 * (work - before));
+    if (fails)
+      return ErrorState;
     llvm::sort(states);
     auto [entry, isNew] = ids.try_emplace(std::move(states), static_cast<StateId>(members.size()));
     if (isNew)
@@ -63,18 +77,24 @@ private:
   std::vector<Action> letterOf; ///< By action of the side: TauAction if it is silent.
   std::vector<bool> isMember;   ///< By state: working space.
   uint64_t most, work = 0;
-  const Budget &budget;
+  WorkTally tally;
   std::map<std::vector<StateId>, StateId> ids;
   std::vector<const std::vector<StateId> *> members;
 };
 
 } // namespace
 
+std::optional<Lts> projectedLts(const Lts &side, const Alphabet &letters, uint64_t maxWork, const Budget &budget) {
+  std::optional<Lts> subsets = Subsets(side, letters, maxWork, budget).run();
+  return subsets ? llvm::expectedToStdOptional(minimized(*subsets, Equivalence::Strong, budget)) : std::nullopt;
+}
+
 std::optional<Conjecture> projectedAutomaton(const Lts &side, const Alphabet &letters, uint64_t maxWork,
                                              const Budget &budget) {
   std::optional<Lts> subsets = Subsets(side, letters, maxWork, budget).run();
   if (!subsets)
     return std::nullopt;
+  budget.spend(150 * subsets->transitionCount() + size_t(subsets->stateCount()) * subsets->alphabet().size());
   Partition classes = strongBisimulation(*subsets);
   Conjecture result{classes.blockCount, static_cast<Action>(subsets->alphabet().size()), {}};
   result.next.assign(size_t(result.stateCount) * result.letterCount, Conjecture::Refused);
@@ -158,6 +178,11 @@ std::optional<std::vector<Conjecture>> chainedProjections(llvm::ArrayRef<LtsRef>
   std::vector<Conjecture> conjectures(sides.size());
   std::vector<LtsRef> earlier;
   while (!open.empty()) {
+    Work work = 0;
+    for (size_t other : open)
+      work += 150 * own[other].size();
+    if (budget.spend(work) != Budget::Limit::None)
+      return std::nullopt;
     size_t side = *llvm::min_element(
         open, [&](size_t a, size_t b) { return linkCount(own[a], owners) < linkCount(own[b], owners); });
     llvm::erase(open, side);

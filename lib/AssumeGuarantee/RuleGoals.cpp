@@ -118,13 +118,14 @@ static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lo
   return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 
+AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about) {
+  return describe(network.seenAs.empty() ? assumption : withNames(assumption, network), std::move(about));
+}
+
 static void nameAssumptions(Answer &result, const Network &network) {
   for (AssumptionReport &report : result.assumptions)
-    if (report.lts && !network.seenAs.empty()) {
-      AssumptionReport named = describe(withNames(*report.lts, network), report.about);
-      report.automaton = std::move(named.automaton);
-      report.lts = std::move(named.lts);
-    }
+    if (report.lts && !network.seenAs.empty())
+      report = describeIn(network, *report.lts, report.about);
 }
 
 namespace {
@@ -219,6 +220,31 @@ private:
 
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
   return std::make_unique<RuleEngine>(rule, std::move(options));
+}
+
+bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  if (options.split.items.empty() || model.findObserver(question.property) ||
+      !model.findDefinition(question.property) || (data && !whyNotExplicit(*data).empty()))
+    return true;
+  std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
+  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+    lowering.setLimit(Budget::Limit::None);
+  if (!system)
+    return !lowering.theDiagnostics().hasErrors();
+  Expected<Decomposition> parts =
+      decompose(system->network, system->operands, question.property, system->monitor, options.split);
+  if (!parts) {
+    lowering.theDiagnostics().error(question.range(), toString(parts.takeError()));
+    return false;
+  }
+  for (const Decomposition::Side &side : parts->sides) {
+    std::vector<std::string> &names = question.sides.emplace_back();
+    for (const Component &component : side.components)
+      names.push_back(component.name);
+  }
+  return true;
 }
 
 Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {

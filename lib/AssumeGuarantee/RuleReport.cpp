@@ -118,10 +118,11 @@ std::string spellHidden(StringRef label) {
 
 Lts withLabels(const Lts &assumption, function_ref<std::string(StringRef)> rename) {
   const Alphabet &alphabet = assumption.alphabet();
-  LtsBuilder builder(alphabet.table());
+  auto table = std::make_shared<LabelTable>();
+  LtsBuilder builder(table);
   std::vector<LabelId> labels{LabelTable::Tau};
   for (Action action = 1; action <= alphabet.size(); ++action)
-    builder.addLabel(labels.emplace_back(alphabet.table()->intern(rename(alphabet.text(action)))));
+    builder.addLabel(labels.emplace_back(table->intern(rename(alphabet.text(action)))));
   builder.reserveStates(assumption.stateCount());
   for (StateId s = 0; s < assumption.stateCount(); ++s)
     for (const Transition &t : assumption.successors(s))

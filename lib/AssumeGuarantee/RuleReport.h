@@ -10,7 +10,8 @@ namespace tenon {
 /// A system with operations or buffers marks a hidden label with its scope, `lock#1`. FSP can spell `lock._1`.
 std::string spellHidden(llvm::StringRef label);
 
-/// The assumption with other labels, of which no two are the same.
+/// The assumption with other labels, of which no two are the same. It has a table of its own, because other
+/// engines may be reading that of the system.
 Lts withLabels(const Lts &assumption, llvm::function_ref<std::string(llvm::StringRef)> rename);
 
 /// Components beside each other, nothing hidden.
@@ -24,6 +25,8 @@ SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget
 
 /// An assumption, with its source.
 AssumptionReport describe(Lts assumption, std::string about);
+/// The same for an assumption about a part of this network, with names in place of its rules where they are enough.
+AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about);
 
 /// One application of a rule to a system of two or more sides. Each rule derives from it.
 class RuleApplication {

@@ -26,6 +26,8 @@ public:
   /// The sizes to try; the same as before as long as nothing speaks against them.
   const std::vector<uint32_t> &next();
   const std::vector<uint32_t> &sizes() const { return current; }
+  /// The work since the last call, in the units of Budget::spend().
+  uint64_t takeWork() { return std::exchange(work, 0); }
 
 private:
   const Core *violatedBy(const std::vector<uint32_t> &sizes) const;
@@ -38,6 +40,7 @@ private:
   std::vector<Core> cores;
   bool isExact = true;
   uint64_t stepsLeft = 100000; ///< Before it is too hard.
+  mutable uint64_t work = 0;
 };
 
 } // namespace tenon

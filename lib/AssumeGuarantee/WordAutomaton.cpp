@@ -2,6 +2,8 @@
 
 #include "WordAutomaton.h"
 
+#include "WorkTally.h"
+
 #include "tenon/Support/SearchTree.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -78,6 +80,7 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
   if (language.initial() == LegalLanguage::Illegal)
     return std::vector<Action>();
   PairSearchTree tree({0, language.initial()});
+  WorkTally tally(budget);
   for (size_t i = 0; i < tree.size(); ++i) {
     auto [from, legalFrom] = tree[i];
     for (auto [position, letter] : llvm::enumerate(conjecture.letters)) {
@@ -90,8 +93,10 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
       if (legal != LegalLanguage::Free)
         tree.add({state, legal}, i, letter);
     }
-    if (i % 4096 == 4095 && (limit = budget.exceeded()) != Budget::Limit::None)
+    if (!tally.add(40 + 15 * conjecture.letters.size())) {
+      limit = tally.limit();
       return std::nullopt;
+    }
   }
   limit = language.limit();
   return std::nullopt;

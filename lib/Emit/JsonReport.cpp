@@ -310,6 +310,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeTexts(json, "costs", result.notes);
     if (result.repair())
       writeRepair(json, *result.repair());
+    if (result.verdict == Verdict::Holds && !result.components.empty())
+      writeTexts(json, "needed_components", result.components);
     if (!result.assumptions.empty())
       writeAssumptions(json, result.assumptions);
     if (result.iterations)

@@ -115,6 +115,22 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
     os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
+/// The components that a proof rests on.
+static void writeNeeded(const Answer &result, const ReportOptions &options, raw_ostream &os) {
+  constexpr size_t ListedComponents = 6, LongLine = 90;
+  if (result.verdict != Verdict::Holds || result.vacuous || result.components.empty())
+    return;
+  std::string names = result.components.front();
+  ArrayRef<std::string> rest = ArrayRef(result.components).drop_front();
+  for (size_t listed = 1; !rest.empty(); ++listed, rest = rest.drop_front()) {
+    if (!options.verbose && rest.size() > 1 && (listed >= ListedComponents || names.size() > LongLine))
+      break;
+    names += ", " + rest.front();
+  }
+  os << "  the proof needs only " << countOf(result.components.size(), "component") << ": " << names
+     << (rest.empty() ? "" : " and " + std::to_string(rest.size()) + " more") << '\n';
+}
+
 /// What a rule found, where that does not fit the first line, and what it did.
 static void writeEffort(const Answer &result, raw_ostream &os) {
   if (result.assumptions.size() > ListedAssumptions)
@@ -354,6 +370,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     if (result.repair() && options.verbose)
       for (const std::string &detail : result.repair()->details)
         os << "  " << detail << '\n';
+    writeNeeded(result, options, os);
     if (options.verbose) {
       writeSearch(result, os);
       writeEffort(result, os);

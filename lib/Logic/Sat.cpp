@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <utility>
 
 namespace tenon {
 
@@ -17,6 +18,7 @@ class SatSolver::Engine {
 public:
   Minisat::Solver solver;
   Minisat::vec<Minisat::Lit> buffer; ///< For clauses and assumptions.
+  Work pending = 0;                  ///< The next search pays for the variables and clauses that were added.
 
   void fillBuffer(llvm::ArrayRef<SatLiteral> literals) {
     buffer.clear();
@@ -24,48 +26,52 @@ public:
       buffer.push(Minisat::mkLit(static_cast<Minisat::Var>(literal.variable()), literal.isNegated()));
   }
   lbool search(const Budget &budget, uint64_t mostConflicts, Budget::Limit &limit);
+  lbool searchSlice(int64_t propagations, const Budget &budget, Budget::Limit &limit);
 };
 
-/// Most searches are short and need no watch.
-lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Budget::Limit &limit) {
-  constexpr uint64_t ShortConflicts = 1000;
-  constexpr int64_t ShortPropagations = 2'000'000, FirstSlice = 50'000;
-  auto rest = [&] { return mostConflicts - std::min<uint64_t>(mostConflicts, solver.conflicts); };
-  limit = budget.exceeded();
-  if (limit == Budget::Limit::None && mostConflicts && rest() == 0)
-    limit = Budget::Limit::States;
-  if (limit != Budget::Limit::None)
-    return l_Undef;
-  solver.setConfBudget(static_cast<int64_t>(mostConflicts ? std::min(ShortConflicts, rest()) : ShortConflicts));
-  solver.setPropBudget(ShortPropagations);
+/// Searches for at most so many propagations, or without end if that is 0, and spends the work.
+lbool SatSolver::Engine::searchSlice(int64_t propagations, const Budget &budget, Budget::Limit &limit) {
+  uint64_t propagated = solver.propagations, conflicts = solver.conflicts;
+  if (propagations != 0)
+    solver.setPropBudget(propagations);
   lbool answer = solver.solveLimited(buffer);
   solver.budgetOff();
-  if (answer != l_Undef)
-    return answer;
-  if (mostConflicts && rest() == 0) {
-    limit = Budget::Limit::States;
-    return l_Undef;
+  limit = budget.spend(std::exchange(pending, 0) + 20 * Work(solver.nVars()) +
+                       120 * (solver.propagations - propagated) + 5000 * (solver.conflicts - conflicts));
+  return answer;
+}
+
+/// Most searches are short and need no watch. One with a limit on conflicts may be one attempt among others, so it goes
+/// in slices, between which the others can take their turns.
+lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Budget::Limit &limit) {
+  constexpr int64_t ShortConflicts = 1000, ShortPropagations = 2'000'000, FirstSlice = 50'000;
+  limit = budget.exceeded();
+  lbool answer = l_Undef;
+  auto isOpen = [&] { return answer == l_Undef && limit == Budget::Limit::None; };
+  if (mostConflicts == 0 && isOpen()) {
+    solver.setConfBudget(ShortConflicts);
+    answer = searchSlice(ShortPropagations, budget, limit);
   }
-  if (mostConflicts)
-    solver.setConfBudget(static_cast<int64_t>(rest()));
-  Watch watch([this] { solver.interrupt(); }, budget);
-  Budget::Limit reached = Budget::Limit::None;
-  if (watch.isActive()) {
-    answer = solver.solveLimited(buffer);
-    reached = watch.stop();
-  } else {
-    // Each slice starts over with what has been learned. They grow, so that the search comes to an end.
-    for (int64_t slice = FirstSlice;
-         answer == l_Undef && reached == Budget::Limit::None && (!mostConflicts || rest() != 0); slice += slice / 8) {
-      solver.setPropBudget(slice);
-      answer = solver.solveLimited(buffer);
-      reached = budget.exceeded();
+  if (mostConflicts == 0 && isOpen()) {
+    Watch watch([this] { solver.interrupt(); }, budget);
+    if (watch.isActive()) {
+      answer = searchSlice(0, budget, limit);
+      limit = watch.stop();
     }
   }
   solver.clearInterrupt();
-  solver.budgetOff();
-  if (answer == l_Undef)
-    limit = reached != Budget::Limit::None ? reached : Budget::Limit::States;
+  // Each slice starts over with what has been learned. They grow, so that the search comes to an end.
+  for (int64_t slice = FirstSlice + solver.nVars(); isOpen(); slice += slice / 8) {
+    if (mostConflicts != 0 && solver.conflicts >= mostConflicts) {
+      limit = Budget::Limit::States;
+      break;
+    }
+    if (mostConflicts != 0)
+      solver.setConfBudget(static_cast<int64_t>(mostConflicts - solver.conflicts));
+    answer = searchSlice(slice, budget, limit);
+  }
+  if (answer != l_Undef)
+    limit = Budget::Limit::None;
   return answer;
 }
 
@@ -74,11 +80,13 @@ SatSolver::~SatSolver() = default;
 
 SatLiteral SatSolver::addVariable() {
   ++variables;
+  engine->pending += 150;
   return SatLiteral(static_cast<uint32_t>(engine->solver.newVar()));
 }
 
 void SatSolver::addClause(llvm::ArrayRef<SatLiteral> clause) {
   ++clauses;
+  engine->pending += 200 + 20 * clause.size();
   engine->fillBuffer(clause);
   try {
     engine->solver.addClause_(engine->buffer);

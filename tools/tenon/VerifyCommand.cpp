@@ -107,6 +107,10 @@ ExitCode runVerify(Session &session) {
     if (Error error = asAssumption(*given, model.labels).moveInto(question.assumption))
       return session.fail(std::move(error));
   }
+  if (!question.method.engine && !resolveSplit(question, workspace->lowering(), options.engines.rules)) {
+    session.printDiagnostics(*workspace);
+    return ExitCode::BadInput;
+  }
   if (expectsVacuous(model, options.system, options.property))
     question.expectation = Expectation::Vacuous;
   FileReport report{options.arguments[0], workspace->ask(question)};

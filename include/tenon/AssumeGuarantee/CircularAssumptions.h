@@ -51,7 +51,8 @@ struct CircularOptions {
   /// Begin with the property's actions and add those that spurious counterexamples need; otherwise assumptions speak of
   /// all actions that are the property's or common to two sides.
   bool refineAlphabet = false;
-  unsigned jobs = 1; ///< Premises are checked in parallel; the result does not depend on it.
+  unsigned jobs = 1; ///< Premises are checked in parallel; the result does not depend on it. Only one job counts work.
+  bool improves = true; ///< A proof that need not be the smallest is followed by a search for a smaller one.
   /// These limits apply if assumptions need not be the smallest. `first` limits the first round, and grows fourfold
   /// with each round. `improving` limits the search for smaller assumptions once there is a proof.
   CircularEffort first = {64, uint64_t(1) << 18, uint64_t(1) << 12, uint64_t(1) << 20};

@@ -5,6 +5,7 @@
 
 #include "tenon/AssumeGuarantee/Assumption.h"
 #include "tenon/Learn/Learner.h"
+#include "tenon/Search/Compose.h"
 
 namespace tenon {
 
@@ -13,6 +14,8 @@ struct LearningOptions {
   /// Begin with the empty alphabet and add the actions that spurious counterexamples need; otherwise assumptions are
   /// over the whole interface.
   bool refineAlphabet = true;
+  /// If set, it searches the covered systems together with a monitor for ERROR, and no chain of assumptions is learned.
+  std::function<SafetySearch(LtsRef monitor)> searchCovered = {};
 };
 
 /// Proves or refutes that the composition of `checked` and `covered` cannot come to ERROR, without composing them:

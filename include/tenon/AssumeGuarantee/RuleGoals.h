@@ -13,6 +13,10 @@ namespace tenon {
 /// divide is an error in the source if the rule is binding, and else an obstacle.
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
+/// Sets Question::sides to the split of the options, if there is one and the question is one for rules. Returns false
+/// after reporting an error, such as a name that the system does not have.
+bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options);
+
 /// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not
 /// take to ERROR, or any deterministic process without silent steps.
 llvm::Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table);

@@ -68,6 +68,8 @@ struct Question {
   Expectation expectation = Expectation::None;
   LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
   const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
+  /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
+  std::vector<std::vector<std::string>> sides;
 };
 
 /// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.

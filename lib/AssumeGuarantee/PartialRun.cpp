@@ -1,0 +1,132 @@
+//===- PartialRun.cpp - A run that more components join -------------------===//
+
+#include "PartialRun.h"
+
+#include "tenon/Support/SearchTree.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+PartialRun::PartialRun(const PartsSystem &parts, Trace steps, DenseSet<LabelId> labels, bool mayFail,
+                       const Budget &budget)
+    : system(parts), run(std::move(steps)), settled(std::move(labels)), allowsError(mayFail), tally(budget) {}
+
+PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
+  const Lts &lts = system.lts(component);
+  enum class Use : uint8_t { Free, Settled, Excluded };
+  std::vector<Use> uses{Use::Free};
+  for (LabelId label : lts.alphabet().labels())
+    uses.push_back(system.isExcluded(label) ? Use::Excluded : settled.contains(label) ? Use::Settled : Use::Free);
+  std::vector<std::pair<Action, size_t>> word;
+  for (auto [index, step] : enumerate(run.steps))
+    if (Action action = lts.alphabet().find(step.visibleLabel).value_or(TauAction); action != TauAction)
+      word.emplace_back(action, index);
+  tally.add(1000 + 20 * (uses.size() + run.size()));
+
+  Way way;
+  SearchTree<std::pair<StateId, uint32_t>, Transition> tree({Lts::initial(), 0});
+  for (size_t node = 0; node < tree.size(); ++node) {
+    auto [state, done] = tree[node];
+    if (done == word.size() && !toError)
+      return {tree.pathTo(node)};
+    if (done < word.size())
+      way.refused = std::max(way.refused, word[done].second);
+    if (!tally.add(60 + 15 * lts.successors(state).size()))
+      return {};
+    for (const Transition &t : lts.successors(state)) {
+      bool isNext = done < word.size() && t.action == word[done].first;
+      if (!isNext && uses[t.action] != Use::Free)
+        continue;
+      if (t.target != ErrorState)
+        tree.add({t.target, done + isNext}, node, t);
+      else if (toError)
+        return {tree.pathTo(node, {t})};
+      else if (allowsError && isNext && done + 1 == word.size() && !way.transitions)
+        way.transitions = tree.pathTo(node, {t}); // It is the last resort.
+    }
+  }
+  return way;
+}
+
+bool PartialRun::join(uint32_t component, bool toError) {
+  std::optional<std::vector<Transition>> way = findWay(component, toError).transitions;
+  if (!way)
+    return false;
+  const Alphabet &alphabet = system.lts(component).alphabet();
+  auto isOwn = [&](const Step &step) {
+    return step.visibleLabel != LabelTable::Tau && alphabet.contains(step.visibleLabel);
+  };
+  auto fails = [](const Step &step) { return is_contained(step.targets, ErrorState); };
+  std::vector<Step> steps;
+  auto next = run.steps.begin();
+  for (const Transition &t : *way) {
+    // The component moves as late as it can, but not after another one has failed.
+    for (; next != run.steps.end() && !isOwn(*next) && !fails(*next); ++next)
+      steps.push_back(std::move(*next));
+    LabelId label = alphabet.label(t.action);
+    Step &step = steps.emplace_back(settled.contains(label) ? std::move(*next++) : Step{LabelTable::Tau, label, {}});
+    auto place = lower_bound(step.movers, component) - step.movers.begin();
+    step.movers.insert(step.movers.begin() + place, component);
+    step.targets.insert(step.targets.begin() + place, t.target);
+  }
+  if (steps.empty() || !fails(steps.back()))
+    std::move(next, run.steps.end(), std::back_inserter(steps));
+  run.steps = std::move(steps);
+  for (LabelId label : alphabet.labels())
+    settled.insert(label);
+  tally.add(60 * run.size() + 30 * alphabet.size());
+  return true;
+}
+
+/// The holders of the run's labels that are not known yet, which they then are.
+std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
+  std::vector<uint32_t> found;
+  for (const Step &step : run.steps) {
+    if (step.visibleLabel == LabelTable::Tau)
+      continue;
+    ArrayRef<uint32_t> holders = system.holders(step.visibleLabel);
+    for (uint32_t holder : holders)
+      if (!isKnown[holder]) {
+        isKnown[holder] = true;
+        found.push_back(holder);
+      }
+    tally.add(15 + 2 * holders.size());
+  }
+  return found;
+}
+
+std::vector<uint32_t> PartialRun::refusers(const std::vector<bool> &isInside) {
+  std::vector<bool> isKnown = isInside;
+  std::vector<std::tuple<size_t, StateId, uint32_t>> found;
+  for (uint32_t component : involved(isKnown))
+    if (Way way = findWay(component, /*toError=*/false); !way.transitions)
+      found.emplace_back(way.refused, system.lts(component).stateCount(), component);
+  llvm::sort(found);
+  std::vector<uint32_t> components;
+  for (const auto &entry : found)
+    components.push_back(std::get<2>(entry));
+  return components;
+}
+
+std::vector<uint32_t> PartialRun::complete(std::vector<bool> isInside) {
+  // Each component may multiply the length, as the digits of a counter do.
+  const size_t longest = 64 * (run.size() + system.size());
+  std::vector<uint32_t> queue = involved(isInside);
+  std::vector<std::optional<size_t>> cause(queue.size());
+  for (size_t i = 0; i < queue.size(); ++i) {
+    if (!join(queue[i]) || run.size() > longest) {
+      std::vector<uint32_t> chain;
+      for (std::optional<size_t> link = i; link; link = cause[*link])
+        chain.insert(chain.begin(), queue[*link]);
+      return chain;
+    }
+    append_range(queue, involved(isInside));
+    cause.resize(queue.size(), i);
+  }
+  for (Step &step : run.steps)
+    step.label = system.network.visible(step.visibleLabel);
+  return {};
+}
+
+} // namespace tenon

@@ -1,0 +1,232 @@
+//===- PartsEngine.cpp - Proofs by parts ----------------------------------===//
+
+#include "tenon/AssumeGuarantee/PartsEngine.h"
+
+#include "GrowingSubset.h"
+#include "PartsRules.h"
+#include "RuleReport.h"
+
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// One run of the engine.
+class PartsSearch {
+public:
+  PartsSearch(const Task &asked, const Budget &outer, bool named)
+      : task(asked), reporter(outer), isNamed(named), system(*asked.network, asked, outer) {
+    constexpr Work WorkOfState = 200;
+    budget.inherit(outer);
+    if (task.maxStates != 0)
+      budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfState));
+  }
+  Expected<Finding> run();
+
+private:
+  PartsOutcome decideErrors();
+  PartsOutcome decideTarget(uint32_t target);
+  PartsOutcome decideDeadlock();
+  std::vector<std::vector<uint32_t>> givenSides(uint32_t target) const;
+  void showProgress(const GrowingSubset &subset) const;
+  void report(PartsProof proof, Finding &finding) const;
+
+  const Task &task;
+  const Budget &reporter;
+  Budget budget;
+  bool isNamed;
+  PartsSystem system;
+};
+
+} // namespace
+
+void PartsSearch::showProgress(const GrowingSubset &subset) const {
+  reporter.progress({.text = "a subset of " + std::to_string(subset.members().size()) + " of " +
+                             std::to_string(system.size()) + " components"});
+}
+
+/// The division that the user has given, if any. The target's side comes first, and a property joins the first side.
+std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) const {
+  if (!task.question || task.question->sides.empty())
+    return {};
+  StringMap<size_t> sideOf;
+  for (auto [side, names] : enumerate(task.question->sides))
+    for (const std::string &name : names)
+      sideOf[name] = side;
+  std::vector<std::vector<uint32_t>> sides(task.question->sides.size());
+  for (auto [number, component] : enumerate(system.network.components))
+    sides[sideOf.lookup(component.name)].push_back(number);
+  std::swap(sides.front(), sides[sideOf.lookup(system.network.components[target].name)]);
+  return sides;
+}
+
+/// The members that were added first, as far as their product is sure to be small.
+static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uint32_t> members) {
+  constexpr uint64_t FewStates = 1 << 16;
+  uint64_t states = 1;
+  size_t count = 0;
+  while (count < members.size() && ((states *= system.lts(members[count]).stateCount()) <= FewStates || count < 2))
+    ++count;
+  return members.take_front(std::min<size_t>(count, system.size() - 1));
+}
+
+PartsOutcome PartsSearch::decideTarget(uint32_t target) {
+  GrowingSubset subset(system, target);
+  subset.onRound = [&] { showProgress(subset); };
+  std::vector<std::vector<uint32_t>> sides = givenSides(target);
+  bool isGiven = !sides.empty();
+  for (uint32_t component = 0; !isGiven && component < system.size(); ++component)
+    sides.push_back({component});
+
+  // The subset keeps its members from one turn to the next, and the rules begin again. It wins far more often.
+  struct Way {
+    Work share;
+    std::function<PartsOutcome(const Budget &)> attempt;
+  };
+  constexpr Work Unit = 16 * WorkPerMillisecond, Growth = 4;
+  std::vector<Way> ways{{8 * Unit, [&](const Budget &turn) { return subset.run(turn, isNamed); }},
+                        {2 * Unit, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
+                        {Unit, [&](const Budget &turn) {
+                           return learnAboutRest(system, target,
+                                                 isGiven ? sides.front() : nearestMembers(system, subset.members()),
+                                                 turn);
+                         }}};
+  for (size_t next = 0; any_of(ways, [](const Way &way) { return way.share != 0; }); next = (next + 1) % ways.size()) {
+    Way &way = ways[next];
+    if (way.share == 0)
+      continue;
+    Work spent = 0;
+    Budget turn;
+    turn.inherit(budget);
+    turn.onWork = [&](Work work) { return (spent += work) <= way.share; };
+    PartsOutcome outcome = way.attempt(turn);
+    if (outcome.proof)
+      system.trust(target);
+    if (outcome.proof && next == 0) {
+      Budget more;
+      more.inherit(budget);
+      more.limitWork(2 * spent);
+      outcome.proof->add(subset.proveOthers(more));
+    }
+    if (outcome.proof || outcome.violation)
+      return outcome;
+    if (budget.exceeded() != Budget::Limit::None)
+      break;
+    way.share = spent > way.share ? SaturatingMultiply(way.share, Growth) : 0;
+  }
+  return {.limit = budget.causeOfFailure()};
+}
+
+/// Each component's ERROR has a subset of its own, because together they would often need the whole system.
+PartsOutcome PartsSearch::decideErrors() {
+  PartsProof proof;
+  for (uint32_t target = 0; target < system.size(); ++target) {
+    if (system.isTrusted(target) || !system.lts(target).hasError())
+      continue;
+    PartsOutcome outcome = decideTarget(target);
+    if (!outcome.proof)
+      return outcome;
+    proof.add(std::move(*outcome.proof));
+  }
+  return {std::move(proof)};
+}
+
+PartsOutcome PartsSearch::decideDeadlock() {
+  GrowingSubset subset(system, std::nullopt);
+  subset.onRound = [&] { showProgress(subset); };
+  return subset.run(budget, isNamed);
+}
+
+void PartsSearch::report(PartsProof proof, Finding &finding) const {
+  system.justifyExclusions(proof, budget);
+  SearchStatistics &statistics = std::get<SafetySearch>(finding.found).statistics;
+  statistics.states = proof.states;
+  statistics.transitions = proof.transitions;
+  if (task.question && !task.question->property.empty())
+    proof.components.insert(0); // It is the property, which is not listed.
+  if (proof.components.size() < system.size())
+    for (uint32_t component : proof.components)
+      if (component != 0 || !task.question || task.question->property.empty())
+        finding.components.push_back(system.network.components[component].name);
+  for (auto [index, assumption] : enumerate(proof.assumptions)) {
+    std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
+    finding.assumptions.push_back(describeIn(system.network, assumption.lts->renamed(name), assumption.about));
+  }
+  if (task.certify)
+    finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
+}
+
+Expected<Finding> PartsSearch::run() {
+  const auto &aim = std::get<SafetyAim>(task.aim);
+  Finding finding;
+  auto &search = finding.found.emplace<SafetySearch>();
+  PartsProof proof;
+  for (bool isDeadlock : {false, true}) {
+    if (!(isDeadlock ? aim.wantDeadlock : aim.wantError) || (aim.stopAtFirst && search.error))
+      continue;
+    PartsOutcome outcome = isDeadlock ? decideDeadlock() : decideErrors();
+    if (outcome.violation && system.network.priority &&
+        !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
+      outcome = {};
+    if (!outcome.proof && !outcome.violation && outcome.limit == Budget::Limit::None) {
+      if (!isNamed)
+        return problem("no part of the system decides the question");
+      outcome = system.ask(system.network, isDeadlock, budget);
+      for (uint32_t component = 0; outcome.proof && component < system.size(); ++component)
+        outcome.proof->components.insert(component);
+    }
+    if (outcome.proof) {
+      proof.add(std::move(*outcome.proof));
+    } else if (!outcome.violation) {
+      finding.limit = search.limit = outcome.limit;
+      return finding;
+    } else if (isDeadlock) {
+      search.deadlock = {std::move(*outcome.violation), std::nullopt};
+    } else {
+      const Step &last = outcome.violation->steps.back();
+      uint32_t culprit = last.movers[find(last.targets, ErrorState) - last.targets.begin()];
+      search.error = {std::move(*outcome.violation), culprit};
+    }
+  }
+  finding.isRough = true;
+  report(std::move(proof), finding);
+  return finding;
+}
+
+namespace {
+
+class PartsEngine : public Engine {
+public:
+  PartsEngine() : Engine("parts", "prove safety by few components, or by a rule", Input::Network) {}
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.network)
+      return task.engines ? task.engines->direct().obstacle(task) : "the question is not about transition systems";
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (!aim || task.network->observer)
+      return "it is for safety and deadlock";
+    if (task.method.engine == this)
+      return "";
+    if (!task.question)
+      return "a premise is not divided again";
+    if (task.network->components.size() < 2)
+      return "the system cannot be divided";
+    // Otherwise the answer about ERROR, which is far more likely, would wait for the other one.
+    return aim->wantError && aim->wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    return PartsSearch(task, budget, task.method.engine == this).run();
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> partsEngine() {
+  return std::make_unique<PartsEngine>();
+}
+
+} // namespace tenon

@@ -1,0 +1,146 @@
+//===- PartsRules.cpp - Rules for a subset that has grown dear ------------===//
+
+#include "PartsRules.h"
+
+#include "GrowingSubset.h"
+#include "PlainPremises.h"
+#include "RuleReport.h"
+#include "WordAutomaton.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static std::vector<LtsRef> viewsOf(PartsSystem &system, ArrayRef<uint32_t> components, std::optional<uint32_t> watched,
+                                   const Budget &budget) {
+  std::vector<LtsRef> views;
+  for (uint32_t component : components)
+    views.push_back(system.view(component, Watched(component == watched), budget));
+  return views;
+}
+
+/// It is null at a limit.
+static LtsRef productOfViews(std::vector<LtsRef> views, const Budget &budget) {
+  if (views.size() == 1)
+    return views.front();
+  return expectedToStdOptional(composeAll("side", std::move(views), budget)).value_or(nullptr);
+}
+
+/// A run of the system into ERROR that does this word, or the beginning of it. A rule has shown that there is one.
+static PartsOutcome violationAlong(const PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
+                                   const Budget &budget) {
+  Network guided = system.network;
+  guided.priority.reset();
+  guided.components.push_back(
+      {"word", std::make_shared<const Lts>(wordAutomaton(interface, interface.actions(), word))});
+  PartsOutcome outcome = system.ask(std::move(guided), /*isDeadlock=*/false, budget);
+  assert(!outcome.proof && "a violating word has a run");
+  if (!outcome.violation)
+    return {.limit = outcome.limit};
+  for (Step &step : outcome.violation->steps)
+    if (step.movers.back() == system.size()) {
+      step.movers.pop_back();
+      step.targets.pop_back();
+    }
+  return outcome;
+}
+
+PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked, const Budget &budget) {
+  std::vector<uint32_t> rest;
+  for (uint32_t component = 0; component < system.size(); ++component)
+    if (!is_contained(checked, component))
+      rest.push_back(component);
+  if (rest.empty())
+    return {};
+  std::vector<LtsRef> first = viewsOf(system, checked, target, budget),
+                      covered = viewsOf(system, rest, std::nullopt, budget);
+  LtsRef product = productOfViews(first, budget);
+  if (!product)
+    return {.limit = budget.causeOfFailure()};
+
+  Network second = networkOf("rest", system.network.table, covered);
+  for (auto [component, number] : zip(second.components, rest))
+    component.name = system.network.components[number].name;
+  second.components.emplace_back();
+  PartsProof proof; // The last question of a learner that succeeds is the second premise.
+  LearningOptions options;
+  options.searchCovered = [&](LtsRef monitor) {
+    second.components.back() = {"assumption", std::move(monitor)};
+    PartsSystem others(second, system.task, budget);
+    PartsOutcome outcome = GrowingSubset(others, others.size() - 1).run(budget);
+    SafetySearch search;
+    search.limit = outcome.limit;
+    if (outcome.violation)
+      search.error = {std::move(*outcome.violation), std::nullopt};
+    if (outcome.proof)
+      others.justifyExclusions(proof = std::move(*outcome.proof), budget);
+    return search;
+  };
+  Alphabet interface = interfaceAlphabet(*product, covered);
+  AssumptionResult found = learnAssumption(*product, covered, interface, options, budget);
+  if (found.violation)
+    return violationAlong(system, interface, *found.violation, budget);
+  if (!found.assumption)
+    return {.limit = found.limit};
+
+  std::vector<uint32_t> about;
+  for (uint32_t component : std::exchange(proof.components, {checked.begin(), checked.end()}))
+    if (component < rest.size())
+      about.push_back(rest[component]);
+  proof.components.insert(about.begin(), about.end());
+  first.push_back(std::make_shared<const Lts>(std::move(*found.assumption)));
+  if (!about.empty())
+    proof.assumptions.insert(proof.assumptions.begin(), {first.back(), system.nameOf(about)});
+  proof.addPremise(std::move(first));
+  return {std::move(proof)};
+}
+
+/// Whether the component only watches: it blocks nothing, and all its labels are those of others, too.
+static bool onlyWatches(const PartsSystem &system, uint32_t component) {
+  const Lts &lts = system.lts(component);
+  return lts.isDeterministic() && lts.transitionCount() == size_t(lts.stateCount()) * lts.alphabet().size() &&
+         all_of(lts.alphabet().labels(), [&](LabelId label) { return system.holders(label).size() > 1; });
+}
+
+/// The target is the property of the rule. If it takes part in the system's behavior, a copy of it that stops in place
+/// of ERROR stays on its side, so that the others can rely on it.
+PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
+                            const Budget &budget) {
+  if (onlyWatches(system, target))
+    for (std::vector<uint32_t> &side : sides)
+      llvm::erase(side, target);
+  erase_if(sides, [](const std::vector<uint32_t> &side) { return side.empty(); });
+  std::vector<LtsRef> products;
+  for (const std::vector<uint32_t> &side : sides)
+    if (!products.emplace_back(productOfViews(viewsOf(system, side, std::nullopt, budget), budget)))
+      return {.limit = budget.causeOfFailure()};
+  LtsRef property = system.view(target, Watched::Yes, budget);
+  CircularResult found = findCircularAssumptions(
+      {products, *property}, {.smallest = false, .refineAlphabet = true, .improves = false}, budget);
+  if (found.violation)
+    return violationAlong(system, found.interface, *found.violation, budget);
+  if (!found.assumptions)
+    return {.limit = found.limit};
+
+  PartsProof proof;
+  proof.components = {target};
+  proof.states = found.largestPremise;
+  for (auto [side, assumption] : zip(sides, *found.assumptions))
+    if (assumption) {
+      proof.components.insert(side.begin(), side.end());
+      proof.assumptions.push_back({std::make_shared<const Lts>(*assumption), system.nameOf(side)});
+    }
+  proof.certificates.emplace_back([products, property, found](const Budget &limits) -> std::optional<bool> {
+    std::optional<std::vector<std::vector<LtsRef>>> premises =
+        plainPremises(products, property, *found.assumptions, found.reliesOn, limits);
+    if (!premises)
+      return std::nullopt;
+    PartsProof plain;
+    for (std::vector<LtsRef> &premise : *premises)
+      plain.addPremise(std::move(premise));
+    return plain.certify(limits);
+  });
+  return {std::move(proof)};
+}
+
+} // namespace tenon
