@@ -24,7 +24,7 @@ public:
     if (task.maxStates != 0)
       budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfState));
   }
-  Expected<Finding> run();
+  Expected<Finding> run(bool isDeadlock);
 
 private:
   PartsOutcome decideErrors();
@@ -91,7 +91,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
                         {2 * Unit, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
                         {Unit, [&](const Budget &turn) {
                            return learnAboutRest(system, target,
-                                                 isGiven ? sides.front() : nearestMembers(system, subset.members()),
+                                                 isGiven ? ArrayRef(sides.front()) : nearestMembers(system, subset.members()),
                                                  turn);
                          }}};
   for (size_t next = 0; any_of(ways, [](const Way &way) { return way.share != 0; }); next = (next + 1) % ways.size()) {
@@ -145,12 +145,12 @@ void PartsSearch::report(PartsProof proof, Finding &finding) const {
   SearchStatistics &statistics = std::get<SafetySearch>(finding.found).statistics;
   statistics.states = proof.states;
   statistics.transitions = proof.transitions;
-  if (task.question && !task.question->property.empty())
-    proof.components.insert(0); // It is the property, which is not listed.
-  if (proof.components.size() < system.size())
+  bool hasProperty = task.question && !task.question->property.empty(); // It comes first, and is not listed.
+  if (hasProperty)
+    proof.components.erase(0);
+  if (proof.components.size() + hasProperty < system.size())
     for (uint32_t component : proof.components)
-      if (component != 0 || !task.question || task.question->property.empty())
-        finding.components.push_back(system.network.components[component].name);
+      finding.components.push_back(system.network.components[component].name);
   for (auto [index, assumption] : enumerate(proof.assumptions)) {
     std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
     finding.assumptions.push_back(describeIn(system.network, assumption.lts->renamed(name), assumption.about));
@@ -159,40 +159,29 @@ void PartsSearch::report(PartsProof proof, Finding &finding) const {
     finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
 }
 
-Expected<Finding> PartsSearch::run() {
-  const auto &aim = std::get<SafetyAim>(task.aim);
-  Finding finding;
-  auto &search = finding.found.emplace<SafetySearch>();
-  PartsProof proof;
-  for (bool isDeadlock : {false, true}) {
-    if (!(isDeadlock ? aim.wantDeadlock : aim.wantError) || (aim.stopAtFirst && search.error))
-      continue;
-    PartsOutcome outcome = isDeadlock ? decideDeadlock() : decideErrors();
-    if (outcome.violation && system.network.priority &&
-        !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
-      outcome = {};
-    if (!outcome.proof && !outcome.violation && outcome.limit == Budget::Limit::None) {
-      if (!isNamed)
-        return problem("no part of the system decides the question");
-      outcome = system.ask(system.network, isDeadlock, budget);
-      for (uint32_t component = 0; outcome.proof && component < system.size(); ++component)
-        outcome.proof->components.insert(component);
-    }
-    if (outcome.proof) {
-      proof.add(std::move(*outcome.proof));
-    } else if (!outcome.violation) {
-      finding.limit = search.limit = outcome.limit;
-      return finding;
-    } else if (isDeadlock) {
-      search.deadlock = {std::move(*outcome.violation), std::nullopt};
-    } else {
-      const Step &last = outcome.violation->steps.back();
-      uint32_t culprit = last.movers[find(last.targets, ErrorState) - last.targets.begin()];
-      search.error = {std::move(*outcome.violation), culprit};
-    }
+Expected<Finding> PartsSearch::run(bool isDeadlock) {
+  PartsOutcome outcome = isDeadlock ? decideDeadlock() : decideErrors();
+  if (outcome.violation && system.network.priority &&
+      !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
+    outcome = {};
+  if (!outcome.proof && !outcome.violation && outcome.limit == Budget::Limit::None) {
+    if (!isNamed)
+      return problem("no part of the system decides the question");
+    outcome = system.ask(system.network, isDeadlock, budget);
   }
+  Finding finding{SafetySearch(), outcome.limit};
+  auto &search = std::get<SafetySearch>(finding.found);
+  search.limit = outcome.limit;
   finding.isRough = true;
-  report(std::move(proof), finding);
+  if (outcome.proof) {
+    report(std::move(*outcome.proof), finding);
+  } else if (outcome.violation && isDeadlock) {
+    search.deadlock = {std::move(*outcome.violation), std::nullopt};
+  } else if (outcome.violation) {
+    const Step &last = outcome.violation->steps.back();
+    uint32_t culprit = last.movers[find(last.targets, ErrorState) - last.targets.begin()];
+    search.error = {std::move(*outcome.violation), culprit};
+  }
   return finding;
 }
 
@@ -219,7 +208,19 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    return PartsSearch(task, budget, task.method.engine == this).run();
+    const auto &aim = std::get<SafetyAim>(task.aim);
+    bool isNamed = task.method.engine == this;
+    Expected<Finding> first = PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/!aim.wantError);
+    if (!first || !aim.wantError || !aim.wantDeadlock || first->limit != Budget::Limit::None)
+      return first;
+    std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->found).error;
+    if (error && aim.stopAtFirst)
+      return first;
+    Finding second = cantFail(PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/true));
+    std::get<SafetySearch>(second.found).error = error;
+    first->engine = this;
+    second.earlier = error ? nullptr : std::make_shared<const Finding>(std::move(*first));
+    return second;
   }
 };
 

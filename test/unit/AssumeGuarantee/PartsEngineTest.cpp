@@ -1,0 +1,177 @@
+//===- PartsEngineTest.cpp - Proofs by parts against the direct search ----===//
+
+#include "../../../lib/AssumeGuarantee/PartsRules.h"
+
+#include "Methods.h"
+#include "RandomRuleSystems.h"
+
+#include "tenon/Search/Interpreter.h"
+
+#include <gtest/gtest.h>
+
+using namespace tenon;
+using namespace tenon::test;
+
+namespace {
+
+const EngineTable &engines() {
+  static const std::shared_ptr<const EngineTable> table = standardEngines();
+  return *table;
+}
+
+/// Few components with many common labels, many with few, or some that follow one plan.
+Network randomNetwork(uint64_t seed) {
+  if (seed % 3 == 0) {
+    RuleSystem system = randomRuleSystem(seed, {.minSides = 2, .maxSides = 4});
+    system.network.components.insert(system.network.components.begin(),
+                                     {"P", system.network.seenPartOf(*system.property)});
+    return system.network;
+  }
+  RandomSystems random(seed);
+  RandomNetworkOptions options;
+  if (seed % 3 == 1) {
+    options = {.minComponents = 4, .maxComponents = 8};
+    options.component.labelPool = {"a.1", "a.2", "a.3", "b", "c", "d", "e", "f", "g", "h"};
+    options.component.maxStates = 4;
+    options.component.minLabels = 2;
+    options.component.errorShare = 0.04;
+  }
+  options.component.tau = random.chance(0.5);
+  options.component.stop = random.chance(0.5);
+  Network network = random.network(options);
+  for (Component &component : network.components)
+    if (random.chance(0.15))
+      component.lts = std::make_shared<const Lts>(component.lts->withIdle({true}));
+  return network;
+}
+
+/// Whether each step is a move of the network with these very targets, and the last one ends as it should.
+bool isExactRun(const Network &network, const Trace &trace, ReplayOutcome outcome) {
+  Interpreter interpreter(network);
+  Configuration now = interpreter.initial();
+  for (const Step &step : trace.steps) {
+    Configuration next = now;
+    for (auto [mover, target] : llvm::zip_equal(step.movers, step.targets))
+      next[mover] = target;
+    if (llvm::none_of(interpreter.moves(now), [&](const Interpreter::Move &move) {
+          return move.label == step.label && move.visibleLabel == step.visibleLabel && move.movers == step.movers &&
+                 move.target == next;
+        }))
+      return false;
+    now = next;
+  }
+  return interpreter.outcome(now) == outcome;
+}
+
+/// Three counters that step together. The first fails when all are at their ends, which takes the product of their sizes.
+Network threeCounters(StateId length) {
+  Network network{"S", std::make_shared<LabelTable>()};
+  for (StateId size : {length, length + 1, length + 2}) {
+    LtsBuilder builder(network.table);
+    builder.reserveStates(size);
+    for (StateId s = 0; s < size; ++s)
+      builder.add(s, network.table->intern("step"), (s + 1) % size);
+    builder.add(size - 1, network.table->intern("all"), size == length ? ErrorState : 0);
+    network.components.push_back({"C" + std::to_string(size), std::make_shared<const Lts>(builder.build("C"))});
+  }
+  return network;
+}
+
+} // namespace
+
+TEST(PartsEngine, AgreesWithTheDirectSearch) {
+  const Engine &parts = *engines().findMethod("parts")->engine;
+  unsigned violations = 0, smallProofs[2] = {}, assumptions = 0;
+  for (uint64_t seed = 0; seed < systemsToTry(1500); ++seed) {
+    SCOPED_TRACE(seed);
+    Network network = randomNetwork(seed);
+    size_t labels = network.table->size();
+    Budget budget;
+    SafetySearch expected = searchSafety(network, {}, budget);
+    Task task{.aim = SafetyAim{true, true}, .network = &network, .method = {&parts}, .certify = true};
+    task.engines = &engines();
+    Finding finding = llvm::cantFail(parts.attempt(task, budget));
+    ASSERT_EQ(finding.limit, Budget::Limit::None);
+    ASSERT_EQ(network.table->size(), labels);
+    const auto &search = std::get<SafetySearch>(finding.found);
+    for (bool isDeadlock : {false, true}) {
+      const std::optional<SafetySearch::Finding> &found = isDeadlock ? search.deadlock : search.error;
+      ASSERT_EQ(found.has_value(), (isDeadlock ? expected.deadlock : expected.error).has_value()) << isDeadlock;
+      const Finding &about = finding.about(isDeadlock);
+      if (found)
+        ASSERT_TRUE(isExactRun(network, found->trace, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error));
+      else
+        ASSERT_EQ(about.certificate(budget), true);
+      violations += found.has_value();
+      smallProofs[isDeadlock] += !found && !about.components.empty();
+      assumptions += !found && !about.assumptions.empty();
+    }
+  }
+  EXPECT_GT(violations, 300U);
+  EXPECT_GT(smallProofs[false], 100U);
+  EXPECT_GT(smallProofs[true], 100U);
+  EXPECT_GT(assumptions, 5U);
+}
+
+// In the engine, the rules get a turn only when a subset has become expensive.
+TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
+  unsigned violations = 0, assumptions[2] = {};
+  for (uint64_t seed = 0; seed < systemsToTry(600); ++seed)
+    for (bool learns : {false, true}) {
+      SCOPED_TRACE(std::to_string(seed) + (learns ? " learned" : " circular"));
+      Network network = randomNetwork(seed);
+      network.priority.reset();
+      Budget budget;
+      Task task{.aim = SafetyAim(), .network = &network, .certify = true, .engines = &engines()};
+      PartsSystem system(network, task, budget);
+      std::vector<std::vector<uint32_t>> sides(seed % 2 == 0 ? system.size() : 2);
+      for (uint32_t component = 0; component < system.size(); ++component)
+        sides[component % sides.size()].push_back(component);
+      std::optional<Trace> violation;
+      for (uint32_t target = 0; target < system.size() && !violation; ++target) {
+        if (!system.lts(target).hasError())
+          continue;
+        PartsOutcome outcome = learns ? learnAboutRest(system, target, sides[target % sides.size()], budget)
+                                      : reasonInCircle(system, target, sides, budget);
+        violation = outcome.violation;
+        ASSERT_NE(outcome.proof.has_value(), violation.has_value());
+        if (outcome.proof) {
+          ASSERT_EQ(outcome.proof->certify(budget), true);
+          assumptions[learns] += !outcome.proof->assumptions.empty();
+          system.trust(target);
+        }
+      }
+      ASSERT_EQ(violation.has_value(), searchSafety(network, {.wantDeadlock = false}, budget).error.has_value());
+      ASSERT_TRUE(!violation || isExactRun(network, *violation, ReplayOutcome::Error));
+      violations += violation.has_value();
+    }
+  EXPECT_GT(violations, 200U);
+  EXPECT_GT(assumptions[false], 50U);
+  EXPECT_GT(assumptions[true], 50U);
+}
+
+TEST(PartsEngine, AnyLimitOfWorkEndsItWithoutAWrongVerdict) {
+  for (uint64_t seed = 0; seed < systemsToTry(150); ++seed) {
+    Network network = randomNetwork(seed);
+    Budget unlimited;
+    bool fails = searchSafety(network, {.wantDeadlock = false}, unlimited).error.has_value();
+    for (Work work = 1000; work < 2 * WorkPerMillisecond; work *= 2) {
+      Budget budget;
+      budget.limitWork(work);
+      Finding finding = decide({.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts")},
+                               engines(), budget);
+      ASSERT_NE(finding.verdict(), fails ? Verdict::Holds : Verdict::Violated) << seed << " " << work;
+    }
+  }
+}
+
+TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
+  Network network = threeCounters(501);
+  Task task{.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts"), .maxStates = 1'000'000};
+  Budget budget;
+  Finding finding = decide(task, engines(), budget);
+  EXPECT_EQ(finding.limit, Budget::Limit::States);
+  EXPECT_EQ(finding.verdict(), Verdict::Unknown);
+  EXPECT_LT(finding.work, 250 * WorkPerMillisecond);
+  EXPECT_EQ(decide(task, engines(), budget).work, finding.work);
+}
