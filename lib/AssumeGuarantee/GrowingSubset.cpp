@@ -7,16 +7,29 @@
 
 #include "tenon/Search/Interpreter.h"
 
+#include "llvm/ADT/Sequence.h"
+
 #include <map>
 
 using namespace llvm;
 
 namespace tenon {
 
+/// Whether each state of the component has a step that needs nobody else.
+static bool movesAlone(const PartsSystem &system, uint32_t component) {
+  const Lts &lts = system.lts(component);
+  return all_of(seq(lts.stateCount()), [&](StateId s) {
+    return any_of(lts.successors(s), [&](const Transition &t) {
+      return t.action == TauAction || system.holders(lts.alphabet().label(t.action)).size() == 1;
+    });
+  });
+}
+
 GrowingSubset::GrowingSubset(PartsSystem &whole, std::optional<uint32_t> failing)
     : system(whole), target(failing), isInside(whole.size()) {
-  if (target)
-    add(*target);
+  for (uint32_t component = 0; component < system.size() && inside.empty(); ++component)
+    if (target ? component == target : movesAlone(system, component))
+      add(component);
 }
 
 void GrowingSubset::add(uint32_t component) {
@@ -73,8 +86,6 @@ void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget)
                                               (1 << 16) + 4 * source->transitionCount(), budget);
   if (projected && projected->stateCount() < source->stateCount())
     part.reduced = std::make_shared<const Lts>(std::move(*projected));
-  else if (budget.exceeded() != Budget::Limit::None)
-    part.source = nullptr;
   else
     part.isHard = !projected && inside.size() > 1;
 }
@@ -98,7 +109,7 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
     reduce(member, Watched(is_contained(watched, component)), budget);
     premise.push_back(parts[member].reduced);
   }
-  auto isReduced = [](const Part &part) { return part.source && part.reduced != part.source; };
+  auto isReduced = [](const Part &part) { return part.reduced != part.source; };
   if (!mayBeWhole && inside.size() == system.size() && none_of(parts, isReduced))
     return {.limit = budget.exceeded()};
   PartsOutcome outcome = system.ask(std::move(premise), /*isDeadlock=*/false, budget);
@@ -114,7 +125,7 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
 /// One more process allows the labels that need an outsider, until it silently stops. The premise thus has a deadlock
 /// exactly if the subset can get to where it cannot move by itself.
 PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget) {
-  if (!mayBeWhole && inside.size() > system.size() / 4 * size_t(3))
+  if (!mayBeWhole && inside.size() == system.size())
     return {};
   std::vector<LtsRef> premise;
   LtsBuilder outside(system.network.table);

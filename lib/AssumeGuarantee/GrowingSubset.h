@@ -17,8 +17,8 @@ public:
   /// It asks whether the target can reach ERROR, and without one whether there is a deadlock.
   GrowingSubset(PartsSystem &system, std::optional<uint32_t> target);
 
-  /// After a limit it can be called again, and goes on with the subset that it has. It gives up if the system may rest
-  /// without a step, and unless `mayBeWhole` if the subset is hardly easier than the system. A violation may be the
+  /// It gives up if the system may rest
+  /// without a step, and unless `mayBeWhole` if the subset is no easier than the system. A violation may be the
   /// ERROR of any component.
   PartsOutcome run(const Budget &budget, bool mayBeWhole = true);
   /// After a proof, this asks the same subset about the ERROR of the other members, and trusts those that it proves.

@@ -29,6 +29,7 @@ public:
 private:
   PartsOutcome decideErrors();
   PartsOutcome decideTarget(uint32_t target);
+  PartsOutcome tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share);
   PartsOutcome decideDeadlock();
   std::vector<std::vector<uint32_t>> givenSides(uint32_t target) const;
   void showProgress(const GrowingSubset &subset) const;
@@ -73,51 +74,61 @@ static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uin
   return members.take_front(std::min<size_t>(count, system.size() - 1));
 }
 
-PartsOutcome PartsSearch::decideTarget(uint32_t target) {
-  GrowingSubset subset(system, target);
-  subset.onRound = [&] { showProgress(subset); };
+/// Tries the rules from the beginning, the circular one with this share of work, and learning with half of it. The
+/// outcome is empty if more work would not help.
+PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
   std::vector<std::vector<uint32_t>> sides = givenSides(target);
-  bool isGiven = !sides.empty();
-  for (uint32_t component = 0; !isGiven && component < system.size(); ++component)
-    sides.push_back({component});
-
-  // The subset keeps its members from one turn to the next, and the rules begin again. It wins far more often.
-  struct Way {
-    Work share;
-    std::function<PartsOutcome(const Budget &)> attempt;
-  };
-  constexpr Work Unit = 16 * WorkPerMillisecond, Growth = 4;
-  std::vector<Way> ways{{8 * Unit, [&](const Budget &turn) { return subset.run(turn, isNamed); }},
-                        {2 * Unit, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
-                        {Unit, [&](const Budget &turn) {
-                           return learnAboutRest(system, target,
-                                                 isGiven ? ArrayRef(sides.front()) : nearestMembers(system, subset.members()),
-                                                 turn);
-                         }}};
-  for (size_t next = 0; any_of(ways, [](const Way &way) { return way.share != 0; }); next = (next + 1) % ways.size()) {
-    Way &way = ways[next];
-    if (way.share == 0)
-      continue;
-    Work spent = 0;
+  std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
+  if (sides.empty())
+    for (uint32_t component = 0; component < system.size(); ++component)
+      sides.push_back({component});
+  PartsOutcome open;
+  for (bool learns : {false, true}) {
     Budget turn;
     turn.inherit(budget);
-    turn.onWork = [&](Work work) { return (spent += work) <= way.share; };
-    PartsOutcome outcome = way.attempt(turn);
-    if (outcome.proof)
-      system.trust(target);
-    if (outcome.proof && next == 0) {
-      Budget more;
-      more.inherit(budget);
-      more.limitWork(2 * spent);
-      outcome.proof->add(subset.proveOthers(more));
-    }
-    if (outcome.proof || outcome.violation)
+    turn.limitWork(learns ? share / 2 : share);
+    PartsOutcome outcome =
+        learns ? learnAboutRest(system, target, checked, turn) : reasonInCircle(system, target, sides, turn);
+    if (outcome.isDecided() || budget.exceeded() != Budget::Limit::None)
       return outcome;
-    if (budget.exceeded() != Budget::Limit::None)
-      break;
-    way.share = spent > way.share ? SaturatingMultiply(way.share, Growth) : 0;
+    if (outcome.limit == Budget::Limit::States)
+      open = std::move(outcome);
   }
-  return {.limit = budget.causeOfFailure()};
+  return open;
+}
+
+/// The subset wins far more often than the rules, so it is never interrupted. They get their turns while it waits in
+/// Budget::spend(), whenever its work has grown fourfold, and go on alone if it gives up.
+PartsOutcome PartsSearch::decideTarget(uint32_t target) {
+  constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
+  GrowingSubset subset(system, target);
+  subset.onRound = [&] { showProgress(subset); };
+  Work spent = 0, share = FirstShare;
+  PartsOutcome ruled{.limit = Budget::Limit::States};
+  auto haveRulesHope = [&] { return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None; };
+  auto giveRulesTurn = [&] {
+    ruled = tryRules(target, subset.members(), share);
+    share = SaturatingMultiply(share, Growth);
+  };
+  Budget own;
+  own.inherit(budget);
+  own.onWork = [&](Work work) {
+    if ((spent += work) / 2 > share && haveRulesHope())
+      giveRulesTurn();
+    return !ruled.isDecided();
+  };
+  PartsOutcome outcome = subset.run(own, isNamed);
+  while (!outcome.isDecided() && haveRulesHope())
+    giveRulesTurn();
+  if (outcome.proof || ruled.proof)
+    system.trust(target);
+  if (outcome.proof) {
+    Budget more;
+    more.inherit(budget);
+    more.limitWork(2 * spent);
+    outcome.proof->add(subset.proveOthers(more));
+  }
+  return outcome.isDecided() ? outcome : ruled.isDecided() ? ruled : PartsOutcome{.limit = budget.causeOfFailure()};
 }
 
 /// Each component's ERROR has a subset of its own, because together they would often need the whole system.
@@ -134,10 +145,16 @@ PartsOutcome PartsSearch::decideErrors() {
   return {std::move(proof)};
 }
 
+/// A part that can always move is either small or not there, so after a short time the work is better spent on the
+/// whole.
 PartsOutcome PartsSearch::decideDeadlock() {
   GrowingSubset subset(system, std::nullopt);
   subset.onRound = [&] { showProgress(subset); };
-  return subset.run(budget, isNamed);
+  Budget own;
+  own.inherit(budget);
+  own.limitWork(100 * WorkPerMillisecond);
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/false);
+  return outcome.isDecided() ? outcome : PartsOutcome{.limit = budget.exceeded()};
 }
 
 void PartsSearch::report(PartsProof proof, Finding &finding) const {
@@ -164,7 +181,7 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
   if (outcome.violation && system.network.priority &&
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
-  if (!outcome.proof && !outcome.violation && outcome.limit == Budget::Limit::None) {
+  if (!outcome.isDecided() && outcome.limit == Budget::Limit::None) {
     if (!isNamed)
       return problem("no part of the system decides the question");
     outcome = system.ask(system.network, isDeadlock, budget);

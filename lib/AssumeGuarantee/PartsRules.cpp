@@ -65,6 +65,7 @@ PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, ArrayRef<uint3
   PartsProof proof; // The last question of a learner that succeeds is the second premise.
   LearningOptions options;
   options.searchCovered = [&](LtsRef monitor) {
+    budget.spend(20'000 + 500 * monitor->alphabet().size() + 60 * monitor->transitionCount());
     second.components.back() = {"assumption", std::move(monitor)};
     PartsSystem others(second, system.task, budget);
     PartsOutcome outcome = GrowingSubset(others, others.size() - 1).run(budget);

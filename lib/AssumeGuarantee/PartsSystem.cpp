@@ -54,7 +54,7 @@ PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &
   for (uint32_t component = 0; component < size(); ++component) {
     for (LabelId label : lts(component).alphabet().labels())
       holdersOf[label].push_back(component);
-    tally.add(40 * lts(component).alphabet().size() + lts(component).transitionCount());
+    tally.add(100 + 80 * lts(component).alphabet().size() + lts(component).transitionCount());
   }
 }
 
@@ -106,7 +106,7 @@ PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const 
 }
 
 PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) const {
-  if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+  if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
     return {.limit = limit};
   auto kept = std::make_shared<const Network>(std::move(premise)); // A certificate may refer to it.
   Finding finding = decide({.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get(), .certify = task.certify},

@@ -33,6 +33,8 @@ struct PartsOutcome {
   std::optional<PartsProof> proof = {};
   std::optional<Trace> violation = {};
   Budget::Limit limit = Budget::Limit::None;
+
+  bool isDecided() const { return proof || violation; }
 };
 
 /// Whether a component's ERROR is what a premise asks about. If not, the component merely stops there. It must still

@@ -21,7 +21,7 @@ static bool refutes(const SizeSearch::Core &core, const std::vector<uint32_t> &s
 }
 
 const SizeSearch::Core *SizeSearch::violatedBy(const std::vector<uint32_t> &sizes) const {
-  work += 100 + 10 * (cores.size() + sizes.size());
+  work += 300 + 20 * (cores.size() + sizes.size());
   for (const Core &core : cores)
     if (refutes(core, sizes))
       return &core;

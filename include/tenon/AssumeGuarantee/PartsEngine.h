@@ -15,7 +15,7 @@ namespace tenon {
 /// deadlock is ruled out by a subset that can always move by itself. Subsets are searched by decide(), with all other
 /// engines. In the worst case the subset becomes the whole system, after as many rounds as there are components.
 ///
-/// Priority only removes runs, so proofs ignore it. If a violation does not respect it, or if no proper subset rules a
+/// Priority only removes runs, so proofs ignore it. If a violation does not respect it, or if no small subset rules a
 /// deadlock out, the engine fails with an obstacle; as the named method it then asks about the whole system instead.
 std::unique_ptr<Engine> partsEngine();
 

@@ -5,7 +5,10 @@
 #include "Methods.h"
 #include "RandomRuleSystems.h"
 
+#include "tenon/AssumeGuarantee/PartsEngine.h"
 #include "tenon/Search/Interpreter.h"
+
+#include "llvm/ADT/StringExtras.h"
 
 #include <gtest/gtest.h>
 
@@ -63,9 +66,11 @@ bool isExactRun(const Network &network, const Trace &trace, ReplayOutcome outcom
   return interpreter.outcome(now) == outcome;
 }
 
-/// Three counters that step together. The first fails when all are at their ends, which takes the product of their sizes.
+/// Three counters that step together. The first fails when all are at their ends, which takes the product of their
+/// sizes.
 Network threeCounters(StateId length) {
-  Network network{"S", std::make_shared<LabelTable>()};
+  Network network;
+  network.table = std::make_shared<LabelTable>();
   for (StateId size : {length, length + 1, length + 2}) {
     LtsBuilder builder(network.table);
     builder.reserveStates(size);
@@ -76,6 +81,17 @@ Network threeCounters(StateId length) {
   }
   return network;
 }
+
+/// The direct search, at a price that no subset can pay.
+class DearEngine : public Engine {
+public:
+  DearEngine() : Engine("direct", "", Input::Network) {}
+  std::string obstacle(const Task &) const override { return ""; }
+  llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    budget.spend(1000 * WorkPerMillisecond);
+    return engines().direct().run(task, budget);
+  }
+};
 
 } // namespace
 
@@ -148,6 +164,32 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
   EXPECT_GT(violations, 200U);
   EXPECT_GT(assumptions[false], 50U);
   EXPECT_GT(assumptions[true], 50U);
+}
+
+TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
+  EngineTable table;
+  table.add(std::make_unique<DearEngine>());
+  table.add(partsEngine());
+  unsigned proofs = 0;
+  for (uint64_t seed = 0; seed < systemsToTry(300); seed += 3) {
+    SCOPED_TRACE(seed);
+    Network network = randomNetwork(seed);
+    Question question(optionsFor(), "S", Goal::Kind::Satisfies, "P");
+    question.sides = {{network.components[1].name}, {}};
+    for (const Component &component : llvm::drop_begin(network.components, 2))
+      question.sides.back().push_back(component.name);
+    Budget budget;
+    Task task{.aim = SafetyAim(), .network = &network, .question = &question, .method = *table.findMethod("parts")};
+    task.certify = true;
+    Finding finding = decide(task, table, budget);
+    bool fails = searchSafety(network, {.wantDeadlock = false}, budget).error.has_value();
+    ASSERT_EQ(finding.verdict(), fails ? Verdict::Violated : Verdict::Holds);
+    ASSERT_TRUE(fails || finding.certificate(budget) == true);
+    proofs += network.components.size() == 4 && llvm::any_of(finding.assumptions, [&](const AssumptionReport &report) {
+                return report.about == llvm::join(question.sides.back(), " || ");
+              });
+  }
+  EXPECT_GT(proofs, 0U);
 }
 
 TEST(PartsEngine, AnyLimitOfWorkEndsItWithoutAWrongVerdict) {
