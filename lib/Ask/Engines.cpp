@@ -2,9 +2,10 @@
 
 #include "tenon/Ask/Engines.h"
 
+#include "tenon/AssumeGuarantee/PartsEngine.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Diagram/SaturationEngine.h"
 #include "tenon/Check/WalkEngine.h"
+#include "tenon/Diagram/SaturationEngine.h"
 #include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/SymbolicEngine.h"
 
@@ -15,10 +16,11 @@ namespace tenon {
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
   table->add(directEngine(options.search));
+  table->add(saturationEngine(), Turn{3});
+  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{2, /*onlyRefutes=*/true});
   table->add(reducedEngine(options.search), Turn{2});
   table->add(compositionalEngine(options.search), Turn{2});
-  table->add(saturationEngine());
-  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{1, /*onlyRefutes=*/true});
+  table->add(partsEngine(), Turn{2});
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules));
