@@ -3,6 +3,7 @@
 #include "Contestant.h"
 
 #include "tenon/Check/Engine.h"
+#include "tenon/Search/Walk.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -27,10 +28,13 @@ std::string describeProgress(const SearchProgress &progress) {
 }
 
 /// Shortens the traces of a finding, and says whether they are runs of the network.
-bool polish(Finding &finding, const Task &task, const Budget & /*budget*/) {
+bool polish(Finding &finding, const Task &task, const Budget &budget) {
   auto *search = std::get_if<SafetySearch>(&finding.found);
   if (!search || !task.network)
     return true;
+  for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
+    if (*fault)
+      **fault = shortenTrace(*task.network, **fault, budget);
   return (!search->error || canReplayTo(*task.network, search->error->trace, ReplayOutcome::Error)) &&
          (!search->deadlock || canReplayTo(*task.network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
