@@ -16,11 +16,11 @@ namespace tenon {
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
   table->add(directEngine(options.search));
-  table->add(saturationEngine(), Turn{3});
-  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{2, /*onlyRefutes=*/true});
-  table->add(reducedEngine(options.search), Turn{2});
-  table->add(compositionalEngine(options.search), Turn{2});
-  table->add(partsEngine(), Turn{2});
+  table->add(saturationEngine(), Turn());
+  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{.onlyRefutes = true});
+  table->add(reducedEngine(options.search), Turn());
+  table->add(compositionalEngine(options.search), Turn());
+  table->add(partsEngine(), Turn());
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules));

@@ -14,11 +14,9 @@ Contestant::~Contestant() {
   thread.clear();
 }
 
-void Contestant::resume(Work total, std::unique_lock<std::mutex> &lock) {
-  if (hasEnded() || (thread.empty() && total < 2 * allowance))
-    return;
-  allowance = total;
-  if (!thread.empty() && spent > allowance)
+void Contestant::resume(Work share, std::unique_lock<std::mutex> &lock) {
+  allowance += share;
+  if (hasEnded() || allowance < (thread.empty() ? 2 * spent : spent))
     return;
   state = State::Running;
   if (thread.empty()) {

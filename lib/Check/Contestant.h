@@ -30,8 +30,8 @@ public:
   Contestant(const Contestant &) = delete;
   Contestant &operator=(const Contestant &) = delete;
 
-  /// Lets it go on until it has spent `total` since its start. This returns at once if it has a thread.
-  void resume(Work total, std::unique_lock<std::mutex> &lock);
+  /// Lets it go on for so much more work. This returns at once if it has a thread.
+  void resume(Work share, std::unique_lock<std::mutex> &lock);
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
 

@@ -10,6 +10,7 @@
 
 #include <cmath>
 #include <list>
+#include <numeric>
 
 using namespace llvm;
 
@@ -89,6 +90,7 @@ private:
   Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
   bool isRoundDue() const;
   void enter(double memoryShare);
+  double weightOf(const Contestant &contestant) const;
   bool playRound();
   bool mayWin(const Contestant &contestant) const;
   void dismissAll();
@@ -162,27 +164,36 @@ bool Tournament::isRoundDue() const {
 /// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
 bool Tournament::mayWin(const Contestant &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
-  return finding && isDecisive(*finding) &&
+  return !winner && finding && isDecisive(*finding) &&
          (!task.needsCertificate || finding->certificate || finding->verdict() != Verdict::Holds);
+}
+
+/// Whoever has covered the most states gains the most, if those are more than the direct search has.
+double Tournament::weightOf(const Contestant &contestant) const {
+  if (contestant.hasEnded())
+    return 0;
+  if (contestant.turn.onlyRefutes)
+    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(4 * clock)));
+  bool leads = contestant.progress.reachable == reachable && reachable * WorkOfState > double(hostWork);
+  return leads ? 2 : 1;
 }
 
 /// Returns whether there is anybody left who could prove the task.
 bool Tournament::playRound() {
-  clock = nextClock();
-  double weights = 0;
-  for (const Contestant &contestant : contestants)
-    weights += contestant.turn.weight;
-  auto allowanceOf = [&](const Turn &turn) {
-    double whole = turn.onlyRefutes ? std::sqrt(double(clock) * double(std::min(clock, schedule.evenWork))) : clock;
-    return static_cast<Work>(whole * turn.weight / weights);
-  };
+  Work round = nextClock() - clock;
+  clock += round;
   std::unique_lock lock(venue.mutex);
+  std::vector<double> weights;
+  for (const Contestant &contestant : contestants)
+    weights.push_back(weightOf(contestant));
+  double unit = double(round) / std::max(1.0, std::accumulate(weights.begin(), weights.end(), 0.0));
+  auto weight = weights.begin();
   auto isRunning = std::mem_fn(&Contestant::isRunning);
   auto first = contestants.end(); // Of those who have decided.
   for (auto next = contestants.begin();;) {
     first = find_if(contestants, [&](const Contestant &contestant) { return mayWin(contestant); });
     if (first == contestants.end() && next != first && count_if(contestants, isRunning) < task.jobs) {
-      next->resume(allowanceOf(next->turn), lock);
+      next->resume(static_cast<Work>(unit * *weight++), lock);
       ++next;
     } else if (std::any_of(contestants.begin(), first, isRunning)) {
       venue.change.wait(lock);
@@ -193,7 +204,7 @@ bool Tournament::playRound() {
   // Those after the winner may or may not have had their turn.
   for (Contestant &contestant : make_range(contestants.begin(), first)) {
     reachable = std::max(reachable, contestant.progress.reachable);
-    if (contestant.finding && isDecisive(*contestant.finding) && !uncertified && !wantsBoth(task))
+    if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task))
       uncertified = contestant.finding;
   }
   if (first == contestants.end())
@@ -202,8 +213,10 @@ bool Tournament::playRound() {
   winner = std::exchange(first->finding, std::nullopt);
   if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
     winnersAim = *aim;
+  // Those after it may be in the middle of their turns, so they cannot go on in the same way each time.
+  std::list<Contestant> leaving;
+  leaving.splice(leaving.end(), contestants, first, contestants.end());
   lock.unlock();
-  dismissAll();
   return false;
 }
 
@@ -217,7 +230,8 @@ bool Tournament::hostMayGoOn(Work work) {
     return true;
   if (std::exchange(isOpening, false))
     enter(SpareMemory);
-  while (!winner && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
+  // A winner waits until somebody has shown that the system is large.
+  while (!(winner && isLarge()) && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
     playRound();
   return !winner || !isLarge();
 }

@@ -32,6 +32,7 @@ struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
   uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
+  double represented = 0; ///< If states stand for others, this is about how many the visited ones stand for.
 };
 
 /// Grows a table with `jobs` writers, none of which may use it meanwhile. If that fails, it cannot be searched any
@@ -257,7 +258,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
       return Budget::Limit::Memory;
     if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
       nextCheck = frontier.visited + CheckInterval;
-      budget.progress({frontier.found, frontier.transitions, frontier.depth});
+      budget.progress({frontier.found, frontier.transitions, frontier.depth, frontier.represented});
       if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
         return limit;
     }

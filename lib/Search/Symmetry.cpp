@@ -71,6 +71,19 @@ Work Symmetry::canonicalize(uint64_t *vector, std::vector<const Automorphism *> 
   return std::exchange(work, 0);
 }
 
+double Symmetry::orbitSize(const uint64_t *vector) {
+  double size = 1;
+  for (const SymmetryGroup &group : groups) {
+    readRows(group, vector);
+    // Equal rows are neighbors, so this is the multinomial coefficient of their runs.
+    for (uint32_t row = 1, run = 1; row < group.rows && !group.isCyclic; ++row) {
+      run = compareRows(group, row - 1, row) == 0 ? run + 1 : 1;
+      size = size * (row + 1) / run;
+    }
+  }
+  return size;
+}
+
 /// Fills `keys`; answers whether the rows are in order.
 bool Symmetry::readRows(const SymmetryGroup &group, const uint64_t *vector) {
   size_t count = group.components.size();

@@ -87,6 +87,9 @@ public:
   /// automorphisms that were applied, one after the other, are appended to `log` if it is given. Returns the work.
   Work canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log = nullptr);
 
+  /// The number of states that a representative stands for, as far as the rows of the groups tell them apart.
+  double orbitSize(const uint64_t *vector);
+
 private:
   bool readRows(const SymmetryGroup &group, const uint64_t *vector);
   void writeRows(const SymmetryGroup &group, uint64_t *vector) const;

@@ -184,7 +184,7 @@ struct Duel {
 };
 
 TEST(Schedule, OthersCostLessAndLessIfTheyGainNothing) {
-  for (auto [needed, share] : {std::pair<Work, double>(10, 0), {5000, 0.55}, {80'000, 0.26}}) {
+  for (auto [needed, share] : {std::pair<Work, double>(10, 0), {5000, 0.67}, {80'000, 0.34}}) {
     Duel duel(needed, ForEver);
     EXPECT_EQ(duel.run().engine, duel.direct);
     EXPECT_LE(double(duel.other->done), share * double(needed));
