@@ -109,8 +109,10 @@ PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &bu
   if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
     return {.limit = limit};
   auto kept = std::make_shared<const Network>(std::move(premise)); // A certificate may refer to it.
-  Finding finding = decide({.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get(), .certify = task.certify},
-                           *task.engines, budget);
+  Task asked{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get()};
+  asked.certify = task.certify;
+  asked.needsCertificate = task.needsCertificate;
+  Finding finding = decide(asked, *task.engines, budget);
   auto &search = std::get<SafetySearch>(finding.found);
   if (std::optional<SafetySearch::Finding> &found = isDeadlock ? search.deadlock : search.error)
     return {.violation = std::move(found->trace)};

@@ -207,13 +207,39 @@ TEST(PartsEngine, AnyLimitOfWorkEndsItWithoutAWrongVerdict) {
   }
 }
 
+TEST(PartsEngine, AnyLimitOfWorkEndsTheRulesWithoutAWrongVerdict) {
+  unsigned stops = 0;
+  for (uint64_t seed = 0; seed < systemsToTry(150); seed += 3) {
+    Network network = randomNetwork(seed);
+    Budget unlimited;
+    bool fails = searchSafety(network, {.wantDeadlock = false}, unlimited).error.has_value();
+    Task task{.aim = SafetyAim(), .network = &network, .engines = &engines()};
+    PartsSystem system(network, task, unlimited);
+    std::vector<std::vector<uint32_t>> sides;
+    for (uint32_t component = 0; component < system.size(); ++component)
+      sides.push_back({component});
+    for (Work work = 4000; work < 2 * WorkPerMillisecond; work += work / 2)
+      for (bool learns : {false, true}) {
+        Budget budget;
+        budget.limitWork(work);
+        PartsOutcome outcome =
+            learns ? learnAboutRest(system, 0, {0, 1}, budget) : reasonInCircle(system, 0, sides, budget);
+        ASSERT_EQ(outcome.limit, outcome.isDecided() ? Budget::Limit::None : Budget::Limit::States) << seed;
+        ASSERT_TRUE(!outcome.proof || outcome.proof->certify(unlimited) == true) << seed << " " << work;
+        ASSERT_TRUE(!outcome.violation || fails) << seed << " " << work;
+        stops += !outcome.isDecided();
+      }
+  }
+  EXPECT_GT(stops, 200U);
+}
+
 TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
   Network network = threeCounters(501);
-  Task task{.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts"), .maxStates = 1'000'000};
+  Task task{.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts"), .maxStates = 500'000};
   Budget budget;
   Finding finding = decide(task, engines(), budget);
   EXPECT_EQ(finding.limit, Budget::Limit::States);
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
-  EXPECT_LT(finding.work, 250 * WorkPerMillisecond);
+  EXPECT_LT(finding.work, 130 * WorkPerMillisecond);
   EXPECT_EQ(decide(task, engines(), budget).work, finding.work);
 }
