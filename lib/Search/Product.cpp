@@ -20,7 +20,7 @@ Product::Product(const Network &source) : net(source) {
 }
 
 void Product::weighSteps() {
-  stateWork = 60 + 2 * setWords + 6 * withTau.size();
+  stateWork = 130 + 2 * setWords + 6 * withTau.size();
   for (const Slice &slice : slices)
     stateWork += 3 + slice.rowWords / 2;
   for (auto [number, component] : llvm::enumerate(net.components))
