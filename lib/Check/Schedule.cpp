@@ -3,6 +3,7 @@
 #include "Contestant.h"
 
 #include "tenon/Check/Engine.h"
+#include "tenon/Search/Walk.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -27,10 +28,13 @@ std::string describeProgress(const SearchProgress &progress) {
 }
 
 /// Shortens the traces of a finding, and says whether they are runs of the network.
-bool polish(Finding &finding, const Task &task, const Budget & /*budget*/) {
+bool polish(Finding &finding, const Task &task, const Budget &budget) {
   auto *search = std::get_if<SafetySearch>(&finding.found);
   if (!search || !task.network)
     return true;
+  for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
+    if (*fault)
+      *fault = shortenTrace(*task.network, **fault, budget);
   return (!search->error || canReplayTo(*task.network, search->error->trace, ReplayOutcome::Error)) &&
          (!search->deadlock || canReplayTo(*task.network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
@@ -318,7 +322,7 @@ Expected<Finding> runAlone(const Task &task, const Budget &budget) {
   if (!finding)
     return finding;
   finding->work = spent;
-  if (finding->limit != Limit::None && !progress.empty())
+  if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{task.method.engine->name.str(), progress}};
   if (finding->isRough && !polish(*finding, task, budget))
     return problem("its trace is no run of the system, which is a fault in Tenon");

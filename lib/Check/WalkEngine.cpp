@@ -48,20 +48,19 @@ public:
       return badPrefix(*task.network, std::get<FormulaAim>(task.aim), how, budget);
     WalkSearch search =
         searchByWalks(*task.network, {aim->wantError, aim->wantDeadlock, aim->stopAtFirst}, how, budget);
-    Finding finding = ending(search, how);
+    Finding finding = ending(search.limit, search.counts, how);
     finding.isRough = true;
     finding.found = SafetySearch(std::move(search));
     return finding;
   }
 
 private:
-  static std::string nothingFound(const WalkCounts &counts) {
-    return counts.text() + " found no violation, but walks cannot prove that there is none; --seed gives other walks";
-  }
-
-  static Finding ending(const WalkSearch &search, const WalkOptions &how) {
-    bool hasGivenUp = how.mayTire && search.limit == Budget::Limit::States;
-    return {.found = {}, .limit = search.limit, .reason = hasGivenUp ? nothingFound(search.counts) : ""};
+  static Finding ending(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
+    Finding finding{{}, limit};
+    if (how.mayTire && limit == Budget::Limit::States)
+      finding.reason =
+          counts.text() + " found no violation, but walks cannot prove that there is none; --seed gives other walks";
+    return finding;
   }
 
   static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
@@ -70,7 +69,7 @@ private:
     // The monitor can fail, even if no step of this system has the label for that.
     if (!search.error && search.limit == Budget::Limit::None)
       search.limit = Budget::Limit::States;
-    Finding finding = ending(search, how);
+    Finding finding = ending(search.limit, search.counts, how);
     auto &result = finding.found.emplace<AcceptanceSearch>();
     result.limit = search.limit;
     result.statistics = search.statistics;
@@ -92,8 +91,10 @@ private:
     result.statistics = walks.counts().statistics();
     if (!found) {
       Budget::Limit limit = budget.exceeded();
-      result.reason = limit == Budget::Limit::None ? nothingFound(walks.counts()) : budget.describe(limit);
-      return {std::move(result), limit == Budget::Limit::None ? Budget::Limit::States : limit};
+      Finding finding = ending(limit == Budget::Limit::None ? Budget::Limit::States : limit, walks.counts(), how);
+      result.reason = finding.reason.empty() ? budget.describe(limit) : finding.reason;
+      finding.found = std::move(result);
+      return finding;
     }
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *found);

@@ -14,6 +14,12 @@ inline CheckOptions optionsFor(llvm::StringRef method = "auto", const EngineOpti
   return options;
 }
 
+/// Whether an engine may answer Unknown where the others have a verdict.
+inline bool onlyRefutes(const EngineTable &table, const Engine *engine) {
+  return llvm::any_of(table.schedule().turns,
+                      [&](const Turn &turn) { return turn.engine == engine && turn.onlyRefutes; });
+}
+
 } // namespace tenon::test
 
 #endif // TENON_TEST_UNIT_METHODS_H

@@ -71,7 +71,7 @@ public:
   bool holds(Term condition, ValueRow row);
 
   llvm::ArrayRef<DataValue> inputs; ///< The inputs of the step being evaluated. They fit into 32 bits.
-  uint64_t operations = 0; ///< How many it has carried out, as a measure of work.
+  uint64_t operations = 0;          ///< How many it has carried out, as a measure of work.
 
 private:
   struct Instruction {
@@ -86,7 +86,7 @@ private:
     std::vector<Instruction> instructions;
   };
 
-  DataValue slowly(Term term, ValueRow row) const;
+  DataValue slowly(Term term, ValueRow row);
   const Compiled &compile(Term term);
   bool compileNode(Term node, const llvm::DenseMap<Term, uint32_t> &numberOf, Instruction &instruction);
   std::optional<int64_t> run(const Compiled &compiled, ValueRow row);

@@ -86,9 +86,9 @@ llvm::Expected<Lts> compose(const Network &network, const Budget &budget, Search
 enum class ReplayOutcome { Running, Deadlock, Terminated, Error };
 
 /// Runs a trace through the network, step by step, with a plain interpreter that shares no code with the search.
-/// The answer: the outcome it ends in, or nullopt if some step is impossible. Where components have a choice between
-/// steps with the same label and movers, all are followed, and the answer is the worst outcome: ERROR, then
-/// deadlock, then termination.
+/// The answer: the outcome it ends in, or nullopt if some step is impossible. A step goes to its targets, so the time
+/// is linear in the trace. If it has none, all choices with its label and movers are followed, and the answer is the
+/// worst outcome: ERROR, then deadlock, then termination.
 std::optional<ReplayOutcome> replay(const Network &network, const Trace &trace);
 
 /// Whether some way to run the trace ends in this outcome.

@@ -52,7 +52,7 @@ struct ProgramAnswer {
   /// The engine that gave the answer. It may differ from run to run, as may the invariant.
   std::optional<ProgramEngine> engine;
   /// For Violated, this is the shortest run. Ties go to the least sequence of positions in stepsFrom(), and then to the
-  /// least values (leastValues()), initial ones first, then those that are read, in order.
+  /// least values (leastValues()), initial ones first, then those that are read, in order. A run of Walk is only short.
   std::optional<ProgramRun> run;
   std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
   std::string reason;                        ///< Why the verdict is Unknown.

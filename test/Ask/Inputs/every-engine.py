@@ -21,6 +21,8 @@ component Cook { 0..1 dish = 0; while (true) { pass?dish; STEPS; } }
 property Served = (order -> serve -> Served).
 """, "done; serve", "serve; done"),
 }
+# These never prove a goal.
+REFUTERS = {"walk"}
 
 
 def tenon(*arguments, code, typed=""):
@@ -51,8 +53,9 @@ def in_editor(client, method, text):
 
 def take_through(client, method, kind, text, fault, cure):
     plain, named = "check Shop satisfies Served;\n", f"check Shop satisfies Served using {method};\n"
-    right = write("right.fsp", text.replace("STEPS", cure) + named)
-    for steps, verdict, code in ((cure, "holds", 0), (fault, "violated", 1)):
+    proves = method not in REFUTERS
+    right = write("right.fsp", text.replace("STEPS", cure) + (named if proves else plain))
+    for steps, verdict, code in ((cure, "holds", 0) if proves else (cure, "unknown", 3), (fault, "violated", 1)):
         model = text.replace("STEPS", steps)
         bare, using = write("bare.fsp", model + plain), write("using.fsp", model + named)
         results = [first_result("check", using, "--certify", code=code),
@@ -61,19 +64,23 @@ def take_through(client, method, kind, text, fault, cure):
                    first_result("view", using, code=0),
                    first_result("view", bare, "--method", method, code=0)]
         expect({result["verdict"] for result in results} == {verdict}, method, kind, results)
-        expect(results[0]["certified"], method, kind, results[0])
+        expect(results[0].get("certified", False) == (verdict != "unknown"), method, kind, results[0])
         if method != "auto":
             # The engine for data has nothing to reason about in processes, and leaves them to the direct search.
             answered = "direct" if (method, kind) == ("symbolic", "processes") else method
             expect({result["method"] for result in results} == {answered}, method, kind, results)
             expect(len({json.dumps(result.get("trace")) for result in results}) == 1, method, kind, results)
         expect(in_editor(client, method, model + named)["verdict"] == verdict, method, kind)
-        for call in (("grade", right, bare), ("grade", right, bare, "--method", method)):
-            marks = json.loads(tenon(*call, "--format=json", code=code))["submissions"][0]
-            expect(marks["status"] == ("failed" if code else "passed"), method, kind, marks)
+        # The solution of an exercise has to be proved.
+        fails = int(steps == fault)
+        for call in (("grade", right, bare), ("grade", right, bare, "--method", method))[:2 if proves else 1]:
+            marks = json.loads(tenon(*call, "--format=json", code=fails))["submissions"][0]
+            expect(marks["status"] == ("failed" if fails else "passed"), method, kind, marks)
     # The rule for simulation shows a tree, which is no run to step through.
     for call in (("animate", using), ("animate", bare, "--method", method)) if "trace" in results[0] else ():
         expect("safety Served, 1 of 1" in tenon(*call, code=0, typed="violation\n"), method, kind)
+    if not proves:
+        return
     tenon("repair", using, "-o", "mended.fsp", code=0)
     expect(first_result("check", "mended.fsp", code=0)["verdict"] == "holds", method, kind)
 

@@ -73,6 +73,13 @@ private:
                   (name == "simulation" &&
                    llvm::any_of(network->components, [](const Component &c) { return c.lts->hasError(); })));
       first = first.value_or(result.verdict);
+      if (engine && result.answeredBy == engine && onlyRefutes(*options.engines, engine)) {
+        EXPECT_NE(result.verdict, Verdict::Holds);
+        if (*first == Verdict::Violated)
+          ++tally[result.verdict == Verdict::Violated ? "refuted by chance" : "missed by chance"];
+        if (result.verdict == Verdict::Unknown)
+          continue;
+      }
       EXPECT_EQ(verdictName(result.verdict).str(), verdictName(*first).str()) << result.reason;
       replay(result);
     }
@@ -177,6 +184,7 @@ TEST(Meaning, AllMethodsAgreeOnRandomTexts) {
   for (const char *question : {"deadlock", "P", "Safe", "Live"})
     for (const char *verdict : {" holds", " violated"})
       EXPECT_GT(tally[std::string(question) + verdict], wanted / 40) << question << verdict;
+  EXPECT_GT(tally["refuted by chance"], 50 * tally["missed by chance"]);
   for (const auto &[what, count] : isLongRun() ? tally : Tally())
     llvm::outs() << what << ": " << count << '\n';
 }
