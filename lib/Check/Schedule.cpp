@@ -35,7 +35,7 @@ bool polish(Finding &finding, const Task &task, const Budget &budget) {
     return true;
   for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
     if (*fault)
-      **fault = shortenTrace(*task.network, **fault, budget);
+      *fault = shortenTrace(*task.network, **fault, budget);
   return (!search->error || canReplayTo(*task.network, search->error->trace, ReplayOutcome::Error)) &&
          (!search->deadlock || canReplayTo(*task.network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
@@ -336,7 +336,7 @@ Expected<Finding> runAlone(const Task &task, const Budget &budget) {
   if (!finding)
     return finding;
   finding->work = spent;
-  if (finding->limit != Limit::None && !progress.empty())
+  if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{task.method.engine->name.str(), progress}};
   if (finding->isRough && !polish(*finding, task, budget))
     return problem("its trace is no run of the system, which is a fault in Tenon");
