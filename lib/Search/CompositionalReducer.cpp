@@ -181,14 +181,17 @@ double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &
   if (strategy.order == Strategy::Order::CloseLink)
     return -link.weight / std::max(fewer, 1.0);
   const Lts &l = slots[left].group->lts, &r = slots[right].group->lts;
+  double labels = std::max(0.0, fewer + more - link.savedLabels) + 1, closeness = std::min(1.0, link.weight);
+  if (strategy.order == Strategy::Order::FewStates)
+    return double(l.stateCount()) * r.stateCount() * labels / closeness;
   double freeSteps = double(l.transitionCount()) * r.stateCount() + double(r.transitionCount()) * l.stateCount();
   double steps = std::max(0.0, freeSteps - link.boundSteps) + link.jointSteps + 1;
   // What a group shows cannot be minimized away, and all later products pay for it. So the growth of the interface
   // counts with its eighth power: a tenth more labels is as bad as twice as many transitions.
-  double growth = (std::max(0.0, fewer + more - link.savedLabels) + 1) / (more + 1);
+  double growth = labels / (more + 1);
   for (int i = 0; i < 3; ++i)
     growth *= growth;
-  return steps * growth / std::min(1.0, link.weight);
+  return steps * growth / closeness;
 }
 
 void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {

@@ -12,17 +12,18 @@ namespace tenon::detail {
 /// A way to choose and make the next composition.
 struct Strategy {
   enum class Order {
-    SmallProduct, ///< The pair with the fewest expected transitions, if it keeps few labels and is closely linked.
-    CloseLink,    ///< The pair in which one group has most of its labels with the other, whatever their sizes.
+    FewLabels, ///< The pair whose product shows few labels, and has few transitions. It keeps groups compact.
+    FewStates, ///< The pair whose product has few states, and shows few labels. It keeps groups of the same size.
+    CloseLink, ///< The pair in which one group has most of its labels with the other. It lets a hub take in the rest.
   };
   Order order;
   bool restrains;
   size_t cap = 8192; ///< How many states and transitions a product may have at first.
 };
 
-/// These take turns. The first builds a balanced tree, and the second lets a hub take in its neighbors one by one. Only
-/// one restrains, because to cut a step from one of two equivalent states keeps them from being merged.
-constexpr Strategy StandardStrategies[] = {{Strategy::Order::SmallProduct, true}, {Strategy::Order::CloseLink, false}};
+/// These take turns. Only one restrains, because to cut a step from one of two equivalent states keeps them apart.
+constexpr Strategy StandardStrategies[] = {
+    {Strategy::Order::FewLabels, true}, {Strategy::Order::CloseLink, false}, {Strategy::Order::FewStates, false}};
 
 /// A network on its way to fewer and smaller groups. A copy goes on independently, but both use the compositions that
 /// the other has made.

@@ -25,7 +25,7 @@ struct CompositionalStatistics {
 };
 
 /// Decides like searchSafety(), by compositional minimization (Graf, Steffen and Lüttgen, "Compositional minimisation
-/// of finite state systems using interface specifications", 1996). Two orders of composition take turns by work. They
+/// of finite state systems using interface specifications", 1996). Three orders of composition take turns by work. They
 /// rate pairs by their labels and transitions, much as in Crouzen and Lang, "Smart reduction", FASE 2011. Time and
 /// memory are exponential in the worst case, and linear in the number of components where each step leaves few states.
 ///

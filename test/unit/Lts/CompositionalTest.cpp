@@ -31,7 +31,7 @@ std::string describe(const Network &network) {
 /// search gets many groups.
 std::vector<Strategy> singleStrategies() {
   std::vector<Strategy> all;
-  for (Strategy::Order order : {Strategy::Order::SmallProduct, Strategy::Order::CloseLink})
+  for (Strategy::Order order : {Strategy::Order::FewLabels, Strategy::Order::FewStates, Strategy::Order::CloseLink})
     for (bool restrains : {false, true})
       for (size_t cap : {1, 1 << 20})
         all.push_back({order, restrains, cap});
@@ -150,7 +150,7 @@ void checkAgainstSearch(const Network &network, const SafetySearch &expected, ll
 TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
   std::vector<Strategy> strategies = singleStrategies();
   std::vector<Coverage> coverage(strategies.size());
-  uint64_t runs = systemsToTry(300);
+  uint64_t runs = systemsToTry(200);
   for (uint64_t seed = 0; seed < runs; ++seed)
     for (const Network &network : randomNetworks(seed, /*withError=*/true)) {
       SCOPED_TRACE(describe(network));
@@ -197,7 +197,7 @@ void checkProjection(const Network &network, llvm::ArrayRef<LabelId> seen, Strat
 }
 
 TEST(Compositional, RandomProjectionsKeepTheRuns) {
-  uint64_t runs = systemsToTry(200), lifted = 0;
+  uint64_t runs = systemsToTry(100), lifted = 0;
   for (uint64_t seed = 0; seed < runs; ++seed)
     for (const Network &network : randomNetworks(seed, /*withError=*/false)) {
       SCOPED_TRACE(describe(network));
@@ -394,41 +394,36 @@ TEST(Compositional, NeighborsRestrain) {
   }
 }
 
-/// These networks are large enough to keep both orders busy beyond the head start of the first.
-TEST(Compositional, OrdersTakeTurnsAndCountTheirWork) {
-  RandomNetworkOptions options;
-  options.priority = options.property = false;
-  options.component = {.minStates = 5,
-                       .maxStates = 8,
-                       .minLabels = 3,
-                       .density = 4,
-                       .tauShare = 0.02,
-                       .end = false,
-                       .stop = false,
-                       .idleLabels = false};
-  options.component.labelPool = {"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"};
-  options.component.errorShare = 0.005;
-  options.minComponents = options.maxComponents = 7;
-  unsigned longRuns = 0;
-  for (uint64_t seed = 0; seed < 10; ++seed) {
-    Network network = RandomSystems(seed).network(options);
-    Coverage coverage;
-    checkAgainstSearch(network, searchSafety(network, {}, Budget()), detail::StandardStrategies, coverage);
-    auto run = [&](Work most) {
-      Work total = 0;
-      Budget budget;
-      budget.onWork = [&](Work work) { return (total += work) <= most; };
-      Budget::Limit limit = llvm::cantFail(searchCompositional(network, {}, budget)).limit;
-      return std::pair(total, limit);
-    };
-    Work needed = run(UINT64_MAX).first;
-    EXPECT_EQ(run(needed), std::pair(needed, Budget::Limit::None));
-    if (needed > 15 * WorkPerMillisecond) {
-      ++longRuns;
-      EXPECT_EQ(run(needed / 4).second, Budget::Limit::States);
+/// Each cell holds at most one packet, and passes it east or south.
+Network torus(unsigned n) {
+  Network network{"TORUS", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
+  auto at = [n](const char *way, unsigned x, unsigned y) { return way + std::to_string(x % n * n + y % n); };
+  for (unsigned x = 0; x < n; ++x)
+    for (unsigned y = 0; y < n; ++y) {
+      StateId empty = x + y > n, full = 1 - empty;
+      network.components.push_back(component(network.table, {{empty, at("east.", x, y), full},
+                                                             {empty, at("south.", x, y), full},
+                                                             {full, at("east.", x + 1, y), empty},
+                                                             {full, at("south.", x, y + 1), empty}}));
     }
-  }
-  EXPECT_GT(longRuns, 0u);
+  return network;
+}
+
+/// The first order would need far more work for this system than another does.
+TEST(Compositional, OrdersTakeTurnsByWork) {
+  Network network = torus(6);
+  auto run = [&](llvm::ArrayRef<Strategy> strategies, Work most) {
+    Work total = 0;
+    Budget budget;
+    budget.onWork = [&](Work work) { return (total += work) <= most; };
+    SafetySearch result = detail::searchCompositional(network, {}, {}, strategies, budget, nullptr);
+    EXPECT_FALSE(result.deadlock.has_value());
+    return std::pair(total, result.limit);
+  };
+  auto [needed, limit] = run(detail::StandardStrategies, 2000 * WorkPerMillisecond);
+  ASSERT_EQ(limit, Budget::Limit::None);
+  EXPECT_EQ(run(detail::StandardStrategies, needed), std::pair(needed, Budget::Limit::None));
+  EXPECT_EQ(run(detail::StandardStrategies[0], needed / 2).second, Budget::Limit::States);
 }
 
 TEST(Compositional, Deterministic) {
