@@ -39,13 +39,14 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
     runners.push_back({strategy, runners.empty() ? 0 : HeadStart});
   const CompositionalReducer start(builder);
   size_t components = builder.common.network().components.size(), fewest = SIZE_MAX;
-  while (!builder.meter.ranOut() && !runners.empty()) {
+  while (!builder.meter.ranOut()) {
     auto runner = std::ranges::min_element(runners, {}, &Runner::work);
     if (!runner->reducer) {
       runner->reducer = std::make_unique<CompositionalReducer>(start);
       runner->reducer->strategy = runner->strategy;
     }
-    if (size_t left = runner->reducer->groupCount(); left < fewest) {
+    size_t left = runner->reducer->groupCount();
+    if (left < fewest) {
       fewest = left;
       builder.meter.budget.progress({builder.totals.states, builder.totals.transitions, 0, 0,
                                      std::to_string(components - left + (left < components)) + " of " +
@@ -58,10 +59,12 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
     runner->work += builder.meter.total() - work;
     runner->states +=
         std::max(builder.totals.states - before.states, (builder.totals.transitions - before.transitions) / 8);
-    if (maxStates != 0 && runner->states > maxStates)
+    bool isStuck = std::exchange(builder.lacksRoom, false) && runner->reducer->groupCount() == left;
+    if (isStuck || (maxStates != 0 && runner->states > maxStates))
       runners.erase(runner);
+    if (runners.empty())
+      builder.meter.stop(isStuck ? Budget::Limit::Memory : Budget::Limit::States);
   }
-  builder.meter.stop(Budget::Limit::States);
   return nullptr;
 }
 
@@ -115,8 +118,7 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
   builder.meter.note(work);
   builder.totals.states += found.statistics.states;
   builder.totals.transitions += found.statistics.transitions;
-  if (found.limit != Budget::Limit::States)
-    builder.meter.stop(found.limit);
+  builder.lacksRoom |= found.limit == Budget::Limit::Memory && groups <= 2;
 
   auto refine = [&](const std::optional<SafetySearch::Finding> &rough, RunRefiner::Ending ending,
                     std::optional<SafetySearch::Finding> &finding, bool &isWanted) {

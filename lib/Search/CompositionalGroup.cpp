@@ -121,7 +121,7 @@ public:
 
   std::vector<std::pair<StateId, StateId>> states;
   size_t transitionCount = 0;
-  bool isRestrained = false;
+  bool isRestrained = false, lacksRoom = false;
 
 private:
   StateId numberOf(StateId l, StateId r) {
@@ -135,9 +135,9 @@ private:
     return number;
   }
   bool mayGoOn(size_t looked, size_t taken) {
-    if (!meter.budget.allowsStates(states.size()))
-      meter.stop(Budget::Limit::Memory);
-    return !meter.ranOut(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) && states.size() + transitionCount <= cap;
+    lacksRoom = !meter.budget.allowsStates(states.size());
+    return !lacksRoom && !meter.ranOut(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
+           states.size() + transitionCount <= cap;
   }
   bool findPlaces(Restraint &restraint);
 
@@ -212,6 +212,9 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
     ++statistics.steps;
     totals.states += product.states.size();
     totals.transitions += product.transitionCount;
+    lacksRoom |= product.lacksRoom;
+  } else if (product.lacksRoom) {
+    meter.stop(Budget::Limit::Memory);
   }
   if (!lts)
     return false;

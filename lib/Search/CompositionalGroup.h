@@ -211,6 +211,7 @@ public:
   WorkMeter meter;
   CompositionalStatistics statistics;
   SearchStatistics totals;
+  bool lacksRoom = false; ///< A product has had more states than the budget allows. Another order may still do.
 
 private:
   /// These set the group's LTS, and return false at a limit.
