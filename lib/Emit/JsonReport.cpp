@@ -12,6 +12,13 @@ using namespace llvm;
 
 namespace tenon {
 
+/// Writes an integer of any size from its digits, or `count` if there are none.
+static void writeCount(json::OStream &json, StringRef key, StringRef digits, uint64_t count = 0) {
+  json.attributeBegin(key);
+  json.rawValue(digits.empty() ? std::to_string(count) : digits.str());
+  json.attributeEnd();
+}
+
 void writeDocument(raw_ostream &os, function_ref<void(json::OStream &)> members) {
   json::OStream json(os, 2);
   json.object([&] {
@@ -293,8 +300,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeTexts(json, "without", result.without);
     // How far an undecided search got changes from run to run.
     if (result.searched && result.verdict != Verdict::Unknown) {
-      json.attribute("states", static_cast<int64_t>(result.statistics.states));
-      json.attribute("transitions", static_cast<int64_t>(result.statistics.transitions));
+      writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
+      writeCount(json, "transitions", result.statistics.manyTransitions, result.statistics.transitions);
     }
     if (result.counterexample)
       writeCounterexample(json, *result.counterexample, result.kind == CheckKind::Ltl);
@@ -310,6 +317,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeTexts(json, "costs", result.notes);
     if (result.repair())
       writeRepair(json, *result.repair());
+    if (result.verdict == Verdict::Holds && !result.components.empty())
+      writeTexts(json, "needed_components", result.components);
     if (!result.assumptions.empty())
       writeAssumptions(json, result.assumptions);
     if (result.iterations)
@@ -387,7 +396,7 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               if (!result.engine.empty())
                 json.attribute("engine", result.engine);
               json.attribute("seconds", result.seconds);
-              json.attribute("states", static_cast<int64_t>(result.statistics.states));
+              writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
               json.attribute("depth", static_cast<int64_t>(result.statistics.depth));
               json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
               json.attribute("table_load", result.statistics.tableLoad);
@@ -419,11 +428,11 @@ void writeStatisticsJson(StringRef file, ArrayRef<DefinitionStatistics> rows, Ar
         json.attribute("reason", row.reason);
         return;
       }
-      json.attribute("states", static_cast<int64_t>(row.states));
-      json.attribute("transitions", static_cast<int64_t>(row.transitions));
+      writeCount(json, "states", row.states);
+      writeCount(json, "transitions", row.transitions);
       json.attribute("alphabet", static_cast<int64_t>(row.alphabet));
-      json.attribute("deadlock_states", static_cast<int64_t>(row.deadlockStates));
-      json.attribute("error_transitions", static_cast<int64_t>(row.errorTransitions));
+      writeCount(json, "deadlock_states", row.deadlockStates);
+      writeCount(json, "error_transitions", row.errorTransitions);
     });
     writeDiagnostics(diagnostics, json);
   });

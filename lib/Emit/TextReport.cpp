@@ -18,6 +18,10 @@ std::string countOf(uint64_t count, StringRef noun, StringRef many) {
   return std::to_string(count) + " " + (count == 1 ? noun.str() : many.empty() ? noun.str() + "s" : many.str());
 }
 
+static std::string exactCountOf(uint64_t count, StringRef digits, StringRef noun) {
+  return digits.empty() ? countOf(count, noun) : (digits + " " + noun + "s").str();
+}
+
 /// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
 static std::string question(const Answer &result) {
   std::string text = checkKindName(result.kind).str();
@@ -64,8 +68,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous)
-    parts.push_back(countOf(result.statistics.states, "state") + ", " +
-                    countOf(result.statistics.transitions, "transition"));
+    parts.push_back(exactCountOf(result.statistics.states, result.statistics.manyStates, "state") + ", " +
+                    exactCountOf(result.statistics.transitions, result.statistics.manyTransitions, "transition"));
   if (result.assumptions.size() > ListedAssumptions)
     parts.push_back(summary(result.assumptions));
   else
@@ -118,6 +122,22 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
     os << "  at " << line << '\n';
   if (lines.size() > ListedPlaces)
     os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
+}
+
+/// The components that a proof rests on.
+static void writeNeeded(const Answer &result, const ReportOptions &options, raw_ostream &os) {
+  constexpr size_t ListedComponents = 6, LongLine = 90;
+  if (result.verdict != Verdict::Holds || result.vacuous || result.components.empty())
+    return;
+  std::string names = result.components.front();
+  ArrayRef<std::string> rest = ArrayRef(result.components).drop_front();
+  for (size_t listed = 1; !rest.empty(); ++listed, rest = rest.drop_front()) {
+    if (!options.verbose && rest.size() > 1 && (listed >= ListedComponents || names.size() > LongLine))
+      break;
+    names += ", " + rest.front();
+  }
+  os << "  the proof needs only " << countOf(result.components.size(), "component") << ": " << names
+     << (rest.empty() ? "" : " and " + std::to_string(rest.size()) + " more") << '\n';
 }
 
 /// What a rule found, where that does not fit the first line, and what it did.
@@ -359,6 +379,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     if (result.repair() && options.verbose)
       for (const std::string &detail : result.repair()->details)
         os << "  " << detail << '\n';
+    writeNeeded(result, options, os);
     if (options.verbose) {
       writeSearch(result, os);
       writeEffort(result, os);

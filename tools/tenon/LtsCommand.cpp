@@ -2,11 +2,14 @@
 
 #include "Session.h"
 
+#include "tenon/Diagram/Saturation.h"
 #include "tenon/Emit/Drawing.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -16,23 +19,72 @@ namespace tenon::driver {
 // Sizes
 //===----------------------------------------------------------------------===//
 
+/// The network of a definition that is a plain product, and that may have so many states that composing it takes long.
+static std::optional<Network> largeProduct(Lowering &lowering, const DefinitionRef &definition) {
+  if (definition.kind == DefinitionKind::Composite) {
+    const CompositeModel &composite = lowering.theModel().composites[definition.index];
+    const ModifierSet &modifiers = composite.modifiers;
+    if (composite.control != ControlKind::None || modifiers.deterministic || modifiers.property || modifiers.minimal)
+      return std::nullopt;
+  } else if (definition.kind != DefinitionKind::Component) {
+    return std::nullopt;
+  }
+  std::optional<Network> network = lowering.network(definition);
+  if (!network || network->components.size() > MaxSaturatedComponents)
+    return std::nullopt;
+  double most = 1;
+  for (const Component &component : network->components)
+    most *= component.lts->stateCount();
+  return most > 1e6 && network->components.size() > 1 ? std::move(network) : std::nullopt;
+}
+
+/// Unless it is the last resort, saturation gives up once it has done more work than composing is known to need.
+static bool countBySaturation(DefinitionStatistics &row, const Network &network, bool isLastResort,
+                              const Budget &outer) {
+  constexpr double FreeWork = 50 * WorkPerMillisecond, WorkPerState = 200;
+  Budget budget;
+  budget.inherit(outer);
+  double reachable = 0, work = 0;
+  budget.onProgress = [&](const SearchProgress &progress) {
+    reachable = progress.reachable;
+    outer.progress(progress);
+  };
+  budget.onWork = [&](Work more) {
+    return isLastResort || (work += double(more)) < FreeWork + WorkPerState * reachable;
+  };
+  std::optional<CompositionSize> size = expectedToOptional(countComposition(network, budget));
+  if (!size)
+    return false;
+  auto digits = [](const APInt &count) { return toString(count, 10, /*Signed=*/false); };
+  row.states = digits(size->states);
+  row.transitions = digits(size->transitions);
+  row.alphabet = network.visibleAlphabet().size();
+  row.deadlockStates = digits(size->deadlocks);
+  row.errorTransitions = digits(size->errorTransitions);
+  return row.known = true;
+}
+
 static DefinitionStatistics statisticsOf(Lowering &lowering, const DefinitionRef &definition, bool &undecided) {
   DefinitionStatistics row;
   row.name = lowering.theModel().definitionName(definition).str();
   row.kind = definitionKindName(definition.kind).str();
   lowering.setLimit(Budget::Limit::None);
-  LtsRef lts = lowering.lts(definition);
+  std::optional<Network> large = largeProduct(lowering, definition);
+  if (large && countBySaturation(row, *large, /*isLastResort=*/false, lowering.theBudget()))
+    return row;
+  LtsRef lts = lowering.limit() == Budget::Limit::None ? lowering.lts(definition) : nullptr;
   if (!lts) {
     row.reason = lowering.limit() == Budget::Limit::None ? "it has errors" : lowering.describeLimit();
-    undecided |= lowering.limit() != Budget::Limit::None;
+    if (!large || !countBySaturation(row, *large, /*isLastResort=*/true, lowering.theBudget()))
+      undecided |= lowering.limit() != Budget::Limit::None;
     return row;
   }
   row.known = true;
-  row.states = lts->stateCount();
-  row.transitions = lts->transitionCount();
+  row.states = utostr(lts->stateCount());
+  row.transitions = utostr(lts->transitionCount());
   row.alphabet = lts->alphabet().size();
-  row.deadlockStates = lts->deadlockCount();
-  row.errorTransitions = lts->errorTransitionCount();
+  row.deadlockStates = utostr(lts->deadlockCount());
+  row.errorTransitions = utostr(lts->errorTransitionCount());
   return row;
 }
 
