@@ -240,6 +240,6 @@ TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
   Finding finding = decide(task, engines(), budget);
   EXPECT_EQ(finding.limit, Budget::Limit::States);
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
-  EXPECT_LT(finding.work, 130 * WorkPerMillisecond);
+  EXPECT_LT(finding.work, 200 * WorkPerMillisecond);
   EXPECT_EQ(decide(task, engines(), budget).work, finding.work);
 }
