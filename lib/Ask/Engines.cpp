@@ -4,6 +4,9 @@
 
 #include "tenon/AssumeGuarantee/PartsEngine.h"
 #include "tenon/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Check/WalkEngine.h"
+#include "tenon/Diagram/SaturationEngine.h"
+#include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/SymbolicEngine.h"
 
 using namespace llvm;
@@ -13,16 +16,18 @@ namespace tenon {
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
   table->add(directEngine(options.search));
-  table->add(reducedEngine(options.search), Turn{2});
-  table->add(compositionalEngine(options.search), Turn{2});
-  table->add(partsEngine(), Turn{2});
+  table->add(saturationEngine(), Turn());
+  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{.onlyRefutes = true});
+  table->add(reducedEngine(options.search), Turn());
+  table->add(compositionalEngine(options.search), Turn());
+  table->add(partsEngine(), Turn());
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules));
   table->add(ruleEngine(Rule::Circular, options.rules));
   table->add(ruleEngine(Rule::NWay, options.rules));
   table->add(ruleEngine(Rule::Simulation, options.rules));
-  table->add(symbolicEngine());
+  table->add(symbolicEngine(options.seed));
   table->add(interfaceEngine(options.interface));
   return table;
 }

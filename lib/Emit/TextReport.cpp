@@ -18,6 +18,10 @@ std::string countOf(uint64_t count, StringRef noun, StringRef many) {
   return std::to_string(count) + " " + (count == 1 ? noun.str() : many.empty() ? noun.str() + "s" : many.str());
 }
 
+static std::string exactCountOf(uint64_t count, StringRef digits, StringRef noun) {
+  return digits.empty() ? countOf(count, noun) : (digits + " " + noun + "s").str();
+}
+
 /// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
 static std::string question(const Answer &result) {
   std::string text = checkKindName(result.kind).str();
@@ -64,8 +68,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous)
-    parts.push_back(countOf(result.statistics.states, "state") + ", " +
-                    countOf(result.statistics.transitions, "transition"));
+    parts.push_back(exactCountOf(result.statistics.states, result.statistics.manyStates, "state") + ", " +
+                    exactCountOf(result.statistics.transitions, result.statistics.manyTransitions, "transition"));
   if (result.assumptions.size() > ListedAssumptions)
     parts.push_back(summary(result.assumptions));
   else
@@ -83,9 +87,12 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
     parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
-  if (!result.method.empty() && result.engine.empty() && result.attempts.empty() &&
+  // Which engine for data answers may change from run to run, so only --verbose tells that.
+  bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
+  StringRef method = isScheduled ? result.engine : result.method;
+  if (!method.empty() && (isScheduled || result.engine.empty()) && result.attempts.empty() &&
       (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
-    parts.push_back("by the " + result.method + " method");
+    parts.push_back("by the " + method.str() + " method");
   if (options.verbose && !result.engine.empty())
     parts.push_back("answered by " + result.engine);
   if (options.verbose)
