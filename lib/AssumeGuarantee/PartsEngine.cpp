@@ -74,21 +74,24 @@ static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uin
   return members.take_front(std::min<size_t>(count, system.size() - 1));
 }
 
-/// Tries the rules from the beginning, the circular one with this share of work, and learning with half of it. The
-/// outcome is empty if more work would not help.
+/// Tries the rules from the beginning, each with its part of this share of work. The outcome is empty if more work
+/// would not help.
 PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
   std::vector<std::vector<uint32_t>> sides = givenSides(target);
   std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
   if (sides.empty())
     for (uint32_t component = 0; component < system.size(); ++component)
       sides.push_back({component});
+  const std::pair<Work, std::function<PartsOutcome(const Budget &)>> rules[] = {
+      {share / 2, [&](const Budget &turn) { return assumeByModes(system, target, turn); }},
+      {share, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
+      {share / 2, [&](const Budget &turn) { return learnAboutRest(system, target, checked, turn); }}};
   PartsOutcome open;
-  for (bool learns : {false, true}) {
+  for (const auto &[work, attempt] : rules) {
     Budget turn;
     turn.inherit(budget);
-    turn.limitWork(learns ? share / 2 : share);
-    PartsOutcome outcome =
-        learns ? learnAboutRest(system, target, checked, turn) : reasonInCircle(system, target, sides, turn);
+    turn.limitWork(work);
+    PartsOutcome outcome = attempt(turn);
     if (outcome.isDecided() || budget.exceeded() != Budget::Limit::None)
       return outcome;
     if (outcome.limit == Budget::Limit::States)

@@ -3,6 +3,7 @@
 #include "PartsRules.h"
 
 #include "GrowingSubset.h"
+#include "ModularInvariant.h"
 #include "PlainPremises.h"
 #include "RuleReport.h"
 #include "WordAutomaton.h"
@@ -43,6 +44,17 @@ static PartsOutcome violationAlong(const PartsSystem &system, const Alphabet &in
       step.targets.pop_back();
     }
   return outcome;
+}
+
+PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Budget &budget) {
+  ModularInvariant invariant(system, system.lts(target));
+  if (!system.lts(target).isDeterministic() || !invariant.compute(budget))
+    return {.limit = budget.exceeded()};
+  PartsProof proof;
+  proof.components = {target};
+  LtsRef assumption = invariant.justify(proof, budget);
+  proof.addPremise({system.network.components[target].lts, std::move(assumption)});
+  return {std::move(proof)};
 }
 
 PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, ArrayRef<uint32_t> checked, const Budget &budget) {

@@ -12,6 +12,10 @@
 
 namespace tenon {
 
+/// Tries the circular rule with an assumption that has the states of the target (ModularInvariant.h). It is cheap, but
+/// finds no violation, and gives up where that assumption is too weak or the target is not deterministic.
+PartsOutcome assumeByModes(const PartsSystem &system, uint32_t target, const Budget &budget);
+
 /// Composes the checked components, among which the target is, and learns an assumption about all others. Whether these
 /// keep to a conjecture is decided by a growing subset of them.
 PartsOutcome learnAboutRest(PartsSystem &system, uint32_t target, llvm::ArrayRef<uint32_t> checked,

@@ -2,12 +2,11 @@
 
 #include "PartsSystem.h"
 
+#include "ModularInvariant.h"
 #include "RuleReport.h"
 #include "WorkTally.h"
 
 #include "llvm/ADT/StringExtras.h"
-
-#include <map>
 
 using namespace llvm;
 
@@ -39,15 +38,6 @@ std::optional<bool> PartsProof::certify(const Budget &budget) const {
   return true;
 }
 
-/// A process of one state that has these labels, and takes those of `failing` to ERROR. It blocks the others.
-static LtsRef forbidding(const Alphabet &labels, ArrayRef<LabelId> failing = {}) {
-  LtsBuilder builder(labels);
-  builder.addState();
-  for (LabelId label : failing)
-    builder.addAction(Lts::initial(), *labels.find(label), ErrorState);
-  return std::make_shared<const Lts>(builder.build("never"));
-}
-
 PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
     : network(whole), task(asked), views(size()), trusted(size()) {
   WorkTally tally(budget);
@@ -65,14 +55,15 @@ std::string PartsSystem::nameOf(ArrayRef<uint32_t> components) const {
   return shown == components ? names : names + " || " + std::to_string(components.size() - shown.size()) + " more";
 }
 
-/// The LTS without END, idle states and the transitions that are dropped. Unless it is watched, ERROR becomes STOP.
-static LtsRef trimmed(const Lts &lts, Watched watched, function_ref<bool(const Transition &)> isDropped) {
+LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
+               function_ref<bool(const Transition &)> isDropped) {
+  budget.spend(1000 + 20 * lts.transitionCount());
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
   bool stops = false;
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s))
-      if (!isDropped(t)) {
+      if (!isDropped || !isDropped(t)) {
         bool isMuted = t.target == ErrorState && watched == Watched::No;
         transitions.push_back({t.action, isMuted ? lts.stateCount() : t.target});
         stops |= isMuted;
@@ -90,8 +81,7 @@ LtsRef PartsSystem::view(uint32_t component, Watched watched, const Budget &budg
   if (known)
     return known;
   const Lts &own = lts(component);
-  budget.spend(1000 + 20 * own.transitionCount());
-  return known = trimmed(own, watched, [&](const Transition &t) {
+  return known = trimmed(own, watched, budget, [&](const Transition &t) {
            return (t.target == ErrorState && trusted[component]) || isExcluded(own.alphabet().label(t.action));
          });
 }
@@ -132,91 +122,27 @@ PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &bu
 // Labels that never occur
 //===----------------------------------------------------------------------===//
 
-/// These are the strongest assumptions of one state for the circular rule. They are a least fixed point: a label is
-/// possible once each of its holders has reached a state that offers it. The time is linear in the components.
-void PartsSystem::findDeadLabels(const Budget &budget) {
-  struct Rule {
-    size_t offers = 0;
-    std::vector<std::pair<uint32_t, StateId>> waiting; ///< These states are reached as soon as it is possible.
-  };
-  WorkTally tally(budget);
-  DenseMap<LabelId, Rule> rules;
-  std::vector<std::vector<bool>> isReached;
-  std::vector<std::pair<uint32_t, StateId>> open;
-  for (uint32_t component = 0; component < size(); ++component) {
-    isReached.emplace_back(lts(component).stateCount());
-    offered.emplace_back(lts(component).alphabet().size() + size_t(1));
-    open.emplace_back(component, Lts::initial());
-  }
-  while (!open.empty()) {
-    auto [component, state] = open.back();
-    open.pop_back();
-    if (state == ErrorState || isReached[component][state])
-      continue;
-    isReached[component][state] = true;
-    for (const Transition &t : lts(component).successors(state)) {
-      LabelId label = lts(component).alphabet().label(t.action);
-      Rule &rule = rules[label];
-      rule.offers += !offered[component][t.action];
-      offered[component][t.action] = true;
-      rule.waiting.emplace_back(component, t.target);
-      if (t.action == TauAction || rule.offers == holders(label).size()) {
-        append_range(open, rule.waiting);
-        rule.waiting.clear();
-      }
-    }
-    tally.add(20 + 30 * lts(component).successors(state).size());
-  }
-  blockers.emplace();
-  for (uint32_t component = 0; component < size(); ++component)
-    for (Action action : lts(component).alphabet().actions())
-      if (!offered[component][action])
-        blockers->try_emplace(lts(component).alphabet().label(action), component);
+bool PartsSystem::isExcluded(LabelId label) const {
+  return excludes && possible->forbids(Lts::initial(), label);
 }
 
 bool PartsSystem::excludeDeadLabels(const Trace &run, const Budget &budget) {
-  if (!blockers)
-    findDeadLabels(budget);
-  if (excludes || none_of(run.steps, [&](const Step &step) { return blockers->contains(step.visibleLabel); }))
+  if (!possible) {
+    auto invariant = std::make_shared<ModularInvariant>(*this, oneMode);
+    if (!invariant->compute(budget))
+      return false;
+    possible = std::move(invariant);
+  }
+  auto isDead = [&](const Step &step) { return possible->forbids(Lts::initial(), step.visibleLabel); };
+  if (excludes || none_of(run.steps, isDead))
     return false;
   views.assign(size(), {});
   return excludes = true;
 }
 
 void PartsSystem::justifyExclusions(PartsProof &proof, const Budget &budget) const {
-  if (!excludes)
-    return;
-  // Each component relies on the absence of the dead labels that it offers. Their blockers rely on others in turn.
-  std::vector<uint32_t> relying(proof.components.begin(), proof.components.end());
-  std::map<uint32_t, std::vector<LabelId>> guarantees;
-  DenseSet<LabelId> used;
-  std::vector<LabelId> labels;
-  for (size_t i = 0; i < relying.size(); ++i) {
-    const Lts &own = lts(relying[i]);
-    budget.spend(10 * own.transitionCount());
-    for (StateId s = 0; s < own.stateCount(); ++s)
-      for (const Transition &t : own.successors(s)) {
-        LabelId label = own.alphabet().label(t.action);
-        if (!isExcluded(label) || !used.insert(label).second)
-          continue;
-        uint32_t blocker = offered[relying[i]][t.action] ? blockers->at(label) : relying[i];
-        labels.push_back(label);
-        guarantees[blocker].push_back(label);
-        if (proof.components.insert(blocker).second)
-          relying.push_back(blocker);
-      }
-  }
-  std::vector<uint32_t> about;
-  for (const auto &[blocker, guaranteed] : guarantees) {
-    std::vector<LabelId> assumed = lts(blocker).alphabet().labels();
-    erase_if(assumed, [&](LabelId label) { return !used.contains(label); });
-    budget.spend(2000 + 500 * assumed.size() + 20 * lts(blocker).transitionCount());
-    proof.addPremise({trimmed(lts(blocker), Watched::No, [](const Transition &) { return false; }),
-                      forbidding({network.table, std::move(assumed)}, guaranteed)});
-    about.push_back(blocker);
-  }
-  if (!about.empty())
-    proof.assumptions.push_back({forbidding({network.table, std::move(labels)}), nameOf(about)});
+  if (excludes)
+    possible->justify(proof, budget);
 }
 
 } // namespace tenon

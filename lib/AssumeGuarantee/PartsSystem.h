@@ -41,6 +41,12 @@ struct PartsOutcome {
 /// take the step, because two components can fail in the same one.
 enum class Watched : bool { No, Yes };
 
+/// The LTS without END, idle states and the transitions that are dropped. Its states keep their numbers.
+LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
+               llvm::function_ref<bool(const Transition &)> isDropped = {});
+
+class ModularInvariant;
+
 /// The components of a network, and what has been found out about them. Priority is ignored, which only adds runs.
 class PartsSystem {
 public:
@@ -54,8 +60,8 @@ public:
   /// `A || B`, with a count in place of most names if there are many.
   std::string nameOf(llvm::ArrayRef<uint32_t> components) const;
 
-  /// The component as premises get it: without END and idle states, and without the steps that are known never to be
-  /// taken. Its states keep their numbers. The result is the same object until more is known.
+  /// The component as premises get it: trimmed of the steps that are known never to be taken. The result is the same
+  /// object until more is known.
   LtsRef view(uint32_t component, Watched watched, const Budget &budget);
   /// Records that the component has been proved not to reach ERROR.
   void trust(uint32_t component);
@@ -64,7 +70,7 @@ public:
   /// From now on, views lack the labels that can never occur, provided that the run has one. Returns whether that is
   /// new.
   bool excludeDeadLabels(const Trace &run, const Budget &budget);
-  bool isExcluded(LabelId label) const { return excludes && blockers->contains(label); }
+  bool isExcluded(LabelId label) const;
   /// Adds the assumption that such labels never occur to a proof whose views may have lacked some.
   void justifyExclusions(PartsProof &proof, const Budget &budget) const;
 
@@ -78,14 +84,11 @@ public:
   const Task &task;
 
 private:
-  void findDeadLabels(const Budget &budget);
-
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;
   std::vector<std::array<LtsRef, 2>> views;
   std::vector<bool> trusted;
-  /// For each label that can never occur, a component that never offers it unless such a label has occurred before.
-  std::optional<llvm::DenseMap<LabelId, uint32_t>> blockers;
-  std::vector<std::vector<bool>> offered; ///< By component and action, as long as no such label has occurred.
+  Lts oneMode;
+  std::shared_ptr<const ModularInvariant> possible; ///< It has one mode, and is computed when it is first needed.
   bool excludes = false;
 };
 

@@ -11,7 +11,7 @@ namespace tenon {
 ///
 /// For each component that has ERROR, a subset of the components grows by those that refuse its counterexamples, until
 /// it is safe or a counterexample is a run of the whole. If that takes long, it alternates under growing shares of work
-/// with the circular rule and with a learned assumption about the rest; both use Question::sides if there are any. A
+/// with circular assumptions and with a learned assumption about the rest, and uses Question::sides if there are any. A
 /// deadlock is ruled out by a subset that can always move by itself. Subsets are searched by decide(), with all other
 /// engines. In the worst case the subset becomes the whole system, after as many rounds as there are components.
 ///

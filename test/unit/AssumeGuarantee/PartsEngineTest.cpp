@@ -166,6 +166,31 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
   EXPECT_GT(assumptions[true], 50U);
 }
 
+TEST(PartsEngine, AnAssumptionByModesProvesOnlyWhatHolds) {
+  unsigned proofs = 0, withModes = 0;
+  for (uint64_t seed = 0; seed < systemsToTry(3000); ++seed) {
+    Network network = randomNetwork(seed);
+    network.priority.reset();
+    Budget budget;
+    Task task{.aim = SafetyAim(), .network = &network};
+    PartsSystem system(network, task, budget);
+    uint32_t target = seed % 3 == 0 ? 0 : seed % system.size();
+    std::optional<PartsProof> proof = assumeByModes(system, target, budget).proof;
+    if (!proof)
+      continue;
+    ASSERT_EQ(proof->certify(budget), true) << seed;
+    Network needed = network;
+    needed.components.clear();
+    for (uint32_t component : proof->components)
+      needed.components.push_back({"", system.view(component, Watched(component == target), budget)});
+    ASSERT_FALSE(searchSafety(needed, {.wantDeadlock = false}, budget).error) << seed;
+    proofs += !proof->assumptions.empty();
+    withModes += !proof->assumptions.empty() && proof->assumptions.front().lts->stateCount() > 1;
+  }
+  EXPECT_GT(proofs, 100U);
+  EXPECT_GT(withModes, 20U);
+}
+
 TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
   EngineTable table;
   table.add(std::make_unique<DearEngine>());

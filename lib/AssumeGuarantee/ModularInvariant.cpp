@@ -1,0 +1,147 @@
+//===- ModularInvariant.cpp - Each component by itself --------------------===//
+
+#include "ModularInvariant.h"
+
+#include "WorkTally.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+StateId ModularInvariant::after(StateId mode, LabelId label) const {
+  std::optional<Action> action = modes.alphabet().find(label);
+  ArrayRef<Transition> next = action ? modes.successors(mode, *action) : std::nullopt;
+  return next.empty() ? mode : next.front().target;
+}
+
+bool ModularInvariant::forbids(StateId mode, LabelId label) const {
+  auto rule = rules.find({mode, label});
+  return label != LabelTable::Tau && (rule == rules.end() || rule->second.offers < system.holders(label).size());
+}
+
+/// Those who take no part in a step are in the next mode wherever they were in this one.
+Work ModularInvariant::allowExit(StateId mode, LabelId label) {
+  Work work = 0;
+  StateId next = after(mode, label);
+  Mode &from = known[mode];
+  from.exits.push_back(label);
+  for (uint32_t component = 0; component < system.size(); ++component) {
+    work += 20 + from.reached[component].size();
+    if (!system.lts(component).alphabet().contains(label))
+      for (StateId state : from.reached[component].set_bits())
+        open.push_back({next, component, state});
+  }
+  return work;
+}
+
+Work ModularInvariant::visit(Node node) {
+  Work work = 30;
+  Mode &mode = known[node.mode];
+  for (uint32_t component = mode.reached.size(); component < system.size(); ++component) {
+    mode.reached.emplace_back(system.lts(component).stateCount());
+    mode.offered.emplace_back(system.lts(component).alphabet().size() + 1);
+    work += 100 + system.lts(component).stateCount() / 8;
+  }
+  if (node.state == ErrorState || mode.reached[node.component][node.state])
+    return work;
+  mode.reached[node.component].set(node.state);
+  const Lts &lts = system.lts(node.component);
+  for (LabelId label : mode.exits)
+    if (!lts.alphabet().contains(label))
+      open.push_back({after(node.mode, label), node.component, node.state});
+  for (const Transition &t : lts.successors(node.state)) {
+    LabelId label = lts.alphabet().label(t.action);
+    Rule &rule = rules[{node.mode, label}];
+    bool isNew = !mode.offered[node.component][t.action];
+    mode.offered[node.component].set(t.action);
+    rule.offers += isNew;
+    rule.waiting.emplace_back(node.component, t.target);
+    if (forbids(node.mode, label))
+      continue;
+    StateId next = after(node.mode, label);
+    for (auto [component, state] : rule.waiting)
+      open.push_back({next, component, state});
+    rule.waiting.clear();
+    if (isNew && next != node.mode)
+      work += allowExit(node.mode, label);
+  }
+  return work + 20 * mode.exits.size() + 80 * lts.successors(node.state).size();
+}
+
+bool ModularInvariant::compute(const Budget &budget) {
+  WorkTally tally(budget);
+  for (uint32_t component = 0; component < system.size(); ++component)
+    open.push_back({Lts::initial(), component, Lts::initial()});
+  while (!open.empty()) {
+    Node node = open.back();
+    open.pop_back();
+    if (node.mode == ErrorState || !tally.add(visit(node)))
+      return false;
+  }
+  return true;
+}
+
+/// A holder of the label that never offers it in the mode.
+uint32_t ModularInvariant::blocker(ModalLabel forbidden, uint32_t preferred) const {
+  auto blocks = [&](uint32_t holder) {
+    return !known.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
+  };
+  return blocks(preferred) ? preferred : *find_if(system.holders(forbidden.second), blocks);
+}
+
+/// The automaton of the modes, with these labels beside its own. It lacks the steps that have a blocker, and goes to
+/// ERROR by those whose blocker is watched.
+LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModalLabel, uint32_t> &blockers,
+                                 std::optional<uint32_t> watched, const Budget &budget) const {
+  append_range(labels, modes.alphabet().labels());
+  Alphabet alphabet(system.network.table, std::move(labels));
+  budget.spend(2000 + (500 + 60 * known.size()) * alphabet.size());
+  LtsBuilder builder(alphabet);
+  builder.reserveStates(modes.stateCount());
+  for (StateId mode : make_first_range(known))
+    for (Action action : alphabet.actions())
+      if (auto entry = blockers.find({mode, alphabet.label(action)}); entry == blockers.end())
+        builder.addAction(mode, action, after(mode, alphabet.label(action)));
+      else if (entry->second == watched)
+        builder.addAction(mode, action, ErrorState);
+  return std::make_shared<const Lts>(builder.build("assumption"));
+}
+
+/// The first forbidden step of a run would be one that its blocker offers although none has happened before.
+LtsRef ModularInvariant::justify(PartsProof &proof, const Budget &budget) const {
+  std::vector<uint32_t> relying(proof.components.begin(), proof.components.end());
+  DenseMap<ModalLabel, uint32_t> blockers;
+  std::set<LabelId> labels;
+  std::set<uint32_t> guarantors;
+  for (size_t i = 0; i < relying.size(); ++i) {
+    const Lts &lts = system.lts(relying[i]);
+    std::set<Action> taken;
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      for (const Transition &t : lts.successors(s))
+        taken.insert(t.action);
+    budget.spend(30 * lts.transitionCount() + 60 * taken.size() * known.size());
+    for (StateId mode : make_first_range(known))
+      for (Action action : taken) {
+        ModalLabel step{mode, lts.alphabet().label(action)};
+        if (!forbids(mode, step.second) || blockers.contains(step))
+          continue;
+        uint32_t guarantor = blockers[step] = blocker(step, relying[i]);
+        labels.insert(step.second);
+        guarantors.insert(guarantor);
+        if (proof.components.insert(guarantor).second)
+          relying.push_back(guarantor);
+      }
+  }
+  for (uint32_t guarantor : guarantors) {
+    std::vector<LabelId> own = system.lts(guarantor).alphabet().labels();
+    erase_if(own, [&](LabelId label) { return !labels.contains(label); });
+    proof.addPremise(
+        {trimmed(system.lts(guarantor), Watched::No, budget), monitor(std::move(own), blockers, guarantor, budget)});
+  }
+  LtsRef assumption = monitor({labels.begin(), labels.end()}, blockers, std::nullopt, budget);
+  if (!guarantors.empty())
+    proof.assumptions.push_back({assumption, system.nameOf(to_vector(guarantors))});
+  return assumption;
+}
+
+} // namespace tenon
