@@ -139,7 +139,7 @@ public:
 
   std::string obstacle(const Task &task) const override {
     const Question *question = task.question;
-    if (!question || (task.method.engine != this && !task.method.mayDivide))
+    if (!question || task.method.engine != this)
       return "nobody has asked to divide the system";
     if (takesData(task))
       return "";
@@ -149,9 +149,7 @@ public:
         !task.lowering->theModel().findDefinition(question->property))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
-    if (std::string why = data ? whyNotExplicit(*data) : ""; !why.empty())
-      return why;
-    return task.method.engine == this ? "" : whyNoTurn(*question, *task.lowering);
+    return data ? whyNotExplicit(*data) : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
@@ -170,8 +168,6 @@ public:
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
     if (question.assumption)
       own.assumption = withRules(*question.assumption, system->network);
-    if (task.method.engine != this) // The direct search has had its own turn.
-      own.shortestTraceStates = 1;
     Expected<Answer> result =
         verify(system->network, system->operands, question.property, system->monitor, own, budget);
     if (!result && !task.method.isBinding)
@@ -190,27 +186,9 @@ private:
   bool takesData(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
-    return options.rule == Rule::AsymLearn && task.method.engine == this && !task.question->assumption && data &&
+    return options.rule == Rule::AsymLearn && !task.question->assumption && data &&
            (model.findObserver(task.question->property) ||
             (model.findDefinition(task.question->property) && !whyNotExplicit(*data).empty()));
-  }
-
-  /// Why `auto` does not try the rule. A split that names the wrong parts is an error.
-  std::string whyNoTurn(const Question &question, Lowering &lowering) const {
-    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
-    if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
-      lowering.setLimit(Budget::Limit::None);
-    if (!system || (system->network.priority && options.split.items.empty()))
-      return "the system is not determined by transition systems of its parts";
-    Expected<Decomposition> parts =
-        decompose(system->network, system->operands, question.property, system->monitor, options.split);
-    if (!parts)
-      lowering.theDiagnostics().error(question.range(), toString(parts.takeError()));
-    size_t sides = parts ? parts->sides.size() : 0;
-    if (sides < 2)
-      return "the system cannot be divided";
-    return options.rule == (sides == 2 ? Rule::NWay : Rule::Circular) ? "the other circular rule suits so many sides"
-                                                                      : "";
   }
 
   VerifyOptions options;

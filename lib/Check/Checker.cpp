@@ -135,6 +135,16 @@ std::optional<Network> Checker::watchedNetwork(const Question &question, std::op
   return network;
 }
 
+std::optional<Network> Checker::divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (lowering.theModel().findObserver(question.property) || (data && !whyNotExplicit(*data).empty()))
+    return std::nullopt;
+  std::optional<Network> network = watchedNetwork(question, definition);
+  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+    lowering.setLimit(Budget::Limit::None);
+  return network && !network->priority && network->components.size() > 2 ? network : std::nullopt;
+}
+
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
   bool isSafety = std::holds_alternative<SafetyAim>(aim);
   return {.aim = std::move(aim),
@@ -400,19 +410,17 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
-  unsigned errors = lowering.theDiagnostics().errorCount();
-  task.method = question.method;
-  task.method.mayDivide =
-      task.method.mayDivide && any_of(options.engines->engines(), [&](const Engine &engine) {
-        return engine.input == Engine::Input::Source && !engine.name.empty() && engine.obstacle(task).empty();
-      });
-  if (lowering.theDiagnostics().errorCount() != errors)
-    return;
   std::optional<ProgramSystem> programs;
   std::optional<Network> network;
-  if (!task.method.mayDivide && takesPrograms(question, lowering))
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  if (question.method.mayDivide && !isDeadlock)
+    network = divisibleNetwork(question, definition);
+  if (lowering.theDiagnostics().errorCount() != errors)
+    return;
+  task.method.mayDivide = network.has_value();
+  if (!network && takesPrograms(question, lowering))
     programs = lowerPrograms(question, lowering);
-  else
+  else if (!network)
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
   // A goal is written once, and must still be answered when its components have grown.
   if (!network && !programs && question.goal && question.method.isBinding &&

@@ -59,6 +59,8 @@ private:
   /// The network to explore; its `property` modifier takes effect.
   std::optional<Network> networkOf(std::optional<DefinitionRef> definition);
   std::optional<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  /// The same, if the system has several components that are not too large as transition systems.
+  std::optional<Network> divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
   Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
