@@ -118,13 +118,14 @@ static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lo
   return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 
+AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about) {
+  return describe(network.seenAs.empty() ? assumption : withNames(assumption, network), std::move(about));
+}
+
 static void nameAssumptions(Answer &result, const Network &network) {
   for (AssumptionReport &report : result.assumptions)
-    if (report.lts && !network.seenAs.empty()) {
-      AssumptionReport named = describe(withNames(*report.lts, network), report.about);
-      report.automaton = std::move(named.automaton);
-      report.lts = std::move(named.lts);
-    }
+    if (report.lts && !network.seenAs.empty())
+      report = describeIn(network, *report.lts, report.about);
 }
 
 namespace {
@@ -138,7 +139,7 @@ public:
 
   std::string obstacle(const Task &task) const override {
     const Question *question = task.question;
-    if (!question || (task.method.engine != this && !task.method.mayDivide))
+    if (!question || task.method.engine != this)
       return "nobody has asked to divide the system";
     if (takesData(task))
       return "";
@@ -148,9 +149,7 @@ public:
         !task.lowering->theModel().findDefinition(question->property))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
-    if (std::string why = data ? whyNotExplicit(*data) : ""; !why.empty())
-      return why;
-    return task.method.engine == this ? "" : whyNoTurn(*question, *task.lowering);
+    return data ? whyNotExplicit(*data) : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
@@ -169,8 +168,6 @@ public:
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
     if (question.assumption)
       own.assumption = withRules(*question.assumption, system->network);
-    if (task.method.engine != this) // The direct search has had its own turn.
-      own.shortestTraceStates = 1;
     Expected<Answer> result =
         verify(system->network, system->operands, question.property, system->monitor, own, budget);
     if (!result && !task.method.isBinding)
@@ -189,27 +186,9 @@ private:
   bool takesData(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
-    return options.rule == Rule::AsymLearn && task.method.engine == this && !task.question->assumption && data &&
+    return options.rule == Rule::AsymLearn && !task.question->assumption && data &&
            (model.findObserver(task.question->property) ||
             (model.findDefinition(task.question->property) && !whyNotExplicit(*data).empty()));
-  }
-
-  /// Why `auto` does not try the rule. A split that names the wrong parts is an error.
-  std::string whyNoTurn(const Question &question, Lowering &lowering) const {
-    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
-    if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
-      lowering.setLimit(Budget::Limit::None);
-    if (!system || (system->network.priority && options.split.items.empty()))
-      return "the system is not determined by transition systems of its parts";
-    Expected<Decomposition> parts =
-        decompose(system->network, system->operands, question.property, system->monitor, options.split);
-    if (!parts)
-      lowering.theDiagnostics().error(question.range(), toString(parts.takeError()));
-    size_t sides = parts ? parts->sides.size() : 0;
-    if (sides < 2)
-      return "the system cannot be divided";
-    return options.rule == (sides == 2 ? Rule::NWay : Rule::Circular) ? "the other circular rule suits so many sides"
-                                                                      : "";
   }
 
   VerifyOptions options;
@@ -219,6 +198,31 @@ private:
 
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
   return std::make_unique<RuleEngine>(rule, std::move(options));
+}
+
+bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  if (options.split.items.empty() || model.findObserver(question.property) ||
+      !model.findDefinition(question.property) || (data && !whyNotExplicit(*data).empty()))
+    return true;
+  std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
+  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+    lowering.setLimit(Budget::Limit::None);
+  if (!system)
+    return !lowering.theDiagnostics().hasErrors();
+  Expected<Decomposition> parts =
+      decompose(system->network, system->operands, question.property, system->monitor, options.split);
+  if (!parts) {
+    lowering.theDiagnostics().error(question.range(), toString(parts.takeError()));
+    return false;
+  }
+  for (const Decomposition::Side &side : parts->sides) {
+    std::vector<std::string> &names = question.sides.emplace_back();
+    for (const Component &component : side.components)
+      names.push_back(component.name);
+  }
+  return true;
 }
 
 Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {

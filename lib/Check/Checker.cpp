@@ -135,6 +135,16 @@ std::optional<Network> Checker::watchedNetwork(const Question &question, std::op
   return network;
 }
 
+std::optional<Network> Checker::divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (lowering.theModel().findObserver(question.property) || (data && !whyNotExplicit(*data).empty()))
+    return std::nullopt;
+  std::optional<Network> network = watchedNetwork(question, definition);
+  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+    lowering.setLimit(Budget::Limit::None);
+  return network && !network->priority && network->components.size() > 2 ? network : std::nullopt;
+}
+
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
   bool isSafety = std::holds_alternative<SafetyAim>(aim);
   return {.aim = std::move(aim),
@@ -175,7 +185,8 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   const Budget &budget = lowering.theBudget();
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::None) {
-    result.notes.push_back("not certified: too large for the independent check");
+    result.notes.push_back(std::string("not certified: too large for the independent check") +
+                           (result.verdict == Verdict::Violated ? ", which has only replayed the run" : ""));
   } else if (result.verdict == Verdict::Holds) {
     result.verdict = Verdict::Unknown;
     result.reason = "it holds, but was not certified: " + budget.describe(limit);
@@ -198,6 +209,9 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       result.counterexample = runOf(network, found->trace.steps);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
+    } else if (!finding.reason.empty()) {
+      result.reason = finding.reason;
+      result.searched = false;
     } else if (search->limit != Budget::Limit::None) {
       result.reason = limitReason(task, finding);
     } else {
@@ -396,19 +410,17 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
-  unsigned errors = lowering.theDiagnostics().errorCount();
-  task.method = question.method;
-  task.method.mayDivide =
-      task.method.mayDivide && any_of(options.engines->engines(), [&](const Engine &engine) {
-        return engine.input == Engine::Input::Source && !engine.name.empty() && engine.obstacle(task).empty();
-      });
-  if (lowering.theDiagnostics().errorCount() != errors)
-    return;
   std::optional<ProgramSystem> programs;
   std::optional<Network> network;
-  if (!task.method.mayDivide && takesPrograms(question, lowering))
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  if (question.method.mayDivide && !isDeadlock)
+    network = divisibleNetwork(question, definition);
+  if (lowering.theDiagnostics().errorCount() != errors)
+    return;
+  task.method.mayDivide = network.has_value();
+  if (!network && takesPrograms(question, lowering))
     programs = lowerPrograms(question, lowering);
-  else
+  else if (!network)
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
   // A goal is written once, and must still be answered when its components have grown.
   if (!network && !programs && question.goal && question.method.isBinding &&
