@@ -165,8 +165,9 @@ DiagramCertifier::Successors DiagramCertifier::successors(uint32_t rule, uint32_
   for (auto [position, action] : holders->second) {
     const Lts &lts = *network.components[diagram.levels[level].components[position]].lts;
     for (const Tuple &tuple : std::exchange(targets, {}))
-      for (const Transition &t : lts.successors(tuple[position], action))
-        targets.emplace_back(tuple)[position] = t.target;
+      if (tuple[position] != ErrorState) // An earlier image of the same sweep may have added ERROR.
+        for (const Transition &t : lts.successors(tuple[position], action))
+          targets.emplace_back(tuple)[position] = t.target;
   }
   entry->second.isEnabled = !targets.empty();
   for (const Tuple &tuple : targets)
