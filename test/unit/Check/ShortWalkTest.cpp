@@ -16,8 +16,7 @@ using namespace tenon::test;
 
 namespace {
 
-/// Each has a system S, and a deadlock unless it has a property P. Their faults are too deep for the breadth-first
-/// search of the shortening.
+/// Each has a system S, and a deadlock unless it has a property P. They are about as large as a test can search.
 constexpr const char *Families[] = {
     R"(PHIL = (think -> left.get -> right.get -> eat -> left.put -> right.put -> PHIL).
        FORK = (get -> put -> FORK).
@@ -33,7 +32,8 @@ constexpr const char *Families[] = {
     R"(NODE(I=0) = FREE, FREE = (make[I] -> pack[I] -> FULL | pass[(I+9)%10] -> (use[I] -> FREE | keep[I] -> FULL)),
        FULL = (pass[I] -> FREE).
        ||S = forall [i:0..9] NODE(i).)",
-    R"(DIAL = D[0], D[i:0..11] = (up -> D[(i+1)%12] | jump -> D[(5*i+2)%12] | when (i == 9) set -> (reset -> D[0] | go -> STOP)).
+    R"(DIAL = D[0], D[i:0..11] = (up -> D[(i+1)%12] | jump -> D[(5*i+2)%12]
+         | when (i == 9) arm -> (reset -> D[0] | go -> STOP)).
        ||S = (d[1..5]:DIAL) / {go / d[1..5].go}.)",
     R"(channel c : 0..7 buffer 4;
        component Source { 0..7 n = 0; while (true) { c!n; n = (n+1) % 8; } }
