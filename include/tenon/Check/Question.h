@@ -24,7 +24,8 @@ struct Meaning {
 /// Who is to answer. The default is `auto`, which follows the schedule of the table.
 struct Method {
   const Engine *engine = nullptr;
-  /// Whether `auto` also tries to divide the system, by the rules.
+  /// `auto` was asked for by `verify` or by name. Reports then call the method so, and components with finite data
+  /// become transition systems if they are small, so that the system can be divided.
   bool mayDivide = false;
   /// The engine was named for this very question. A rule is then asked for its proof, so nothing answers in its place.
   bool isBinding = false;
@@ -68,6 +69,8 @@ struct Question {
   Expectation expectation = Expectation::None;
   LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
   const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
+  /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
+  std::vector<std::vector<std::string>> sides;
 };
 
 /// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.

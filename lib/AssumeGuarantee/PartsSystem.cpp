@@ -1,0 +1,148 @@
+//===- PartsSystem.cpp - A network that is reasoned about in parts --------===//
+
+#include "PartsSystem.h"
+
+#include "ModularInvariant.h"
+#include "RuleReport.h"
+#include "WorkTally.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static Network premiseOf(std::vector<LtsRef> parts) {
+  std::shared_ptr<LabelTable> table = parts.front()->alphabet().table();
+  return networkOf("premise", table, std::move(parts));
+}
+
+void PartsProof::add(PartsProof other) {
+  components.merge(other.components);
+  llvm::move(other.assumptions, std::back_inserter(assumptions));
+  llvm::move(other.certificates, std::back_inserter(certificates));
+  states = std::min<uint64_t>(states + other.states, INT64_MAX);
+  transitions = std::min<uint64_t>(transitions + other.transitions, INT64_MAX);
+}
+
+void PartsProof::addPremise(std::vector<LtsRef> parts) {
+  certificates.emplace_back([premise = premiseOf(std::move(parts))](const Budget &budget) {
+    return certifyAbsence(premise, ReplayOutcome::Error, budget);
+  });
+}
+
+std::optional<bool> PartsProof::certify(const Budget &budget) const {
+  for (const auto &certificate : certificates)
+    if (std::optional<bool> agrees = certificate(budget); agrees != true)
+      return agrees;
+  return true;
+}
+
+PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
+    : network(whole), task(asked), views(size()), trusted(size()) {
+  WorkTally tally(budget);
+  for (uint32_t component = 0; component < size(); ++component) {
+    for (LabelId label : lts(component).alphabet().labels())
+      holdersOf[label].push_back(component);
+    tally.add(100 + 80 * lts(component).alphabet().size() + lts(component).transitionCount());
+  }
+}
+
+std::string PartsSystem::nameOf(ArrayRef<uint32_t> components) const {
+  constexpr size_t Most = 4;
+  ArrayRef<uint32_t> shown = components.size() > Most ? components.take_front(Most - 1) : components;
+  std::string names = join(map_range(shown, [&](uint32_t c) { return StringRef(network.components[c].name); }), " || ");
+  return shown == components ? names : names + " || " + std::to_string(components.size() - shown.size()) + " more";
+}
+
+LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
+               function_ref<bool(const Transition &)> isDropped) {
+  budget.spend(1000 + 20 * lts.transitionCount());
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  bool stops = false;
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    for (const Transition &t : lts.successors(s))
+      if (!isDropped || !isDropped(t)) {
+        bool isMuted = t.target == ErrorState && watched == Watched::No;
+        transitions.push_back({t.action, isMuted ? lts.stateCount() : t.target});
+        stops |= isMuted;
+      }
+    rowStart.push_back(transitions.size());
+  }
+  if (stops)
+    rowStart.push_back(transitions.size());
+  return std::make_shared<const Lts>(LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart),
+                                                          std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
+}
+
+LtsRef PartsSystem::view(uint32_t component, Watched watched, const Budget &budget) {
+  LtsRef &known = views[component][watched == Watched::Yes];
+  if (known)
+    return known;
+  const Lts &own = lts(component);
+  return known = trimmed(own, watched, budget, [&](const Transition &t) {
+           return (t.target == ErrorState && trusted[component]) || isExcluded(own.alphabet().label(t.action));
+         });
+}
+
+void PartsSystem::trust(uint32_t component) {
+  trusted[component] = true;
+  views[component] = {};
+}
+
+PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) const {
+  return ask(premiseOf(std::move(parts)), isDeadlock, budget);
+}
+
+PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) const {
+  if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
+    return {.limit = limit};
+  auto kept = std::make_shared<const Network>(std::move(premise)); // A certificate may refer to it.
+  Task asked{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get()};
+  asked.certify = task.certify;
+  asked.needsCertificate = task.needsCertificate;
+  Finding finding = decide(asked, *task.engines, budget);
+  auto &search = std::get<SafetySearch>(finding.found);
+  if (std::optional<SafetySearch::Finding> &found = isDeadlock ? search.deadlock : search.error)
+    return {.violation = std::move(found->trace)};
+  if (finding.limit != Budget::Limit::None)
+    return {.limit = finding.limit};
+  PartsProof proof;
+  proof.states = search.statistics.states;
+  proof.transitions = search.statistics.transitions;
+  proof.certificates.emplace_back([kept, isDeadlock, own = std::move(finding.certificate)](const Budget &limits) {
+    return own ? own(limits)
+               : certifyAbsence(*kept, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error, limits);
+  });
+  return {std::move(proof)};
+}
+
+//===----------------------------------------------------------------------===//
+// Labels that never occur
+//===----------------------------------------------------------------------===//
+
+bool PartsSystem::isExcluded(LabelId label) const {
+  return excludes && possible->forbids(Lts::initial(), label);
+}
+
+bool PartsSystem::excludeDeadLabels(const Trace &run, const Budget &budget) {
+  if (!possible) {
+    auto invariant = std::make_shared<ModularInvariant>(*this, oneMode);
+    if (!invariant->compute(budget))
+      return false;
+    possible = std::move(invariant);
+  }
+  auto isDead = [&](const Step &step) { return possible->forbids(Lts::initial(), step.visibleLabel); };
+  if (excludes || none_of(run.steps, isDead))
+    return false;
+  views.assign(size(), {});
+  return excludes = true;
+}
+
+void PartsSystem::justifyExclusions(PartsProof &proof, const Budget &budget) const {
+  if (excludes)
+    possible->justify(proof, budget);
+}
+
+} // namespace tenon
