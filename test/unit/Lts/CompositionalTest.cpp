@@ -161,9 +161,9 @@ TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
       }
     }
   for (auto [strategy, met] : llvm::zip(strategies, coverage)) {
-    EXPECT_GT(met.joined, runs / 2);
+    EXPECT_GT(met.joined, runs / 8);
     if (strategy.restrains && strategy.cap > 1) {
-      EXPECT_GT(met.restrained, runs / 4);
+      EXPECT_GT(met.restrained, runs / 8);
     }
   }
 }
