@@ -104,6 +104,7 @@ std::vector<uint32_t> PartialRun::refusers(const std::vector<bool> &isInside) {
       found.emplace_back(way.refused, system.lts(component).stateCount(), component);
   llvm::sort(found);
   std::vector<uint32_t> components;
+  components.reserve(found.size());
   for (const auto &entry : found)
     components.push_back(std::get<2>(entry));
   return components;

@@ -162,9 +162,6 @@ PartsOutcome PartsSearch::decideDeadlock() {
 
 void PartsSearch::report(PartsProof proof, Finding &finding) const {
   system.justifyExclusions(proof, budget);
-  SearchStatistics &statistics = std::get<SafetySearch>(finding.found).statistics;
-  statistics.states = proof.states;
-  statistics.transitions = proof.transitions;
   bool hasProperty = task.question && !task.question->property.empty(); // It comes first, and is not listed.
   if (hasProperty)
     proof.components.erase(0);
@@ -192,6 +189,7 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
   Finding finding{SafetySearch(), outcome.limit};
   auto &search = std::get<SafetySearch>(finding.found);
   search.limit = outcome.limit;
+  search.statistics = system.statistics;
   finding.isRough = true;
   if (outcome.proof) {
     report(std::move(*outcome.proof), finding);

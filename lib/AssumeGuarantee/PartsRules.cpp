@@ -28,7 +28,7 @@ static LtsRef productOfViews(std::vector<LtsRef> views, const Budget &budget) {
 }
 
 /// A run of the system into ERROR that does this word, or the beginning of it. A rule has shown that there is one.
-static PartsOutcome violationAlong(const PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
+static PartsOutcome violationAlong(PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
                                    const Budget &budget) {
   Network guided = system.network;
   guided.priority.reset();
@@ -137,7 +137,6 @@ PartsOutcome reasonInCircle(PartsSystem &system, uint32_t target, std::vector<st
 
   PartsProof proof;
   proof.components = {target};
-  proof.states = found.largestPremise;
   for (auto [side, assumption] : zip(sides, *found.assumptions))
     if (assumption) {
       proof.components.insert(side.begin(), side.end());

@@ -21,8 +21,6 @@ void PartsProof::add(PartsProof other) {
   components.merge(other.components);
   llvm::move(other.assumptions, std::back_inserter(assumptions));
   llvm::move(other.certificates, std::back_inserter(certificates));
-  states = std::min<uint64_t>(states + other.states, INT64_MAX);
-  transitions = std::min<uint64_t>(transitions + other.transitions, INT64_MAX);
 }
 
 void PartsProof::addPremise(std::vector<LtsRef> parts) {
@@ -91,11 +89,11 @@ void PartsSystem::trust(uint32_t component) {
   views[component] = {};
 }
 
-PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) const {
+PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) {
   return ask(premiseOf(std::move(parts)), isDeadlock, budget);
 }
 
-PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) const {
+PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) {
   if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
     return {.limit = limit};
   auto kept = std::make_shared<const Network>(std::move(premise)); // A certificate may refer to it.
@@ -104,13 +102,15 @@ PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &bu
   asked.needsCertificate = task.needsCertificate;
   Finding finding = decide(asked, *task.engines, budget);
   auto &search = std::get<SafetySearch>(finding.found);
+  if (finding.verdict() != Verdict::Unknown) {
+    statistics.states = std::min<uint64_t>(statistics.states + search.statistics.states, INT64_MAX);
+    statistics.transitions = std::min<uint64_t>(statistics.transitions + search.statistics.transitions, INT64_MAX);
+  }
   if (std::optional<SafetySearch::Finding> &found = isDeadlock ? search.deadlock : search.error)
     return {.violation = std::move(found->trace)};
   if (finding.limit != Budget::Limit::None)
     return {.limit = finding.limit};
   PartsProof proof;
-  proof.states = search.statistics.states;
-  proof.transitions = search.statistics.transitions;
   proof.certificates.emplace_back([kept, isDeadlock, own = std::move(finding.certificate)](const Budget &limits) {
     return own ? own(limits)
                : certifyAbsence(*kept, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error, limits);

@@ -19,7 +19,6 @@ struct PartsProof {
   std::set<uint32_t> components;
   std::vector<Assumption> assumptions;
   std::vector<decltype(Finding::certificate)> certificates; ///< There is one for each premise.
-  uint64_t states = 0, transitions = 0;                     ///< These are sums over the premises that were searched.
 
   void add(PartsProof other);
   /// Adds the premise that these components cannot reach ERROR, for the interpreter to check.
@@ -76,12 +75,13 @@ public:
 
   /// Asks the engines whether these components can reach ERROR, or else a deadlock. A violation is a run of them, and a
   /// proof lists no components.
-  PartsOutcome ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) const;
+  PartsOutcome ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget);
   /// The same for any network.
-  PartsOutcome ask(Network premise, bool isDeadlock, const Budget &budget) const;
+  PartsOutcome ask(Network premise, bool isDeadlock, const Budget &budget);
 
   const Network &network;
   const Task &task;
+  SearchStatistics statistics; ///< It has the sums over the questions that ask() has decided.
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;
