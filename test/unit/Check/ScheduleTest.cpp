@@ -33,7 +33,9 @@ public:
   llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
     budget.progress({2, 1, 1});
     budget.spend(20'000);
-    return direct->run(task, budget);
+    Task alone = task;
+    alone.jobs = 1; // The first thread is the one that asks the budget.
+    return direct->run(alone, budget);
   }
 
 private:
@@ -97,11 +99,13 @@ std::vector<Answer> ask(LoweredText &text, const CheckOptions &options, llvm::St
 
 TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   std::set<std::string> winners;
+  CheckOptions plain = optionsFor("direct");
+  plain.review = false;
   forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
     for (const char *property : {"", "P", "Safe", "Live", "*"}) {
       CheckOptions options = eagerTurns(seed);
       options.certify = seed % 2 == 0;
-      std::vector<Answer> results = ask(text, options, property), wanted = ask(text, optionsFor("direct"), property);
+      std::vector<Answer> results = ask(text, options, property), wanted = ask(text, plain, property);
       // Of the default checks, these are deadlock and safety.
       for (size_t i = 0; i < std::min<size_t>(wanted.size(), 2); ++i) {
         EXPECT_EQ(results.at(i).verdict, wanted[i].verdict) << property << results[i].reason;
