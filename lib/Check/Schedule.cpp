@@ -77,7 +77,7 @@ public:
   Finding run();
 
 private:
-  /// The direct search is taken to need at least this much for each state that another engine knows of.
+  /// The direct search needs at least this much for a state.
   static constexpr double WorkOfState = 100;
   /// While the direct search runs, the others end when the process has this share of the memory.
   static constexpr double SpareMemory = 0.5;
@@ -88,6 +88,7 @@ private:
   bool hostMayGoOn(Work work);
   bool isLarge() const { return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates); }
   Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
+  double workOfStates(double count) const;
   bool isRoundDue() const;
   void enter(double memoryShare);
   double weightOf(const Contestant &contestant) const;
@@ -153,8 +154,15 @@ void Tournament::dismissAll() {
   leaving.swap(contestants);
 }
 
+/// What the direct search would need for so many states. In a search for liveness, the cost of its states so far
+/// depends on the jobs.
+double Tournament::workOfStates(double count) const {
+  bool isKnown = std::holds_alternative<SafetyAim>(task.aim) && hostProgress.states != 0;
+  return count * std::max(WorkOfState, isKnown ? double(hostWork) / double(hostProgress.states) : 0);
+}
+
 bool Tournament::isRoundDue() const {
-  double need = std::max(double(hostWork), reachable * WorkOfState);
+  double need = std::max(double(hostWork), workOfStates(reachable));
   if (task.maxStates != 0)
     need = std::min(need, std::max(double(hostWork), double(task.maxStates) * WorkOfState * schedule.greatestLead));
   double allowed = std::sqrt(need * std::sqrt(need * double(schedule.evenWork)));
@@ -173,8 +181,8 @@ double Tournament::weightOf(const Contestant &contestant) const {
   if (contestant.hasEnded())
     return 0;
   if (contestant.turn.onlyRefutes)
-    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(4 * clock)));
-  bool leads = contestant.progress.reachable == reachable && reachable * WorkOfState > double(hostWork);
+    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
+  bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
   return leads ? 2 : 1;
 }
 
@@ -252,16 +260,18 @@ Finding Tournament::contest() {
   };
   Finding finding = cantFail(host->attempt(task, own));
   totalWork += hostWork;
-  // The others get all the memory that the direct search has given back.
-  if (!winner && !isOpening && finding.limit == Limit::Memory && budget.stateLimit() == UINT64_MAX) {
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found))
+    hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
+  // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
+  // short, so then they get only the work that they would have got beside it.
+  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge()) && task.network) {
+    Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
     dismissAll();
     enter(1);
-    while (budget.exceeded() == Limit::None && playRound())
+    while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
       ;
   }
   totalWork += clock;
-  if (const auto *search = std::get_if<SafetySearch>(&finding.found))
-    hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
   if (!winner && finding.limit != Limit::None && !contestants.empty())
     finding.attempts = attempts();
   dismissAll();

@@ -16,7 +16,9 @@ static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachabl
   if (failing == Empty || space.meter.isStopped())
     return std::nullopt;
   Point last = space.pick(failing);
+  space.meter.news = "ERROR is reachable, but the long trace there is not complete";
   SafetySearch::Finding finding{{space.path(space.initial(), last)}, {}};
+  space.meter.news = space.meter.isStopped() ? space.meter.news : nullptr;
   const Step &step = finding.trace.steps.emplace_back(space.failingStep(last));
   finding.culprit = step.movers[find(step.targets, ErrorState) - step.targets.begin()];
   return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
@@ -28,7 +30,9 @@ static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reach
   dead = space.forest.subtract(dead, space.without(dead, space.encoding->restless));
   if (dead == Empty || space.meter.isStopped())
     return std::nullopt;
+  space.meter.news = "a deadlock is reachable, but the long trace there is not complete";
   SafetySearch::Finding finding{{space.path(space.initial(), space.pick(dead))}, {}};
+  space.meter.news = space.meter.isStopped() ? space.meter.news : nullptr;
   return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
 }
 

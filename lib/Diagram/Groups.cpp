@@ -246,6 +246,7 @@ std::vector<Variable> groupedVariables(const Network &network, const Possible &p
   std::vector<Variable> variables = separateVariables(network);
   for (const std::vector<uint32_t> &group : GroupSearch(network, possible, meter).run()) {
     std::vector<const Variable *> members;
+    members.reserve(group.size());
     for (uint32_t component : group)
       members.push_back(&variables[component]);
     if (LocalProduct product(members, possible, group.size(), meter); product.size() <= group.size()) {

@@ -9,9 +9,9 @@ namespace tenon::diagram {
 
 Budget::Limit Meter::passOn() {
   char text[64];
-  std::snprintf(text, sizeof text, reachable < 1e6 ? "at least %.0f states found" : "about %.1e states found",
-                reachable);
-  budget.progress({.reachable = reachable, .text = reachable > 1 ? text : "ordering the components"});
+  std::snprintf(text, sizeof text, reachable < 1e6 ? "at least %.0f states found" : "at least %.1e states found",
+                std::min(reachable, 1e300));
+  budget.progress({.reachable = reachable, .text = news ? news : reachable > 1 ? text : "ordering the components"});
   return budget.spend(total - std::exchange(passedOn, total));
 }
 

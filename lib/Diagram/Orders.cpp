@@ -105,6 +105,7 @@ static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, siz
 static std::vector<Link> tiesOf(ArrayRef<Link> links, size_t variables, Meter &meter) {
   std::vector<std::map<uint32_t, double>> pairs = pairsOf(links, variables, 1, meter);
   std::vector<double> totals;
+  totals.reserve(pairs.size());
   for (const auto &row : pairs)
     totals.push_back(
         std::accumulate(row.begin(), row.end(), 0.0, [](double sum, auto tie) { return sum + tie.second; }));

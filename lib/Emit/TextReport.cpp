@@ -67,7 +67,9 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
     parts.push_back(result.asWanted() ? "as expected" : "expected: violated");
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
-  if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous)
+  // An engine may have needed no search, for example because no component has ERROR.
+  bool isCounted = result.statistics.states != 0 || result.method.empty();
+  if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous && isCounted)
     parts.push_back(exactCountOf(result.statistics.states, result.statistics.manyStates, "state") + ", " +
                     exactCountOf(result.statistics.transitions, result.statistics.manyTransitions, "transition"));
   if (result.assumptions.size() > ListedAssumptions)
@@ -103,7 +105,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
 /// How the search went; on results that share a search, only with the first.
 static void writeSearch(const Answer &result, raw_ostream &os) {
   const SearchStatistics &s = result.statistics;
-  if (!result.searched || result.seconds <= 0 || s.storageBytes == 0)
+  // A diagram takes far less than a byte for a state, and its states are not visited one by one.
+  if (!result.searched || result.seconds <= 0 || s.storageBytes == 0 || s.storageBytes < s.states)
     return;
   auto states = static_cast<double>(s.states);
   os << formatv("  {0:F2} M states/s, {1:F2} M transitions/s, depth {2}", states / 1e6 / result.seconds,
@@ -474,17 +477,23 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
 }
 
 void writeStatisticsText(ArrayRef<DefinitionStatistics> rows, raw_ostream &os) {
-  size_t width = 10;
-  for (const DefinitionStatistics &row : rows)
+  size_t width = 10, digits = 12;
+  for (const DefinitionStatistics &row : rows) {
     width = std::max(width, row.name.size());
+    digits = std::max({digits, row.states.size(), row.transitions.size()});
+  }
+  auto writeRow = [&](StringRef kind, StringRef states, StringRef transitions, StringRef alphabet, StringRef deadlocks,
+                      StringRef errors) {
+    os << left_justify(kind, 11) << right_justify(states, digits) << ' ' << right_justify(transitions, digits)
+       << formatv(" {0,9} {1,10} {2,12}\n", alphabet, deadlocks, errors);
+  };
   os << left_justify("definition", width + 2);
-  os << formatv("{0,-10} {1,12} {2,12} {3,9} {4,10} {5,12}\n", "kind", "states", "transitions", "alphabet", "deadlocks",
-                "into ERROR");
+  writeRow("kind", "states", "transitions", "alphabet", "deadlocks", "into ERROR");
   for (const DefinitionStatistics &row : rows) {
     os << left_justify(row.name, width + 2);
     if (row.known)
-      os << formatv("{0,-10} {1,12} {2,12} {3,9} {4,10} {5,12}\n", row.kind, row.states, row.transitions, row.alphabet,
-                    row.deadlockStates, row.errorTransitions);
+      writeRow(row.kind, row.states, row.transitions, std::to_string(row.alphabet), row.deadlockStates,
+               row.errorTransitions);
     else
       os << formatv("{0,-10} {1}\n", row.kind, "unknown: " + row.reason);
   }

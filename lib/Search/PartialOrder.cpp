@@ -161,6 +161,7 @@ void StubbornSets::visit(uint32_t component) {
       llvm::ArrayRef<Participant> movers = participation.of(action);
       if (movers.front().component == component)
         addEnabled(node, action, movers);
+      work += 5 * movers.size();
       for (const Participant &p : movers)
         if (rules.shared)
           addEdge(p.component);
@@ -278,6 +279,7 @@ void StubbornSets::selectActions() {
 void StubbornSets::emit(Action action, llvm::ArrayRef<Participant> movers, SuccessorBuffer &out) {
   unsigned words = product.words();
   bool toError = false;
+  out.reductionWork += 30 * movers.size();
   choices.assign(state, state + words);
   for (const Participant &p : movers) {
     extended.clear();

@@ -86,6 +86,6 @@ void printMethods() {
   std::printf("\n");
 }
 
-const BenchTable table("methods", printMethods);
+const BenchTable MethodTable("methods", printMethods);
 
 } // namespace

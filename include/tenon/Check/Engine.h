@@ -126,8 +126,8 @@ struct Schedule {
   Work openingWork = 150 * WorkPerMillisecond;
   Work firstRound = 10 * WorkPerMillisecond;
   /// If the direct search is known to need this much work, the others get as much together. Their work grows with the
-  /// power 3/4 of that need, so that they cost less and less in proportion: two thirds at 5 seconds, a third at 80.
-  Work evenWork = 1000 * WorkPerMillisecond;
+  /// power 3/4 of that need, so that they cost less and less in proportion: a half at 5 seconds, a quarter at 80.
+  Work evenWork = 300 * WorkPerMillisecond;
   /// However hopeless the direct search is, the others get no more than so many times its work.
   unsigned greatestLead = 12;
   std::vector<Turn> turns = {}; ///< Of two engines that decide in the same round, the earlier one wins.

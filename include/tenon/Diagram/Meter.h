@@ -39,7 +39,8 @@ public:
   void settle() { passOn(); }
 
   const Budget &budget;
-  double reachable = 0; ///< The system has at least so many states. The budget is told as the work goes on.
+  double reachable = 0;       ///< The system has at least so many states. The budget is told as the work goes on.
+  const char *news = nullptr; ///< If it is set, the budget is told this in place of that number.
 
 private:
   bool poll();

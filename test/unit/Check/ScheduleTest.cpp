@@ -59,7 +59,7 @@ CheckOptions eagerTurns(uint64_t seed) {
   auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
   table->add(std::make_unique<Laggard>());
   std::vector<Turn> turns = standard->schedule().turns;
-  std::ranges::rotate(turns, turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()));
+  std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->findMethod("symbolic")->engine));
@@ -188,7 +188,7 @@ struct Duel {
 };
 
 TEST(Schedule, OthersCostLessAndLessIfTheyGainNothing) {
-  for (auto [needed, share] : {std::pair<Work, double>(10, 0), {5000, 0.67}, {80'000, 0.34}}) {
+  for (auto [needed, share] : {std::pair<Work, double>(10, 0), {5000, 0.5}, {80'000, 0.25}}) {
     Duel duel(needed, ForEver);
     EXPECT_EQ(duel.run().engine, duel.direct);
     EXPECT_LE(double(duel.other->done), share * double(needed));
