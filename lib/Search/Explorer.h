@@ -51,6 +51,7 @@ public:
     bounds.assign(jobCount, 0);
   }
 
+  /// If the visitor has ended the search, another call goes on from there.
   template <typename Visitor> Budget::Limit run(Visitor &visitor);
 
   Store &store() { return states; }
@@ -66,6 +67,12 @@ public:
   }
   /// Of the levels that were completed where the visitor ended the search, of all that was done otherwise.
   SearchStatistics statistics() const;
+  uint64_t transitionCount() const {
+    uint64_t total = 0;
+    for (const Worker &w : workers)
+      total += w.transitions;
+    return total;
+  }
 
   /// Calls `body(worker, s)` for every state of a level, from several threads if the level is large.
   template <typename Body> void forEachOfLevel(size_t level, Body body);
@@ -108,12 +115,6 @@ private:
 
   size_t levelBegin(size_t level, unsigned worker) const { return bounds[(level - firstLevel) * jobs() + worker]; }
   size_t levelEnd(size_t level, unsigned worker) const { return levelBegin(level + 1, worker); }
-  uint64_t transitionCount() const {
-    uint64_t total = 0;
-    for (const Worker &w : workers)
-      total += w.transitions;
-    return total;
-  }
   void beginLevel();
   bool payForLevel();
   bool takeBlock(Worker &w);
@@ -266,8 +267,9 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       w.buffer.truncate(first);
       break;
     case Visit::Stop:
+      // A limit that another thread has met must stay, because states may have been lost.
       endedByVisitor = true;
-      return halt(Budget::Limit::None);
+      return stopped.store(true, std::memory_order_relaxed);
     }
   }
 }
@@ -356,9 +358,13 @@ template <typename Store> bool Explorer<Store>::insertInitial() {
 }
 
 template <typename Store> template <typename Visitor> Budget::Limit Explorer<Store>::run(Visitor &visitor) {
-  if (!insertInitial())
-    return Budget::Limit::Memory;
-  beginLevel();
+  bool isResumed = endedByVisitor.exchange(false);
+  stopped = false;
+  if (!isResumed) {
+    if (!insertInitial())
+      return Budget::Limit::Memory;
+    beginLevel();
+  }
   std::barrier<> barrier(jobs());
   std::vector<Thread> threads = startThreads(jobs(), [&](unsigned k) { runThread(workers[k], visitor, barrier); });
   threadCount = threads.size() + 1;
@@ -366,7 +372,7 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
     barrier.arrive_and_drop();
   runThread(workers.front(), visitor, barrier);
   // A search too small for a batch still counts, because a rule makes thousands of them.
-  if (paid == 0)
+  if (paid == 0 && !isResumed)
     budget.spend(product.setUpWork() + product.workOf(statesBefore, transitionsBefore));
   return limit;
 }

@@ -19,6 +19,24 @@ Product::Product(const Network &source) : net(source) {
   weighSteps();
 }
 
+static const Network &noComponents() {
+  static const Network empty;
+  return empty;
+}
+
+Product::Product(const NextState &source)
+    : net(noComponents()), nextState(&source), wordCount(source.endsOfFields().size()), stateWork(source.workOfState()),
+      transitionWork(15 + 15 * wordCount), deterministic(false), error(true) {}
+
+std::vector<uint64_t> Product::endsOfFields() const {
+  if (nextState)
+    return nextState->endsOfFields();
+  std::vector<uint64_t> ends = initial();
+  for (const Field &f : fields)
+    ends[f.word] |= llvm::bit_floor(f.mask) << f.shift;
+  return ends;
+}
+
 void Product::weighSteps() {
   stateWork = 130 + 2 * setWords + 6 * withTau.size();
   for (const Slice &slice : slices)
@@ -258,6 +276,8 @@ bool Product::isEnd(const uint64_t *vector) const {
 }
 
 bool Product::mayRest(const uint64_t *vector) const {
+  if (nextState)
+    return nextState->mayRest(vector);
   return restRule.mayRest([&](size_t c) { return standing(c, componentState(vector, c)); });
 }
 

@@ -13,7 +13,7 @@
 #ifndef TENON_LIB_SEARCH_PRODUCT_H
 #define TENON_LIB_SEARCH_PRODUCT_H
 
-#include "tenon/Search/Compose.h"
+#include "tenon/Search/NextState.h"
 
 #include "llvm/ADT/bit.h"
 
@@ -26,55 +26,14 @@ namespace tenon::detail {
 /// A search tells its budget of its work when so much has come together.
 constexpr Work WorkBatch = WorkPerMillisecond / 2;
 
-/// Successors of one or more states, in the order they were generated.
-class SuccessorBuffer {
-public:
-  /// Marks the action of a move to ERROR; its vector is meaningless.
-  static constexpr uint32_t ErrorFlag = uint32_t(1) << 31;
-
-  explicit SuccessorBuffer(unsigned words) : words(words) {}
-
-  size_t size() const { return count; }
-  void clear() { count = 0; }
-  uint64_t *vector(size_t i) { return vectors.data() + i * words; }
-  Action action(size_t i) const { return actions[i] & ~ErrorFlag; }
-  bool isError(size_t i) const { return actions[i] & ErrorFlag; }
-
-  /// Makes room for `more` successors; the next append()s up to that many do not check.
-  void reserve(size_t more) {
-    if (count + more > actions.size()) {
-      actions.resize((count + more) * 2);
-      vectors.resize(actions.size() * words);
-    }
-  }
-  /// The vector to fill in.
-  uint64_t *append(uint32_t flaggedAction) {
-    actions[count] = flaggedAction;
-    return vectors.data() + count++ * words;
-  }
-  void dropLast() { --count; }
-  /// Keeps the first n.
-  void truncate(size_t n) { count = n; }
-  /// Puts successor `from` in the place of `to`, which comes before it.
-  void move(size_t to, size_t from) {
-    actions[to] = actions[from];
-    std::copy_n(vectors.data() + from * words, words, vectors.data() + to * words);
-  }
-  void markError(size_t i) { actions[i] |= ErrorFlag; }
-
-  Work reductionWork = 0; ///< Reductions add what they have done, and the search takes it away.
-
-private:
-  unsigned words;
-  size_t count = 0;
-  std::vector<uint64_t> vectors;
-  std::vector<uint32_t> actions;
-};
+using tenon::SuccessorBuffer;
 
 /// The immutable tables for one network. The network must outlive it.
 class Product {
 public:
   explicit Product(const Network &source);
+  /// A product whose steps come from elsewhere. It has no components and no alphabet.
+  explicit Product(const NextState &source);
 
   const Network &network() const { return net; }
   /// All labels of all components, before hiding.
@@ -91,6 +50,8 @@ public:
     const Field &f = fields[component];
     vector[f.word] = (vector[f.word] & ~(f.mask << f.shift)) | uint64_t(s) << f.shift;
   }
+  /// The vector that has the highest bit of each field.
+  std::vector<uint64_t> endsOfFields() const;
   StateId observerState(const uint64_t *vector) const { return componentState(vector, net.components.size()); }
   /// Whether a state without successors is successful termination.
   bool isEnd(const uint64_t *vector) const;
@@ -179,6 +140,7 @@ private:
   uint32_t deltaOf(const Participant &p, StateId s) const;
 
   const Network &net;
+  const NextState *nextState = nullptr;
   Alphabet actions;
   unsigned wordCount = 1;
   unsigned setWords = 1; ///< Words of a bit set over actions; bit 0 (tau) is never set.
@@ -206,7 +168,8 @@ template <unsigned Words> class Expander {
 public:
   explicit Expander(const Product &source)
       : product(source), room(source.setWords + 2 * CacheLineWords),
-        enabled(room.data() + CacheLineWords, source.setWords) {}
+        enabled(room.data() + CacheLineWords, source.setWords),
+        generator(source.nextState ? source.nextState->generator() : nullptr) {}
 
   /// Appends the successors of `state`, without duplicates, in action order; returns how many there are.
   size_t expand(const uint64_t *state, SuccessorBuffer &out);
@@ -240,6 +203,7 @@ private:
   std::vector<uint64_t> room;
   llvm::MutableArrayRef<uint64_t> enabled;
   std::vector<Action> gathered;
+  std::unique_ptr<NextState::Generator> generator;
 };
 
 template <unsigned Words> inline void Expander<Words>::computeEnabled(const uint64_t *state) {
@@ -436,7 +400,9 @@ void Expander<Words>::observeChoices(const uint64_t *state, size_t first, Succes
 
 template <unsigned Words> inline size_t Expander<Words>::expand(const uint64_t *state, SuccessorBuffer &out) {
   size_t before = out.size();
-  if (product.gathers) [[unlikely]]
+  if (generator)
+    generator->expand(state, out);
+  else if (product.gathers) [[unlikely]]
     expandGathered(state, out);
   else
     expandEnabled(state, out);

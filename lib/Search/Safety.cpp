@@ -7,6 +7,8 @@
 
 #include "llvm/ADT/STLExtras.h"
 
+#include <variant>
+
 namespace tenon {
 
 using namespace detail;
@@ -108,6 +110,10 @@ private:
   std::vector<uint32_t> levels;
 };
 
+struct FaultPaths {
+  std::optional<StatePath> error, deadlock;
+};
+
 /// Finds the least among the shortest traces, given only the level of each state. It searches depth first in the order
 /// of actions, along the steps from one level to the next. So it comes to each state by its least trace first, and need
 /// not come again. States with the same least trace form a group and are expanded together.
@@ -116,8 +122,8 @@ public:
   TraceFinder(const Product &source, Levels &known, const Budget &limits)
       : product(source), budget(limits), reader(known, 0), expander(source), buffer(source.words()) {}
 
-  /// Fills in the findings that were sighted in these levels; false if the budget ends before.
-  bool find(size_t errorLevel, size_t deadlockLevel, SafetySearch &result);
+  /// Fills in the paths to the faults that were sighted in these levels; false if the budget ends before.
+  bool find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result);
 
 private:
   struct Node {
@@ -130,9 +136,9 @@ private:
   struct Range {
     size_t next, end;
   };
-  bool expandGroup(Range &range, size_t level, SafetySearch &result);
+  bool expandGroup(Range &range, size_t level, FaultPaths &result);
   void keepNew(size_t first, size_t level);
-  SafetySearch::Finding findingAt(size_t node, std::optional<Action> toError);
+  StatePath pathTo(size_t node, std::optional<Action> toError);
   bool isWantedFrom(size_t level) const {
     return (error != NotSighted && error >= level) || (deadlock != NotSighted && deadlock >= level);
   }
@@ -147,7 +153,7 @@ private:
 };
 
 template <typename Levels, unsigned Words>
-bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, SafetySearch &result) {
+bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result) {
   // Several groups are expanded at once, so that memory is read ahead.
   constexpr size_t Batch = 64;
   error = errorLevel;
@@ -171,7 +177,7 @@ bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, S
 
 /// Looks for the findings in the next group, and appends its successors as a group for each action.
 template <typename Levels, unsigned Words>
-bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, SafetySearch &result) {
+bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPaths &result) {
   size_t first = nodes.size(), firstParent = range.next;
   std::optional<std::pair<Action, size_t>> toError;
   do {
@@ -183,7 +189,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, SafetyS
     const uint64_t *vector = reader.load(nodes[node].key);
     size_t before = buffer.size();
     if (expander.expand(vector, buffer) == 0 && level == deadlock && !product.mayRest(vector)) {
-      result.deadlock = findingAt(node, std::nullopt);
+      result.deadlock = pathTo(node, std::nullopt);
       deadlock = NotSighted;
     }
     if (level == error)
@@ -202,7 +208,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, SafetyS
       }
   } while (range.next != range.end && !nodes[range.next].beginsGroup);
   if (toError) {
-    result.error = findingAt(toError->second, toError->first);
+    result.error = pathTo(toError->second, toError->first);
     error = NotSighted;
   }
   if (range.next - firstParent > 1)
@@ -231,22 +237,33 @@ template <typename Levels, unsigned Words> void TraceFinder<Levels, Words>::keep
 }
 
 template <typename Levels, unsigned Words>
-SafetySearch::Finding TraceFinder<Levels, Words>::findingAt(size_t node, std::optional<Action> toError) {
+StatePath TraceFinder<Levels, Words>::pathTo(size_t node, std::optional<Action> toError) {
+  StatePath path;
+  if (toError)
+    path.actions.push_back(*toError);
+  for (;; node = nodes[node].parent) {
+    const uint64_t *vector = reader.load(nodes[node].key);
+    path.states.emplace_back(vector, vector + product.words());
+    if (node == 0)
+      break;
+    path.actions.push_back(nodes[node].action);
+  }
+  std::reverse(path.states.begin(), path.states.end());
+  std::reverse(path.actions.begin(), path.actions.end());
+  return path;
+}
+
+std::optional<SafetySearch::Finding> findingOf(const Product &product, const std::optional<StatePath> &path) {
+  if (!path)
+    return std::nullopt;
   SafetySearch::Finding finding;
-  const uint64_t *from = reader.load(nodes[node].key);
-  auto addStep = [&](Action action, const uint64_t *to) {
+  for (auto [i, action] : llvm::enumerate(path->actions)) {
+    const uint64_t *from = path->states[i].data(),
+                   *to = i + 1 < path->states.size() ? path->states[i + 1].data() : nullptr;
     finding.trace.steps.push_back(product.step(from, action, to));
-  };
-  if (toError) {
-    addStep(*toError, nullptr);
-    finding.culprit = product.culprit(from, *toError);
+    if (!to)
+      finding.culprit = product.culprit(from, action);
   }
-  for (; node != 0; node = nodes[node].parent) {
-    llvm::SmallVector<uint64_t> to(from, from + product.words());
-    from = reader.load(nodes[nodes[node].parent].key);
-    addStep(nodes[node].action, to.data());
-  }
-  std::reverse(finding.trace.steps.begin(), finding.trace.steps.end());
   return finding;
 }
 
@@ -256,6 +273,17 @@ NumberedLevels levelsOf(Explorer<PlainStore<0>> &explorer, size_t deepest) {
 
 template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>> &explorer, size_t) {
   return explorer.store();
+}
+
+/// Finds the paths to what was sighted in these levels; false if the budget ends before.
+template <typename Store>
+bool findPaths(Explorer<Store> &explorer, size_t errorLevel, size_t deadlockLevel, const Budget &budget,
+               FaultPaths &paths) {
+  auto [lower, higher] = std::minmax(errorLevel, deadlockLevel);
+  auto &&levels = levelsOf(explorer, higher == NotSighted ? lower : higher);
+  TraceFinder<std::remove_reference_t<decltype(levels)>, Store::VectorWords> finder(explorer.theProduct(), levels,
+                                                                                    budget);
+  return finder.find(errorLevel, deadlockLevel, paths);
 }
 
 /// There is no result if the store turns out not to suit the product.
@@ -277,15 +305,52 @@ std::optional<SafetySearch> searchWithStore(const Product &product, const Safety
   // A move to ERROR from a level is a step longer than a deadlock in it.
   if (options.stopAtFirst && visitor.deadlock != NotSighted)
     visitor.error = NotSighted;
-  auto [lower, higher] = std::minmax({visitor.error.load(), visitor.deadlock.load()});
-  auto &&levels = levelsOf(explorer, higher == NotSighted ? lower : higher);
-  TraceFinder<std::remove_reference_t<decltype(levels)>, Store::VectorWords> finder(product, levels, budget);
-  if (!finder.find(visitor.error, visitor.deadlock, result) && result.limit == Budget::Limit::None)
+  FaultPaths paths;
+  if (!findPaths(explorer, visitor.error, visitor.deadlock, budget, paths) && result.limit == Budget::Limit::None)
     result.limit = budget.causeOfFailure();
+  result.error = findingOf(product, paths.error);
+  result.deadlock = findingOf(product, paths.deadlock);
   return result;
 }
 
 } // namespace
+
+/// Looks for one fault, notes the other, and pauses when a thread has used up its part of a portion.
+template <typename Store> struct PortionedSearch {
+  PortionedSearch(const Product &product, bool forDeadlock, unsigned jobs, const Budget &budget)
+      : explorer(product, budget, jobs), wantsDeadlock(forDeadlock), shares(jobs) {}
+
+  Visit expanded(unsigned worker, uint64_t, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
+    if (successors.size() == first && deadlock == NotSighted && !explorer.theProduct().mayRest(vector))
+      deadlock = explorer.levelCount() - 1;
+    if (error == NotSighted && leastErrorAction(successors, first))
+      error = explorer.levelCount() - 1;
+    int64_t left = shares[worker].left -= static_cast<int64_t>(successors.size() - first);
+    return left < 0 || hasFound() ? Visit::Stop : Visit::Continue;
+  }
+  void transition(unsigned, Action, StateId) {}
+  static bool levelDone() { return true; }
+  bool hasFound() const { return (wantsDeadlock ? deadlock : error) != NotSighted; }
+
+  StateSearch::Status advance(uint64_t transitions) {
+    using Status = StateSearch::Status;
+    for (Share &share : shares)
+      share.left = static_cast<int64_t>(std::min<uint64_t>(transitions / shares.size(), INT64_MAX));
+    Budget::Limit limit = explorer.run(*this);
+    return hasFound()                                                                ? Status::Found
+           : limit != Budget::Limit::None                                            ? Status::OutOfBudget
+           : llvm::any_of(shares, [](const Share &share) { return share.left < 0; }) ? Status::Paused
+                                                                                     : Status::Exhausted;
+  }
+
+  struct alignas(64) Share {
+    int64_t left = 0;
+  };
+  Explorer<Store> explorer;
+  bool wantsDeadlock;
+  std::vector<Share> shares;
+  std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
+};
 
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget) {
   Product product(network);
@@ -296,6 +361,75 @@ SafetySearch searchSafety(const Network &network, const SafetyOptions &options, 
   if (!result)
     result = searchWithStore<PlainStore<0>>(product, options, budget);
   return std::move(*result);
+}
+
+struct StateSearch::Parts {
+  using Plain = PortionedSearch<PlainStore<0>>;
+  using Compact = PortionedSearch<CompactStoreOf<0>>;
+
+  Parts(const NextState &system, const SafetyOptions &wanted, const Budget &limits)
+      : product(system), options(wanted), budget(limits) {}
+  template <typename Search> void begin() {
+    search.emplace<std::unique_ptr<Search>>();
+    search = std::make_unique<Search>(product, options.wantDeadlock, options.jobs, budget);
+  }
+
+  Product product;
+  SafetyOptions options;
+  const Budget &budget;
+  std::variant<std::unique_ptr<Plain>, std::unique_ptr<Compact>> search;
+  Status status = Status::Paused;
+};
+
+StateSearch::StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget)
+    : parts(std::make_unique<Parts>(system, options, budget)) {
+  assert(options.wantError != options.wantDeadlock);
+  if (options.compress)
+    parts->begin<Parts::Compact>();
+  else
+    parts->begin<Parts::Plain>();
+}
+StateSearch::~StateSearch() = default;
+
+StateSearch::Status StateSearch::advance(uint64_t transitions) {
+  parts->status = std::visit([&](auto &search) { return search->advance(transitions); }, parts->search);
+  auto *compact = std::get_if<std::unique_ptr<Parts::Compact>>(&parts->search);
+  if (!compact || !(*compact)->explorer.store().isExhausted())
+    return parts->status;
+  parts->begin<Parts::Plain>();
+  return advance(transitions);
+}
+
+SearchStatistics StateSearch::statistics() const {
+  return std::visit(
+      [&](auto &search) {
+        SearchStatistics counts = search->explorer.statistics();
+        if (parts->status == Status::Paused) {
+          counts.states = search->explorer.store().states().size();
+          counts.transitions = search->explorer.transitionCount();
+        }
+        return counts;
+      },
+      parts->search);
+}
+
+bool StateSearch::hasSeenError() const {
+  return std::visit([](auto &search) { return search->error != NotSighted; }, parts->search);
+}
+
+bool StateSearch::hasSeenDeadlock() const {
+  return std::visit([](auto &search) { return search->deadlock != NotSighted; }, parts->search);
+}
+
+std::optional<StatePath> StateSearch::path() {
+  FaultPaths paths;
+  std::visit(
+      [&](auto &search) {
+        findPaths(search->explorer, search->wantsDeadlock ? NotSighted : search->error.load(),
+                  search->wantsDeadlock ? search->deadlock.load() : NotSighted, parts->budget, paths);
+      },
+      parts->search);
+  return paths.error ? std::move(paths.error) : std::move(paths.deadlock);
 }
 
 } // namespace tenon

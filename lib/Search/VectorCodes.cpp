@@ -4,26 +4,14 @@
 
 namespace tenon::detail {
 
-/// The vector that has the highest bit of each field.
-static std::vector<uint64_t> endsOfFields(const Product &product) {
-  const Network &network = product.network();
-  std::vector<uint64_t> ends = product.initial();
-  for (size_t c = 0; c < network.components.size(); ++c)
-    product.setComponentState(ends.data(), c, llvm::bit_floor(network.components[c].lts->stateCount() - 1));
-  if (network.observer)
-    product.setComponentState(ends.data(), network.components.size(),
-                              llvm::bit_floor(network.observer->lts->stateCount() - 1));
-  return ends;
-}
-
 unsigned bitsOfVectors(const Product &product) {
-  return (product.words() - 1) * 64 + llvm::bit_width(endsOfFields(product).back() | 1);
+  return (product.words() - 1) * 64 + llvm::bit_width(product.endsOfFields().back() | 1);
 }
 
 /// A piece ends where a field does, unless that field alone is too long for a table in the cache.
 VectorCodes::VectorCodes(const Product &product) : words(product.words()) {
   constexpr unsigned MaxPieceBits = 14;
-  std::vector<uint64_t> ends = endsOfFields(product);
+  std::vector<uint64_t> ends = product.endsOfFields();
   for (unsigned word = 0; word < words; ++word)
     for (unsigned shift = 0; ends[word] != 0;) {
       uint64_t near = ends[word] % (1 << MaxPieceBits);
