@@ -155,7 +155,8 @@ public:
     return std::move(steps);
   }
 
-  std::vector<SystemStep> run(const Part &part) {
+  std::vector<SystemStep> run(const Part &part, std::optional<uint32_t> reader) {
+    onlyReader = reader;
     addSteps(part);
     return std::move(steps);
   }
@@ -337,8 +338,8 @@ private:
       return communicate(&writer, nullptr);
     for (uint32_t i = 0; i < system.components.size(); ++i)
       for (const ProgramTransition &transition : system.components[i].from(place[i]))
-        if (Part reader{i, &transition};
-            i != writer.component && transition.action.kind == ActionKind::Read && transition.action.label == label)
+        if (Part reader{i, &transition}; i != writer.component && onlyReader.value_or(i) == i &&
+                                         transition.action.kind == ActionKind::Read && transition.action.label == label)
           communicate(&writer, &reader);
   }
 
@@ -431,6 +432,7 @@ private:
   TermContext &terms;
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
+  std::optional<uint32_t> onlyReader;
   std::vector<SystemStep> steps;
   std::vector<SystemStep> failures; ///< Of the step that is being made.
 };
@@ -442,8 +444,8 @@ std::vector<SystemStep> tenon::stepsFrom(const ProgramSystem &system, const Plac
 }
 
 std::vector<SystemStep> tenon::stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
-                                          const ProgramTransition &transition) {
-  return StepCollector(system, place).run({component, &transition});
+                                          const ProgramTransition &transition, std::optional<uint32_t> reader) {
+  return StepCollector(system, place).run({component, &transition}, reader);
 }
 
 //===----------------------------------------------------------------------===//

@@ -18,9 +18,10 @@ Term monitorWaits(const ProgramSystem &system, Location location);
 bool leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAction &action);
 
 /// The steps of stepsFrom() that count as those of this transition. Of the other components, only those matter whose
-/// location has a read or an event with its label, and the monitor if it has constraints or the label.
+/// location has a read or an event with its label, and the monitor if it has constraints or the label. With a
+/// `reader`, a write goes to that component only.
 std::vector<SystemStep> stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
-                                   const ProgramTransition &transition);
+                                   const ProgramTransition &transition, std::optional<uint32_t> reader = {});
 
 } // namespace tenon
 

@@ -1,16 +1,19 @@
 //===- tenon-opt.cpp - The pass runner ------------------------------------===//
 //
 // Lowers the definitions of a model to LTSs, runs named passes over each, and prints the
-// results as FSP; or its components to programs, and prints these. For tests.
+// results as FSP; or its components to programs, and prints these; or a system with data, and prints the plan of its
+// search. For tests.
 //
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Config/Version.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lts/Passes.h"
 #include "tenon/Program/Passes.h"
+#include "tenon/Program/StepPlan.h"
 #include "tenon/Sema/Frontend.h"
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/ExitCode.h"
@@ -35,6 +38,26 @@ static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there 
 static cl::opt<std::string> only("definition", cl::desc("Only this definition (default: all)"), cl::value_desc("name"),
                                  cl::cat(category));
 
+static cl::opt<std::string> watcher("property",
+                                    cl::desc("With passes over steps: the property that watches the system"),
+                                    cl::value_desc("name"), cl::cat(category));
+
+namespace {
+struct StepPass {
+  StringRef name, description;
+  bool StepPasses::*isOn;
+};
+} // namespace
+
+static constexpr StepPass StepPassTable[] = {
+    {"reset-dead", "steps of a system: forget variables that are written before they are read", &StepPasses::resetDead},
+    {"drop-unused", "steps of a system: after reset-dead, forget variables that nothing depends on",
+     &StepPasses::dropUnused},
+    {"merge-local", "steps of a system: take those without a partner at once", &StepPasses::mergeLocal},
+    {"order-buffers", "steps of a system: take those of the only reader or writer of a buffer at once",
+     &StepPasses::orderBuffers},
+};
+
 static ExitCode fail(const Twine &message, ExitCode code = ExitCode::BadInput) {
   errs() << "tenon-opt: " << message << '\n';
   return code;
@@ -50,6 +73,8 @@ static ExitCode printPasses() {
     for (const Pass &pass : allPasses())
       os << formatv("{0,-20} {1}\n", pass.name, pass.description);
     for (const ProgramPass &pass : allProgramPasses())
+      os << formatv("{0,-20} {1}\n", pass.name, pass.description);
+    for (const StepPass &pass : StepPassTable)
       os << formatv("{0,-20} {1}\n", pass.name, pass.description);
     return Error::success();
   });
@@ -194,6 +219,26 @@ static ExitCode runOnComponents(const Model &model, ArrayRef<ProgramPassUse> pas
   });
 }
 
+static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses passes) {
+  const SystemModel *data = model.findSystem(only);
+  if (!data)
+    return fail("--definition has to name a system with data");
+  if (!watcher.empty() && !model.findDefinition(watcher) && !model.findObserver(watcher))
+    return fail("no property named '" + watcher + "'");
+  Budget budget;
+  LanguageOptions language;
+  Lowering lowering(model, frontend.diagnosticEngine(), budget, language);
+  std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+  bool isLowered = system && (watcher.empty() || addMonitor(*system, *data, watcher, nullptr, lowering));
+  frontend.diagnosticEngine().print(errs());
+  if (!isLowered)
+    return ExitCode::BadInput;
+  return print([&](raw_ostream &os) {
+    os << describePlan(*system, planSteps(*system, passes));
+    return Error::success();
+  });
+}
+
 static ExitCode run() {
   if (listPasses)
     return printPasses();
@@ -201,7 +246,14 @@ static ExitCode run() {
     return fail("a file is needed ('-' is standard input)");
   SmallVector<const Pass *, 8> passes;
   SmallVector<ProgramPassUse, 8> programPasses;
+  std::optional<StepPasses> stepPasses;
   for (const std::string &text : splitPasses()) {
+    if (const auto *pass = find_if(StepPassTable, [&](const StepPass &p) { return p.name == text; });
+        pass != std::end(StepPassTable)) {
+      stepPasses = stepPasses.value_or(StepPasses{.resetDead = false});
+      *stepPasses.*pass->isOn = true;
+      continue;
+    }
     if (const Pass *pass = findPass(text)) {
       passes.push_back(pass);
       continue;
@@ -214,12 +266,16 @@ static ExitCode run() {
   if (!passes.empty() && !programPasses.empty())
     return fail("'" + programPasses.front().pass->name + "' is for components, '" + passes.front()->name +
                 "' for transition systems");
+  if (stepPasses && (!passes.empty() || !programPasses.empty()))
+    return fail("passes over the steps of a system go with no others");
   Frontend frontend;
   const Model *model = frontend.parse(input) ? frontend.analyze({}) : nullptr;
   if (!model) {
     frontend.diagnosticEngine().print(errs());
     return ExitCode::BadInput;
   }
+  if (stepPasses)
+    return runOnSystem(*model, frontend, *stepPasses);
   return programPasses.empty() ? runOnModel(*model, frontend, passes) : runOnComponents(*model, programPasses);
 }
 

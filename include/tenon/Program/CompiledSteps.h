@@ -1,0 +1,54 @@
+//===- tenon/Program/CompiledSteps.h - Finite data for the searches -------===//
+//
+// A system with finite data as a source of states for the searches of processes. A step of stepsFrom() is compiled when
+// a search first needs it. Each thread then remembers what the steps of a location do to the few bits that they read
+// and write, so that most successors cost one look-up in a small table.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_PROGRAM_COMPILEDSTEPS_H
+#define TENON_PROGRAM_COMPILEDSTEPS_H
+
+#include "tenon/Program/StepPlan.h"
+#include "tenon/Program/TraceFormula.h"
+#include "tenon/Search/NextState.h"
+
+namespace tenon {
+
+class StepTable;
+
+/// The zero vector is no state of the system. Its successors are the initial states.
+///
+/// Unless the plan reduces, an action is the position of a step in stepsFrom(). Otherwise a transition is a step
+/// together with the eager steps that follow it without a choice, and where a component is eager, only its steps are
+/// taken.
+///
+/// While a search runs, nobody else may make terms of the system.
+class CompiledSteps final : public NextState {
+public:
+  /// Every variable has a FiniteStates::domainOf(), and no initializer mentions a variable. A step leads to ERROR if a
+  /// component goes there or, with `stopsAtViolation`, if isViolation() says so. The system must outlive this.
+  CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation);
+  ~CompiledSteps() override;
+
+  llvm::ArrayRef<uint64_t> endsOfFields() const override;
+  std::unique_ptr<Generator> generator() const override;
+  bool mayRest(const uint64_t *state) const override;
+  Work workOfState() const override;
+
+  /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
+  /// search says can be trusted then.
+  bool isIncomplete() const;
+  /// The number of initial valuations that differ where it matters; at most 2^64 - 1.
+  uint64_t initialCount() const;
+  /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
+  /// fault, it has the least, in the order 0, 1, 2, ..., -1, -2, .... There is none if the budget ends.
+  std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
+
+private:
+  std::unique_ptr<StepTable> table;
+};
+
+} // namespace tenon
+
+#endif // TENON_PROGRAM_COMPILEDSTEPS_H

@@ -1,0 +1,57 @@
+//===- tenon/Program/StepPlan.h - Passes before a search of states --------===//
+//
+// These passes make a search of single states smaller without changing a program, so that a run still has every
+// statement. Each preserves whether a violation, ERROR and a deadlock can be reached.
+//
+// A step is safe if nothing that others do can disable it or change its effect, and the monitor cannot see it. Where
+// all steps that a component could take are safe, they are a persistent set (Godefroid, "Partial-Order Methods for the
+// Verification of Concurrent Systems", 1996), and the component is eager: it moves before anybody else. Some safe steps
+// are left out so that no cycle is eager, which would starve the others (Kurshan et al., "Static Partial Order
+// Reduction", 1998).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_PROGRAM_STEPPLAN_H
+#define TENON_PROGRAM_STEPPLAN_H
+
+#include "tenon/Program/ProgramSystem.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+struct StepPasses {
+  bool resetDead = true;     ///< A variable is forgotten where it is written before it is read.
+  bool dropUnused = false;   ///< With resetDead, it is also forgotten if it is read only to compute forgotten ones.
+  bool mergeLocal = false;   ///< Steps without a partner are safe.
+  bool orderBuffers = false; ///< So are those of the only reader of a queue with items, and the only writer with room.
+
+  static StepPasses all() { return {true, true, true, true}; }
+};
+
+struct StepPlan {
+  struct AtLocation {
+    llvm::BitVector live; ///< The variables of the component that are kept.
+    /// The safe transitions, by their positions. The component is eager if `condition` holds and one of them is
+    /// enabled.
+    llvm::SmallVector<uint32_t, 2> safe = {};
+    Term condition = nullptr;
+    bool isLocal = true; ///< None of them uses a buffer.
+  };
+  std::vector<std::vector<AtLocation>> components;
+  /// For each buffer, these are the components that it can make eager.
+  std::vector<llvm::SmallVector<uint32_t, 2>> ends;
+  /// Whether dropUnused, mergeLocal or orderBuffers has had an effect. If not, the search has the runs of the system.
+  bool reduces = false;
+};
+
+/// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
+/// the transitions for each component and each level of nested loops.
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
+
+/// A line for each location, with the variables that are kept and the condition under which the component is eager.
+std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
+
+} // namespace tenon
+
+#endif // TENON_PROGRAM_STEPPLAN_H
