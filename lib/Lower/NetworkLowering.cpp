@@ -207,18 +207,22 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
     return lowerApart(system, budget);
   // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
   // the parts and the whole are tried in turn, with a limit of transitions that grows.
-  for (uint64_t most = 500'000; budget.exceeded() == Budget::Limit::None; most *= 16)
+  // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
+  bool isPartTooLarge = false;
+  for (uint64_t most = 500'000; !isPartTooLarge && budget.exceeded() == Budget::Limit::None; most *= 16)
     for (bool inParts : {true, false}) {
       Budget limits;
       limits.inherit(budget);
       limits.onProgress = [&](const SearchProgress &progress) {
         budget.progress(progress);
-        if (progress.transitions > most)
+        if (progress.transitions > most || (isPartTooLarge && progress.states > maxStates))
           limits.cancel();
       };
       if (inParts) {
         std::optional<DividedNetwork> parts = lowerApart(system, limits);
-        if (limits.exceeded() != Budget::Limit::Cancelled || parts)
+        isPartTooLarge =
+            !parts && limit() == Budget::Limit::States && (!model.progressTests.empty() || !model.assertions.empty());
+        if ((limits.exceeded() != Budget::Limit::Cancelled && !isPartTooLarge) || parts)
           return parts;
         setLimit(Budget::Limit::None);
       } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
@@ -233,7 +237,7 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
         return dataCache[system.name] = {only, {{system.name, only.components}}};
       }
     }
-  setLimit(budget.exceeded());
+  setLimit(budget.exceeded() != Budget::Limit::None ? budget.exceeded() : Budget::Limit::States);
   return std::nullopt;
 }
 
