@@ -3,64 +3,64 @@
 #ifndef TENON_LIB_SYMBOLIC_FINITESEARCH_H
 #define TENON_LIB_SYMBOLIC_FINITESEARCH_H
 
-#include "tenon/Program/FiniteStates.h"
-#include "tenon/Program/TraceFormula.h"
-#include "tenon/Support/Budget.h"
-#include "tenon/Symbolic/ProgramCertificate.h"
+#include "tenon/Program/CompiledSteps.h"
+#include "tenon/Symbolic/ProgramChecker.h"
 
 namespace tenon {
 
-/// Breadth-first search for what is asked about over the concrete states of a system with small domains. Asks no
-/// solver, neither for the values of the canonical run.
+/// Runs the search of processes on the compiled steps of a system. It opens with all steps, so that a small system has
+/// its own counts and its canonical run. A larger one is then searched with the passes, the compact store and threads.
 class FiniteSearch {
 public:
   enum class Status { Running, Violated, Exhausted, GivenUp };
 
-  FiniteSearch(const ProgramSystem &system, ReachabilityGoal goal, const Budget &budget)
-      : system(system), goal(goal), budget(budget), states(system) {}
+  /// The opening ends after so many states.
+  FiniteSearch(const ProgramSystem &system, const ProgramCheckOptions &options, uint64_t opening, const Budget &limits);
 
-  /// Takes a portion of steps, which is doubled if one state has more. Gives up where a state has millions of them, a
-  /// number does not fit, or the states would take the memory that other engines need.
+  /// Takes a portion of steps. Gives up where a state has millions of them, a number does not fit, or the states would
+  /// take the memory that other engines need.
   Status advance();
 
-  size_t stateCount() const { return states.size(); }
-  bool reachesError() const { return hasSeenError; }
-  size_t depth() const { return levels.size() - 1; }
+  const SearchStatistics &statistics() const { return counts; }
+  size_t stateCount() const { return counts.states; }
+  bool isReduced() const { return large && large->reduces; }
+  bool reachesError() const { return present().search.hasSeenError(); }
+  /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
+  bool isFaultless() const;
 
-  /// Violated: the canonical run (ProgramAnswer::run). Nullopt if the budget ends.
+  /// Violated: the run, which is canonical (ProgramAnswer::run) unless only the passes bring it within reach. Nullopt
+  /// if the budget ends.
   std::optional<ProgramRun> run();
-  /// Exhausted: what the values are at each place.
-  ProgramInvariant invariant() const;
 
 private:
-  using StateSet = std::vector<uint32_t>; ///< Sorted.
+  struct Stage {
+    Stage(const ProgramSystem &system, StepPlan plan, const SafetyOptions &options, const Budget &budget)
+        : reduces(plan.reduces), steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
+    Status advance();
+    /// These leave out the state before the initial ones.
+    SearchStatistics statistics() const;
 
-  bool begin(uint64_t &maxSteps);
-  Status expand(uint64_t maxSteps);
-  bool isDeadlock(const Place &stuck);
-  void goBack();
-  std::vector<uint32_t> leastPositions();
-  void keepThoseAlong(llvm::ArrayRef<uint32_t> positions);
-  std::vector<DataValue> leastValuesAlong(llvm::ArrayRef<uint32_t> positions);
-  uint32_t leastInitialState(std::vector<DataValue> &values);
-  template <typename Visit> void stepInto(uint32_t state, const StateSet &targets, Visit visit);
-  bool ended() const { return budget.exceeded() != Budget::Limit::None; }
+    bool reduces;
+    CompiledSteps steps;
+    StateSearch search;
+    Status status = Status::Running;
+  };
+
+  const Stage &present() const { return large ? *large : *plain; }
+  SafetyOptions searchOptions(bool isLarge) const;
+  void endOpening();
 
   const ProgramSystem &system;
-  PlacesOfRest rest{system};
-  ReachabilityGoal goal;
-  const Budget &budget;
-  FiniteStates states;
-  Status status = Status::Running;
-  uint64_t portion = 20'000;
-  std::vector<uint32_t> levels{0}; ///< Where each level begins; the last one is that of the states not yet expanded.
-  uint32_t next = 0;               ///< The state to be expanded.
-  bool hasSeenError = false;
-  bool hasChoices = false;          ///< Of initial values or inputs.
-  std::vector<uint32_t> parents{0}; ///< Without choices: from where each state was found.
-  StateSet found;                   ///< That are what is asked about.
-  std::vector<StateSet> onTheWay;   ///< By depth: from which that can be reached in as few steps as possible.
+  const ProgramCheckOptions &options;
+  uint64_t opening;
+  Budget budget;
+  std::optional<Stage> plain, large;
+  SearchStatistics counts;
 };
+
+/// What the values are at each place, by listing all states of a system that a FiniteSearch has exhausted without
+/// reducing. Nullopt if the budget ends.
+std::optional<ProgramInvariant> invariantOfStates(const ProgramSystem &system, const Budget &budget);
 
 } // namespace tenon
 

@@ -15,6 +15,7 @@
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
 #include "tenon/Check/ProgramWalks.h"
+#include "tenon/Program/FiniteStates.h"
 #include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Support/Host/Worker.h"
@@ -82,7 +83,7 @@ public:
       : system(programSystem), options(checkOptions), budget(limits), graph(programSystem, checkOptions.goal),
         isFinite(all_of(programSystem.variables, smallDomainOf)) {
     if (uses(ProgramEngine::States) && FiniteStates::canEnumerate(system))
-      finite.emplace(system, options.goal, budget);
+      finite.emplace(system, options, maxDescribed(), budget);
   }
 
   ProgramAnswer run();
@@ -101,12 +102,15 @@ private:
   bool uses(ProgramEngine engine) const { return options.engines[static_cast<size_t>(engine)]; }
   bool isSearching() const { return uses(ProgramEngine::Search) && searched == SymbolicSearch::Status::Running; }
   bool isEnumerating() const { return finite && !isEnumerated; }
+  /// Writing an invariant of more states takes many times as long as the search, and nobody reads it.
+  size_t maxDescribed() const { return favorsStates ? 2'000 : 50'000; }
   bool isAnswered() const { return answer.engine.has_value(); }
   /// Each says whether the question is answered.
   bool tryStates();
   bool tryWalks();
   bool advanceStates(double seconds);
   bool proveByStates();
+  bool leadWithStates();
   bool buildGraph();
   bool advanceSearches();
   bool pauseIntervals();
@@ -253,14 +257,20 @@ bool Portfolio::analyzeIntervals() {
 //===----------------------------------------------------------------------===//
 
 bool Portfolio::proveByStates() {
-  // Writing the invariant takes many times as long as the search, and nobody reads one of this size.
-  size_t maxDescribed = favorsStates ? 2'000 : 50'000;
-  if (options.wantInvariant || finite->stateCount() <= maxDescribed) {
-    accept(ProgramEngine::States, finite->invariant());
-  } else {
+  bool needsInvariant = options.wantInvariant && !options.certifiesStates;
+  std::optional<ProgramInvariant> invariant;
+  if (needsInvariant || (finite->stateCount() <= maxDescribed() && !finite->isReduced()))
+    invariant = invariantOfStates(system, budget);
+  if (!needsInvariant) {
     answer.verdict = Verdict::Holds;
     answer.engine = ProgramEngine::States;
+    answer.invariant = std::move(invariant);
+  } else if (invariant) {
+    accept(ProgramEngine::States, std::move(*invariant));
   }
+  if (isAnswered() && isFinite)
+    answer.searched = finite->statistics();
+  answer.isFaultless = isAnswered() && finite->isFaultless();
   finite.reset();
   isEnumerated = false;
   return isAnswered();
@@ -270,7 +280,7 @@ bool Portfolio::proveByStates() {
 /// is quick, so that a violation keeps its shortest run if that is within reach.
 bool Portfolio::tryWalks() {
   constexpr size_t FewStates = 100'000, ManyStates = 1'000'000;
-  constexpr Work WorkOfState = 200;
+  constexpr Work WorkOfState = 30;
   if (!options.walkSeed || !isFinite ||
       finite->stateCount() < (favorsStates || graph.size() > ManyPlaces ? FewStates : ManyStates))
     return false;
@@ -288,16 +298,16 @@ bool Portfolio::tryWalks() {
 }
 
 bool Portfolio::tryStates() {
-  constexpr size_t QuicklyConfirmed = 20'000;
   FiniteSearch::Status status = finite->advance();
   answer.states = finite->stateCount();
-  answer.depth = finite->depth();
+  answer.depth = finite->statistics().depth;
   answer.reachesError = finite->reachesError();
   if (status == FiniteSearch::Status::Running)
     return tryWalks();
   if (status == FiniteSearch::Status::Exhausted) {
     // Another engine may have a shorter invariant before a long one would be confirmed.
-    isEnumerated = options.wantInvariant && finite->stateCount() > QuicklyConfirmed;
+    size_t quicklyConfirmed = options.certifiesStates && favorsStates ? 200'000 : 20'000;
+    isEnumerated = options.wantInvariant && finite->stateCount() > quicklyConfirmed;
     return !isEnumerated && proveByStates();
   }
   if (status == FiniteSearch::Status::Violated)
@@ -305,9 +315,21 @@ bool Portfolio::tryStates() {
   if (answer.run) {
     answer.verdict = Verdict::Violated;
     answer.engine = ProgramEngine::States;
+    if (isFinite)
+      answer.searched = finite->statistics();
   }
   finite.reset();
   return isAnswered();
+}
+
+/// Where the solvers are slow on finite data, they begin only when single states look hopeless.
+bool Portfolio::leadWithStates() {
+  constexpr uint64_t HopefulStates = 8'000'000, HopefulSteps = 50'000'000;
+  while (isFinite && options.maxSets == 0 && isEnumerating() && finite->stateCount() < HopefulStates &&
+         finite->statistics().transitions < HopefulSteps)
+    if (tryStates())
+      return true;
+  return false;
 }
 
 /// Gives single states their share for the `seconds` that another engine has had.
@@ -332,7 +354,7 @@ bool Portfolio::buildGraph() {
     Stopwatch watch;
     if (graph.complete(nodes, budget))
       break;
-    if (options.maxSets == 0 && advanceStates(watch.seconds()))
+    if ((options.maxSets == 0 && advanceStates(watch.seconds())) || (nodes >= 10 * ManyPlaces && leadWithStates()))
       return true;
   }
   if (!isFinite && graph.size() <= ManyPlaces)
@@ -546,7 +568,7 @@ void Portfolio::enumerateAlone() {
   size_t most = options.maxSets != 0 ? 0 : isFinite ? SIZE_MAX : UnboundedStates;
   while (isEnumerating() && finite->stateCount() <= most && budget.exceeded() == Budget::Limit::None)
     tryStates();
-  if (isAnswered())
+  if (isAnswered() || (isEnumerated && options.certifiesStates && proveByStates()))
     return;
   Budget::Limit limit = budget.exceeded();
   bool isUncertified = isEnumerated || !answer.notes.empty();
@@ -567,8 +589,7 @@ ProgramAnswer Portfolio::run() {
     enumerateAlone();
     return std::move(answer);
   }
-  if ((finite && isFinite && tryStates()) || (favorsStates && options.maxSets == 0 && advanceStates(SliceSeconds)) ||
-      buildGraph())
+  if ((finite && isFinite && tryStates()) || (favorsStates && leadWithStates()) || buildGraph())
     return std::move(answer);
   search.emplace(graph, smt.emplace(*system.terms), budget);
   if (options.maxSets != 0) {

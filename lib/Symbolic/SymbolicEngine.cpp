@@ -33,16 +33,48 @@ static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoa
         !answer.run->replay.problem && (asked == ReachabilityGoal::Deadlock || answer.run->replay.isViolation);
   if (answer.verdict != Verdict::Holds)
     return;
-  if (answer.invariant)
+  if (answer.engine == ProgramEngine::States && hasFewInputs(system))
+    result.certified = certifyStates(system, asked, budget);
+  else if (answer.invariant)
     result.certified = certifyInvariant(system, asked, *answer.invariant, budget);
   if (result.certified)
     return;
   result.verdict = Verdict::Unknown;
-  result.reason = "it holds, but was not certified: the queries about the invariant are too hard, or there is no time";
+  Budget::Limit limit = budget.exceeded();
+  result.reason =
+      "it holds, but was not certified: " +
+      (limit != Budget::Limit::None ? budget.describe(limit) : "the queries about the invariant are too hard");
 }
+
+/// Whether the system has no monitor, or one that stays in an accepting state because it sees nothing.
+static bool isUnwatched(const ProgramSystem &system) {
+  if (!system.monitor)
+    return true;
+  const Program &monitor = system.monitor->program;
+  auto isSeen = [&](LabelId label) {
+    return binary_search(monitor.events, system.visible(label)) ||
+           binary_search(monitor.channels, system.visible(label));
+  };
+  return monitor.initial != ErrorLocation && monitor.locations[monitor.initial].accepting &&
+         none_of(monitor.transitions,
+                 [](const ProgramTransition &t) { return t.action.kind == ActionKind::Constraint; }) &&
+         none_of(system.components,
+                 [&](const Program &part) { return any_of(part.events, isSeen) || any_of(part.channels, isSeen); });
+}
+
+namespace {
+/// The systems that a long search has shown to reach neither ERROR nor a deadlock, with its answer.
+struct FaultlessSystems {
+  StringMap<ProgramAnswer> answers;
+};
+} // namespace
 
 static ProgramAnswer search(const Task &task, ReachabilityGoal asked, uint64_t seed, const Budget &budget) {
   const Question *question = task.question;
+  StringMap<ProgramAnswer> *known =
+      question && !task.certify ? &task.lowering->memo<FaultlessSystems>().answers : nullptr;
+  if (known && known->contains(question->system) && isUnwatched(*task.programs))
+    return known->at(question->system);
   if (question && !question->aim && asked == ReachabilityGoal::Violation && !task.certify &&
       isSafeByParts(*task.programs, question->system, *task.lowering)) {
     ProgramAnswer answer;
@@ -55,10 +87,15 @@ static ProgramAnswer search(const Task &task, ReachabilityGoal asked, uint64_t s
                           .maxSets = task.maxSets,
                           .maxStates = task.maxStates,
                           .wantInvariant = task.certify,
+                          .certifiesStates = task.certify && hasFewInputs(*task.programs),
                           .walkSeed = seed};
   if (task.maxSets != 0)
     how.engines = {/*States=*/true, /*Search=*/true};
-  return checkProgram(*task.programs, how, budget);
+  ProgramAnswer answer = checkProgram(*task.programs, how, budget);
+  // A small system is searched again, so that each goal has its own invariant.
+  if (known && answer.isFaultless && !answer.invariant)
+    known->try_emplace(question->system, answer);
+  return answer;
 }
 
 namespace {
@@ -85,6 +122,8 @@ public:
     result.verdict = answer.verdict;
     result.reason = answer.reason;
     result.statistics.states = answer.states;
+    result.statistics = answer.searched.value_or(result.statistics);
+    result.searched = answer.searched.has_value();
     if (task.method.engine == this)
       result.method = name;
     if (answer.verdict == Verdict::Unknown)

@@ -31,6 +31,15 @@ struct ProgramInvariant {
 std::optional<bool> certifyInvariant(const ProgramSystem &system, ReachabilityGoal goal,
                                      const ProgramInvariant &invariant, const Budget &budget);
 
+/// Whether the environment has so few values to choose from that certifyStates() can try them all.
+bool hasFewInputs(const ProgramSystem &system);
+
+/// Checks that the goal is unreachable by visiting all states with the interpreter of Program/Replay.h. Of the search
+/// it shares only stepsFrom(), which proposes the moves, and liveVariables(). The system has few inputs and finitely
+/// many states, whose numbers fit into 32 bits. It takes some microseconds a step, and returns nullopt if the budget
+/// ends.
+std::optional<bool> certifyStates(const ProgramSystem &system, ReachabilityGoal goal, const Budget &budget);
+
 /// A line for each place where the invariant says something: `(Loop, Start): Client.pw > 999`. Conditions that print
 /// long are cut.
 std::vector<std::string> describeInvariant(const ProgramSystem &system, const ProgramInvariant &invariant);

@@ -43,6 +43,8 @@ struct ProgramCheckOptions {
   size_t maxStates = 0;
   /// If set, Holds has to come with an invariant, or the verdict is Unknown.
   bool wantInvariant = false;
+  /// With wantInvariant, States need not give one, because the caller will use certifyStates().
+  bool certifiesStates = false;
   /// With a seed, there are random walks too. A large system with finite data may then get a run that is not canonical.
   std::optional<uint64_t> walkSeed = {};
 };
@@ -53,6 +55,7 @@ struct ProgramAnswer {
   std::optional<ProgramEngine> engine;
   /// For Violated, this is the shortest run. Ties go to the least sequence of positions in stepsFrom(), and then to the
   /// least values (leastValues()), initial ones first, then those that are read, in order. A run of Walk is only short.
+  /// So is a run of States, if it would take millions of states to find the shortest.
   std::optional<ProgramRun> run;
   std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
   std::string reason;                        ///< Why the verdict is Unknown.
@@ -60,6 +63,9 @@ struct ProgramAnswer {
   uint64_t states = 0;                       ///< States, or sets of states, that the search has seen.
   uint64_t depth = 0;                        ///< The depth that the search has reached.
   bool reachesError = false;                 ///< The search for a deadlock has come upon ERROR, where runs end.
+  std::optional<SearchStatistics> searched;  ///< The counts of States, if it has answered about finite data.
+  /// Holds, by States: the system without its monitor reaches neither ERROR nor a deadlock, whichever was asked.
+  bool isFaultless = false;
 };
 
 /// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`
