@@ -35,16 +35,16 @@ private:
   static constexpr size_t MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
 
   size_t words() const { return Words ? Words : table.layout.words(); }
-  Outcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
-    Outcomes outcomes;
+  StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
+    StepOutcomes outcomes;
     return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
   }
-  Outcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
-  Outcomes eagerOutcomes(uint32_t component, const uint64_t *state);
+  StepOutcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
   void split(std::vector<Memo> &parts);
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
-  void emit(Outcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out);
+  void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out);
   bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
 
   StepTable &table;
@@ -59,9 +59,9 @@ private:
 } // namespace
 
 template <unsigned Words, bool Records>
-LLVM_ATTRIBUTE_NOINLINE Outcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
-                                                                      const uint64_t *state) {
-  Outcomes outcomes = runner.run(memo.rules, eager, state);
+LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
+                                                                          const uint64_t *state) {
+  StepOutcomes outcomes = runner.run(memo.rules, eager, state);
   if (Records || memo.isGivenUp)
     return outcomes;
   bytes -= memo.bytes();
@@ -91,7 +91,7 @@ template <unsigned Words, bool Records> void StepGenerator<Words, Records>::spli
 }
 
 template <unsigned Words, bool Records>
-inline Outcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component, const uint64_t *state) {
+inline StepOutcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component, const uint64_t *state) {
   size_t number = table.stationOf(component, state);
   const StepTable::Station &station = table.stations[number];
   if (station.eager.empty())
@@ -105,7 +105,7 @@ inline Outcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component,
 }
 
 template <unsigned Words, bool Records>
-inline void StepGenerator<Words, Records>::emit(Outcomes outcomes, uint32_t firstAction, const uint64_t *state,
+inline void StepGenerator<Words, Records>::emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
                                                 SuccessorBuffer &out) {
   out.reserve(outcomes.count);
   const uint64_t *outcome = outcomes.data;
@@ -123,7 +123,7 @@ inline void StepGenerator<Words, Records>::emit(Outcomes outcomes, uint32_t firs
 template <unsigned Words, bool Records>
 bool StepGenerator<Words, Records>::expandEager(const uint64_t *state, SuccessorBuffer &out) {
   for (uint32_t component : table.eagerComponents)
-    if (Outcomes outcomes = eagerOutcomes(component, state); outcomes.count != 0) {
+    if (StepOutcomes outcomes = eagerOutcomes(component, state); outcomes.count != 0) {
       emit(outcomes, 0, state, out);
       return true;
     }
@@ -139,7 +139,7 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
     if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
       bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
     for (Memo &memo : parts) {
-      Outcomes outcomes = outcomesOf(memo, nullptr, state);
+      StepOutcomes outcomes = outcomesOf(memo, nullptr, state);
       emit(outcomes, action, state, out);
       action += outcomes.actions;
     }
@@ -155,7 +155,7 @@ bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t
     uint32_t component = countr_zero(wakes);
     wakes &= wakes - 1;
     for (; component < table.system.components.size(); component += 32) {
-      Outcomes outcomes = eagerOutcomes(component, state);
+      StepOutcomes outcomes = eagerOutcomes(component, state);
       if (outcomes.count != 1)
         continue;
       if constexpr (Records)

@@ -20,7 +20,7 @@ public:
   StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : rules(own), wordCount(length), table(length) { clear(); }
 
   /// Says whether the outcomes are known.
-  bool find(const uint64_t *state, Outcomes &outcomes) {
+  bool find(const uint64_t *state, StepOutcomes &outcomes) {
     ++lookUps;
     uint64_t head = slotOf(state)[words()];
     outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
@@ -29,7 +29,7 @@ public:
   }
 
   /// The state must not be known.
-  void add(const uint64_t *state, llvm::ArrayRef<uint64_t> footprint, Outcomes outcomes) {
+  void add(const uint64_t *state, llvm::ArrayRef<uint64_t> footprint, StepOutcomes outcomes) {
     size_t length = outcomes.count * (words() + 1);
     if (outcomes.count > MaxCount || outcomes.actions > MaxCount || (results.size() + length) >> (64 - 2 * CountBits))
       return;

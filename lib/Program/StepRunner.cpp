@@ -126,7 +126,7 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
   }
 }
 
-Outcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
+StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
   trails.clear();
   for (auto [outcome, step] : enumerate(found.steps)) {
     if (keepsTrails)
@@ -139,12 +139,12 @@ Outcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
   return {found.data.data(), static_cast<uint32_t>(found.steps.size()), actions};
 }
 
-Outcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
+StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
   std::fill(machine.touched.begin(), machine.touched.end(), 0);
   return finish(collect(rules, eager, state, found), state);
 }
 
-Outcomes StepRunner::start(const uint64_t *zero) {
+StepOutcomes StepRunner::start(const uint64_t *zero) {
   found.steps.clear();
   collect(table.start(), 0, zero, found);
   return finish(1, zero);

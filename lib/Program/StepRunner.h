@@ -9,7 +9,7 @@ namespace tenon {
 
 /// What some rules do in one state. Each outcome is a word with its action and PackedStep::wakes above it, and then the
 /// bits in which the successor differs.
-struct Outcomes {
+struct StepOutcomes {
   const uint64_t *data = nullptr;
   uint32_t count = 0;
   uint32_t actions = 0; ///< The number of steps, also of those that are not enabled. Actions count from 0.
@@ -28,9 +28,9 @@ public:
 
   /// The outcomes of the rules, with the local eager steps that follow. With a station, there are none unless it is
   /// eager. They are good until the next call.
-  Outcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
   /// The same for the step from the zero vector.
-  Outcomes start(const uint64_t *zero);
+  StepOutcomes start(const uint64_t *zero);
   /// Any state that has these bits as in the last run() has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touched; }
   /// If it records, these are the steps of an outcome.
@@ -54,7 +54,7 @@ private:
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
   void goOn(uint32_t component, size_t outcome);
-  Outcomes finish(uint32_t actions, const uint64_t *state);
+  StepOutcomes finish(uint32_t actions, const uint64_t *state);
 
   StepTable &table;
   PackedMachine machine;
