@@ -202,8 +202,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     const Network &network = *task.network;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
-
-    result.searched = true;
+    result.searched = search->statistics.states != 0 || !task.method.engine || !finding.isRough;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
       result.counterexample = runOf(network, found->trace.steps);

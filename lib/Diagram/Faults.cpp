@@ -56,8 +56,17 @@ SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, co
   if (!meter.isStopped() && isWhole && options.evidence)
     *options.evidence = diagramOf(reachable);
   meter.settle();
-  if (meter.isStopped())
+  if (meter.isStopped()) {
     search.statistics = statisticsOf(meter);
+  } else if (!isWhole && options.countingWork != 0) {
+    reachable = {};
+    Meter counter(budget, options.countingWork);
+    Reachable whole = explore(network, /*stopsAtError=*/false, options, counter);
+    if (!counter.isStopped())
+      search.statistics = statisticsOf(whole);
+    if (counter.isStopped())
+      search.statistics = {};
+  }
   bool hasAll = (search.error || !aim.wantError) && (search.deadlock || !aim.wantDeadlock);
   if (!hasAll && !(aim.stopAtFirst && (search.error || search.deadlock)))
     search.limit = meter.limit();

@@ -19,9 +19,11 @@ template <typename Check> static auto checkedOnce(Check check) {
 
 static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, const Task &task,
                                   const Budget &budget) {
+  // Whoever names this method wants its counts, while the schedule wants only the verdict.
+  Work countingWork = task.method.engine ? 1000 * WorkPerMillisecond : 0;
   StateDiagram set;
   SafetySearch search = saturateSafety(network, {aim.wantError, aim.wantDeadlock, aim.stopAtFirst}, budget,
-                                       {task.maxStates, task.certify ? &set : nullptr});
+                                       {task.maxStates, task.certify ? &set : nullptr, countingWork});
   std::vector<ReplayOutcome> absent;
   if (aim.wantError && !search.error)
     absent.push_back(ReplayOutcome::Error);

@@ -29,6 +29,9 @@ struct SaturationOptions {
   uint64_t maxStates = 0;
   /// If it is set, it gets the reachable states once they are all known.
   StateDiagram *evidence = nullptr;
+  /// After ERROR, so much more work goes into counting all states. If that is not enough, the counts are 0. Without
+  /// any, they are those of the states found so far.
+  Work countingWork = 0;
   size_t firstCollection = diagram::Forest::UsualGarbage; ///< Garbage is first collected at so many bytes.
   unsigned firstOrder = 0;                 ///< The list of orders is tried from here on, round and round.
   Work firstTurn = 8 * WorkPerMillisecond; ///< The work of the first order before others join; at least 8.
