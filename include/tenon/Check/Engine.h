@@ -117,8 +117,9 @@ struct Turn {
   const Engine *engine = nullptr;
 };
 
-/// What `auto` does. The direct search goes first and is never started again, and whenever it has done enough, the
-/// other engines get a round, each larger than the one before.
+/// What `auto` does. The direct search goes first, and whenever it has done enough, the other engines get a round, each
+/// larger than the one before. If ERROR and deadlock are both wanted, all begin again when one of the two is settled,
+/// and once when the system turns out to be large.
 struct Schedule {
   /// A system with no more states is answered by the direct search.
   uint64_t openingStates = uint64_t(1) << 17;
