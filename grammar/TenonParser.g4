@@ -30,6 +30,8 @@ definition
     | functionDef=functionDefinition
     | macroDef=macroDefinition
     | specDef=specDefinition
+    | sharedDef=sharedDefinition
+    | invariantDef=invariantDefinition
     )
   ;
 
@@ -130,6 +132,8 @@ channelTrait : Buffer capacity=dataExpr | Lossy | Duplicating | Reordering ;
 structDefinition
   : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace Semicolon?
   ;
+
+sharedDefinition : Shared declares=declaration Semicolon ;
 
 functionDefinition : FunctionMark Operation? (type=dataType | Void) function=functionTail ;
 
@@ -242,8 +246,12 @@ progressDefinition
 
 fluentDefinition
   : Fluent name=(Upper | Next | Until | WeakUntil) (LeftBracket indices+=indexSpec RightBracket)* Equal
-    Less starting=label Comma ending=label Greater (Initially initially=additive)?
+    ( Less starting=label Comma ending=label Greater (Initially initially=additive)?
+    | LeftBracket condition=dataExpr RightBracket
+    )
   ;
+
+invariantDefinition : Invariant name=(Upper | Next | Until | WeakUntil) Equal condition=dataExpr Semicolon ;
 
 formulaDefinition
   : kind=(Assert | Constraint | LtlProperty) name=(Upper | Next | Until | WeakUntil) params=parameters?
@@ -289,8 +297,11 @@ includeDefinition
 
 goalDefinition
   : ( Check DeadlockFree subject=(Upper | Next | Until | WeakUntil)
+    | Check relation=(ErrorFree | StuckFree) subject=(Upper | Next | Until | WeakUntil) (Using how=method)?
     | Check subject=(Upper | Next | Until | WeakUntil)
-      ( relation=Satisfies property=(Upper | Next | Until | WeakUntil) (Using how=method)?
+      ( relation=Satisfies property=(Upper | Next | Until | WeakUntil)
+        (Fair fairness=Lower (Using how=method)? | Using how=method (Fair fairness=Lower)?)?
+      | relation=Reaches wanted=reachTarget (Using how=method)?
       | relation=(Refines | Simulates) property=(Upper | Next | Until | WeakUntil)
       )
     | Interface subject=(Upper | Next | Until | WeakUntil) For property=(Upper | Next | Until | WeakUntil)
@@ -298,6 +309,12 @@ goalDefinition
       For property=(Upper | Next | Until | WeakUntil) (Using how=method)?
     )
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
+  ;
+
+reachTarget
+  : LeftBracket condition=dataExpr RightBracket
+  | name=(Upper | Next | Until | WeakUntil) (LeftBracket indices+=indexSpec RightBracket)*
+  | action=actionLabel
   ;
 
 method : parts+=Lower (parts+=Minus parts+=(Lower | Integer))* ;
@@ -385,6 +402,7 @@ dataOperand
     | decimal=Decimal
     | ListMark LeftBrace items+=dataExpr (Comma items+=dataExpr)* RightBrace
     | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* args=dataArguments?
+    | quantifier=(Forall | Exists) (LeftBracket indices+=indexSpec RightBracket)+ quantified=dataOperand
     | LeftParen inner=dataExpr RightParen
     | Quote constant=constantLabel
     | Hash sizeOf=set

@@ -346,6 +346,12 @@ CheckKind Checker::kindOf(const Question &question) const {
     return CheckKind::Simulation;
   case Goal::Kind::Interface:
     return CheckKind::Interface;
+  case Goal::Kind::Reaches:
+    return CheckKind::Reachability;
+  case Goal::Kind::ErrorFree:
+    return CheckKind::Safety;
+  case Goal::Kind::StuckFree:
+    return CheckKind::Stuck;
   case Goal::Kind::Satisfies:
   case Goal::Kind::Repair:
     break;
@@ -359,7 +365,7 @@ CheckKind Checker::kindOf(const Question &question) const {
 void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
   if (StringRef name = question.goal ? question.goal->method.text : "";
-      question.aim == Goal::Kind::Satisfies && !name.empty() && !options.engines->findMethod(name)) {
+      question.aim != Goal::Kind::Repair && !name.empty() && !options.engines->findMethod(name)) {
     addUnknown(question, kind, "",
                ("there is no method '" + name + "'" + suggestion(name, options.engines->methodNames())).str());
     results.back().method = name;

@@ -361,8 +361,7 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   if (lowering.hasChannels())
     expandOverValues(expanded, assertion, lowering, occurring);
   FormulaQuestion question{lowering.hasChannels() ? expanded.model : lowering.theModel(),
-                           lowering.hasChannels() ? *expanded.formula : *assertion.formula,
-                           asked.meaning.fair ? Choice::Fair : Choice::Arbitrary, false};
+                           lowering.hasChannels() ? *expanded.formula : *assertion.formula, asked.meaning.fair, false};
   if (!expectsVacuous(lowering.theModel(), system, assertion.name.text))
     warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);

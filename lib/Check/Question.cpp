@@ -12,9 +12,13 @@ Question::Question(const CheckOptions &options, const Goal &source)
     : Question(options, (source.kind == Goal::Kind::Repair ? source.system : source.subject).text, source.kind,
                source.property.text) {
   // What a repair goal names is how to repair, and not how to check.
-  if (source.kind == Goal::Kind::Satisfies)
+  if (source.kind != Goal::Kind::Repair)
     method = options.engines->findMethod(source.method.text).value_or(method);
   expectation = static_cast<Expectation>(source.expectation);
+  if (source.fairness != Goal::Fairness::Default)
+    meaning.fair = source.fairness == Goal::Fairness::On     ? Choice::Fair
+                   : source.fairness == Goal::Fairness::Weak ? Choice::Weak
+                                                             : Choice::Arbitrary;
   goal = &source;
 }
 

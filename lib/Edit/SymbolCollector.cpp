@@ -229,6 +229,8 @@ void SymbolCollector::declare(const ast::Definition &definition) {
     return declareRecord(cast<ast::StructDefinition>(definition));
   case ast::Definition::Kind::Function:
     return declareFunction(functions, *cast<ast::FunctionDefinition>(definition).function);
+  case ast::Definition::Kind::Shared:
+  case ast::Definition::Kind::Invariant:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
     return;

@@ -28,6 +28,10 @@ static std::string question(const Answer &result) {
   switch (result.kind) {
   case CheckKind::Deadlock:
     return result.without.empty() ? "no deadlock" : "no deadlock without " + join(result.without, ", ");
+  case CheckKind::Reachability:
+    return "reaches " + result.property;
+  case CheckKind::Stuck:
+    return "no stuck thread";
   case CheckKind::Equivalence:
     return (result.method + " equivalence to " + result.property);
   case CheckKind::Controller:

@@ -115,6 +115,8 @@ private:
 
   // ResolveProperties.cpp
   void defineProgress(const ast::ProgressDefinition &definition);
+  /// Notes what the names of a condition stand for in the present scope, and reports unknown ones.
+  UnboundConstraint unboundConstraint(const ast::Expr &e);
   void defineFluent(const ast::FluentDefinition &definition);
   void defineFormula(const ast::FormulaDefinition &definition);
   const FormulaDeclaration *declarationOf(const ast::FormulaDefinition &definition);

@@ -34,6 +34,8 @@ bool anyPart(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isSought)
     return anyPart(*conditional.condition, isSought) || anyPart(*conditional.whenTrue, isSought) ||
            anyPart(*conditional.whenFalse, isSought);
   }
+  case ast::Expr::Kind::Quantifier:
+    return anyPart(*cast<ast::QuantifierExpr>(e).operand, isSought);
   case ast::Expr::Kind::Integer:
   case ast::Expr::Kind::Name:
   case ast::Expr::Kind::LabelConstant:
@@ -53,7 +55,7 @@ bool isDataOnly(const ast::Expr &e) {
     return binary->op == ast::BinaryOperator::Power;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     return !llvm::isUpper(call->callee.name.front()); // The others are calls of a `def`.
-  return isa<ast::PathExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr>(e);
+  return isa<ast::PathExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr>(e);
 }
 
 static bool isConstraint(const ast::Action &action) {

@@ -448,6 +448,7 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     if (const ast::LabelSet &set = *cast<ast::SetSizeExpr>(expr).set; set.kind == ast::LabelSet::Kind::Named)
       return names.name({"#" + set.name.name.str(), expr.range});
     [[fallthrough]];
+  case ast::Expr::Kind::Quantifier:
   case ast::Expr::Kind::SetElement:
     return reject(expr.range, "labels and sets are not data: they can stand in indices and guards only");
   }

@@ -59,7 +59,7 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
   });
 }
 
-size_t ObserverElaborator::constraint(const ast::Expr &e) {
+UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
   UnboundConstraint constraint;
   constraint.expression = &e;
   anyPart(e, [&](const ast::Expr &part) {
@@ -68,24 +68,27 @@ size_t ObserverElaborator::constraint(const ast::Expr &e) {
     if ((!name && !size) || isDataOnly(part))
       return false;
     LabelId label = LabelTable::Tau;
-    if (std::optional<StringRef> member = name ? analyzer.memberNamed(name->name) : std::nullopt;
-        member && analyzer.model->labels->lookup(*member, label) && any_of(analyzer.sets, [&](const auto &set) {
-          return set.second.type && is_contained(set.second.labels, label);
-        })) {
+    if (std::optional<StringRef> member = name ? memberNamed(name->name) : std::nullopt;
+        member && model->labels->lookup(*member, label) &&
+        any_of(sets, [&](const auto &set) { return set.second.type && is_contained(set.second.labels, label); })) {
       constraint.members[name->name] = *member;
       return false;
     }
     bool found = false;
     std::string text = name ? name->name.str() : "#" + size->set->name.name.str();
-    DataExprRef value = analyzer.constantNamed({text, part.range}, found);
+    DataExprRef value = constantNamed({text, part.range}, found);
     if (value)
       constraint.values.push_back({text, int32_t(int64fromDynamicAPInt(value->constant.numerator))});
     else if (!found)
-      analyzer.diagnostics.error(name->range, "variable '" + name->name + "' is not defined here")
+      diagnostics.error(name->range, "variable '" + name->name + "' is not defined here")
           .note("a variable of a component is written with the component's name: `Client." + name->name + "`");
     return false;
   });
-  result->constraints.push_back(std::move(constraint));
+  return constraint;
+}
+
+size_t ObserverElaborator::constraint(const ast::Expr &e) {
+  result->constraints.push_back(analyzer.unboundConstraint(e));
   return result->constraints.size() - 1;
 }
 
@@ -225,6 +228,15 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
     all += (all.empty() ? "" : ", ") + candidate.str();
   error.note("its components are " + all + (candidates.size() > 8 ? ", …" : ""));
   return nullptr;
+}
+
+DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system,
+                          DiagnosticEngine &diagnostics) {
+  unsigned errors = diagnostics.errorCount();
+  SystemNames names(system, diagnostics);
+  names.constraint = &condition;
+  DataExprRef bound = DataTyper(names, diagnostics).condition(*condition.expression, "a condition");
+  return diagnostics.errorCount() == errors ? bound : nullptr;
 }
 
 std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,

@@ -74,6 +74,10 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
       is_contained({Goal::Kind::DeadlockFree, Goal::Kind::Simulates, Goal::Kind::Interface}, goal.kind))
     diagnostics.error(definition.range, "this kind of goal is never vacuous")
         .note("`expect vacuous` is for `satisfies`, `refines` and `repair`");
+  if (definition.fairness)
+    goal.fairness = definition.fairness->name == "weak" ? Goal::Fairness::Weak
+                    : definition.fairness->name == "on" ? Goal::Fairness::On
+                                                        : Goal::Fairness::Off;
   goal.range = definition.range;
   goal.subject = nameOf(definition.subject);
   goal.system = nameOf(definition.system);
@@ -83,6 +87,9 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   bool good = checkSystemName(definition.subject);
   switch (definition.goal) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:
+  case ast::GoalDefinition::GoalKind::ErrorFree:
+  case ast::GoalDefinition::GoalKind::StuckFree:
+  case ast::GoalDefinition::GoalKind::Reaches:
     break;
   case ast::GoalDefinition::GoalKind::Refines:
   case ast::GoalDefinition::GoalKind::Simulates:

@@ -1,6 +1,7 @@
 //===- ResolveProperties.cpp - Progress, fluents, formulas ----------------===//
 
 #include "Analyzer.h"
+#include "ObserverElaborator.h"
 
 #include "tenon/Sema/FormulaExpander.h"
 
@@ -68,6 +69,12 @@ void Analyzer::defineFluent(const ast::FluentDefinition &definition) {
   forEachInstance(definition.name, definition.indices, [&](StringRef instance) {
     Fluent fluent;
     fluent.name = instance.str();
+    if (definition.condition) {
+      unsigned errors = diagnostics.errorCount();
+      fluent.condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition));
+      model->fluents.push_back(std::move(fluent));
+      return diagnostics.errorCount() == errors;
+    }
     if (!expandLabels(*definition.starting, Note, fluent.starting) ||
         !expandLabels(*definition.ending, Note, fluent.ending))
       return false;

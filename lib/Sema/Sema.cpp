@@ -176,8 +176,10 @@ void Analyzer::collect(const ast::Definition &definition) {
   case ast::Definition::Kind::Formula:
     formulaOrders[cast<ast::FormulaDefinition>(&definition)] = order;
     return enter(formulas, cast<ast::FormulaDefinition>(&definition), "assertion or constraint");
+  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
+  case ast::Definition::Kind::Invariant:
     return;
   }
 }
@@ -223,8 +225,10 @@ void Analyzer::define(const ast::Definition &definition) {
     return;
   case ast::Definition::Kind::Macro:
     return defineMacro(cast<ast::MacroDefinition>(definition));
+  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Spec:
   case ast::Definition::Kind::Function:
+  case ast::Definition::Kind::Invariant:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Formula:
   case ast::Definition::Kind::Goal:

@@ -53,6 +53,14 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     return componentDefinition(rule->componentDef);
   if (rule->structDef)
     return structDefinition(rule->structDef);
+  if (P::InvariantDefinitionContext *invariant = rule->invariantDef) {
+    dialect = Dialect::Property;
+    return context.create<InvariantDefinition>(range(rule), identifier(invariant->name), expr(invariant->condition));
+  }
+  if (rule->sharedDef) {
+    dialect = Dialect::Component;
+    return context.create<SharedDefinition>(range(rule), declaration(rule->sharedDef->declares));
+  }
   if (rule->functionDef) {
     dialect = Dialect::Component;
     return context.create<FunctionDefinition>(range(rule), function(rule->functionDef));
@@ -122,6 +130,11 @@ Definition *AstBuilder::animationDefinition(P::AnimationDefinitionContext *rule)
 Definition *AstBuilder::fluentDefinition(P::FluentDefinitionContext *rule) {
   auto *definition = context.create<FluentDefinition>(range(rule), identifier(rule->name));
   definition->indices = indexSpecs(rule->indices);
+  if (rule->condition) {
+    dialect = Dialect::Property;
+    definition->condition = expr(rule->condition);
+    return definition;
+  }
   definition->starting = label(rule->starting);
   definition->ending = label(rule->ending);
   if (rule->initially)
@@ -140,23 +153,53 @@ Definition *AstBuilder::formulaDefinition(P::FormulaDefinitionContext *rule) {
   return definition;
 }
 
-Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
+static GoalDefinition::GoalKind goalKindOf(size_t word) {
   using GoalKind = GoalDefinition::GoalKind;
-  GoalKind kind = GoalKind::DeadlockFree;
-  switch (token(rule->start).type) {
+  switch (word) {
   case TokenType::Interface:
-    kind = GoalKind::Interface;
-    break;
+    return GoalKind::Interface;
   case TokenType::Repair:
-    kind = GoalKind::Repair;
-    break;
+    return GoalKind::Repair;
+  case TokenType::Satisfies:
+    return GoalKind::Satisfies;
+  case TokenType::Refines:
+    return GoalKind::Refines;
+  case TokenType::Simulates:
+    return GoalKind::Simulates;
+  case TokenType::Reaches:
+    return GoalKind::Reaches;
+  case TokenType::ErrorFree:
+    return GoalKind::ErrorFree;
+  case TokenType::StuckFree:
+    return GoalKind::StuckFree;
   default:
-    if (rule->relation)
-      kind = token(rule->relation).type == TokenType::Satisfies ? GoalKind::Satisfies
-             : token(rule->relation).type == TokenType::Refines ? GoalKind::Refines
-                                                                : GoalKind::Simulates;
+    return GoalKind::DeadlockFree;
   }
-  auto *definition = context.create<GoalDefinition>(range(rule), kind);
+}
+
+void AstBuilder::reachTarget(P::ReachTargetContext *rule, GoalDefinition &goal) {
+  if (rule->condition) {
+    dialect = Dialect::Property;
+    goal.condition = expr(rule->condition);
+  } else if (rule->name) {
+    goal.target = context.create<NameFormula>(range(rule), identifier(rule->name), indexSpecs(rule->indices),
+                                              llvm::ArrayRef<const Expr *>(), false);
+  } else {
+    goal.target = context.create<ActionFormula>(range(rule), label(rule->action));
+  }
+}
+
+Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
+  auto *definition = context.create<GoalDefinition>(
+      range(rule), goalKindOf(token(rule->relation ? rule->relation : rule->start).type));
+  if (rule->wanted)
+    reachTarget(rule->wanted, *definition);
+  if (rule->fairness) {
+    Identifier word = definition->fairness.emplace(identifier(rule->fairness));
+    if (word.name != "weak" && word.name != "on" && word.name != "off")
+      diagnostics.error(word.range, "there is no fairness `" + word.name + "`")
+          .note("write `fair weak` for fairness to threads, `fair on` for fair choice, or `fair off` for none");
+  }
   definition->subject = identifier(rule->subject);
   if (rule->system)
     definition->system = identifier(rule->system);
@@ -301,6 +344,11 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
       result = context.create<DecimalExpr>(range(rule->decimal), tokens.spelling(token(rule->decimal)));
     } else if (rule->name) {
       result = path(rule, where);
+    } else if (rule->quantifier) {
+      refuseOutsideData(range(rule->quantifier), "a quantifier");
+      llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices);
+      result = context.create<QuantifierExpr>(where, token(rule->quantifier).type == TokenType::Forall, indices,
+                                              operand(rule->quantified));
     } else if (!rule->items.empty()) {
       result = context.create<ListExpr>(where, exprs(rule->items));
     }

@@ -37,6 +37,7 @@ private:
   ast::Definition *fluentDefinition(P::FluentDefinitionContext *rule);
   ast::Definition *formulaDefinition(P::FormulaDefinitionContext *rule);
   ast::Definition *goalDefinition(P::GoalDefinitionContext *rule);
+  void reachTarget(P::ReachTargetContext *rule, ast::GoalDefinition &goal);
   ast::Definition *macroDefinition(P::MacroDefinitionContext *rule);
   ast::Definition *specDefinition(P::SpecDefinitionContext *rule);
   llvm::ArrayRef<ast::Identifier> identifiers(const std::vector<antlr4::Token *> &names);

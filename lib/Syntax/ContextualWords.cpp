@@ -26,6 +26,8 @@ public:
       if (size_t own = type(i);
           hasStatements(own) || ((own == T::Property || own == T::Observer) && type(i + 1) != T::BarBar))
         i = markValues(i + 1) - 1;
+      else if (hasBareValues(i))
+        i = markValues(i + 1, /*isValue=*/true) - 1;
   }
 
 private:
@@ -86,8 +88,21 @@ private:
     return isReservedWord(type(i)) && !is(i, {T::If, T::Then, T::Else, T::When, T::Assert});
   }
 
+  /// Whether the rest of a definition, behind token `i`, is about values.
+  bool hasBareValues(size_t i) const {
+    return is(i, {T::Shared, T::Invariant}) ||
+           (type(i) == T::Fluent && type(behindIndices(i + 2) + 1) == T::LeftBracket) ||
+           (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
+  }
+
   /// Where the name is if a type, a name and `(` begin at token `i`, and 0 otherwise.
   size_t functionName(size_t i) const {
+    size_t name = nameAfterType(i);
+    return name && type(name + 1) == T::LeftParen ? name : 0;
+  }
+
+  /// Where the name is if a type and a name begin at token `i`, and 0 otherwise.
+  size_t nameAfterType(size_t i) const {
     size_t name = behindIndices(i + 1);
     if (type(i) == T::Lower) {
       if (typeWord(text(i)) == T::Lower)
@@ -95,7 +110,7 @@ private:
     } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
       name = rangeEnd(i);
     }
-    return name && (type(name) == T::Lower || isSpareWord(name)) && type(name + 1) == T::LeftParen ? name : 0;
+    return name && (type(name) == T::Lower || isSpareWord(name)) ? name : 0;
   }
 
   /// The token behind the type `low..high` that begins at token `i`, or 0.
@@ -139,7 +154,7 @@ private:
         markAsName(i);
       if (depth == 0 && i != operand && type(i) == T::Lower && mayBeControlWord(i, kind))
         markControlWord(tokens, i);
-      if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && type(i - 1) != T::LtlProperty &&
+      if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && !is(i - 1, {T::LtlProperty, T::Invariant}) &&
           isDefinitionStart(tokens, i)) {
         depth = 0;
         kind = type(i);
@@ -190,6 +205,10 @@ private:
       tokens.retype(i, T::Given);
     else if (text(i) == "struct" && (isUpper(i + 1) || type(i + 1) == T::Lower) && is(i + 2, {T::LeftBrace, T::Equal}))
       tokens.retype(i, T::Struct);
+    else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
+      tokens.retype(i, T::Invariant);
+    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower))
+      markShared(i);
     else if (text(i) == "idle" && isLocalHeader(i + 1))
       tokens.retype(i, T::Idle);
     else if (size_t name = functionName(i);
@@ -245,6 +264,12 @@ private:
         markAsName(i);
   }
 
+  void markShared(size_t i) {
+    tokens.retype(i, T::Shared);
+    if (type(i + 1) == T::Lower)
+      tokens.retype(i + 1, typeWord(text(i + 1)));
+  }
+
   void markChannel(size_t i) {
     tokens.retype(i, T::Channel);
     size_t depth = 0;
@@ -295,14 +320,15 @@ private:
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
 
-  /// Marks the lists and calls of the definition with data whose second token is `i`, and returns where it ends.
-  size_t markValues(size_t i) {
-    llvm::SmallVector<Content, 16> levels{Content::Actions};
+  /// Marks the lists and calls of the definition with data whose second token is `i`, and returns where it ends. One
+  /// that `isValue` has no actions.
+  size_t markValues(size_t i, bool isValue = false) {
+    llvm::SmallVector<Content, 16> levels{isValue ? Content::Values : Content::Actions};
     for (size_t name = i; i < tokens.last() && levels.size() <= MaxNesting; ++i) {
       Content &around = levels.back();
       if (levels.size() == 1 && i != name && isDefinitionStart(tokens, i))
         break;
-      if (type(i) == T::LeftBrace && levels.size() > 1 && opensList(i, around)) {
+      if (type(i) == T::LeftBrace && (isValue || levels.size() > 1) && opensList(i, around)) {
         tokens.insertMark(i++, T::ListMark);
         levels.push_back(Content::Values);
       } else if (type(i) == T::LeftParen && !is(i - 1, {T::At, T::For})) {

@@ -191,6 +191,8 @@ void DocumentBuilder::fluent(const FluentDefinition &fluent) {
   indices(fluent.indices);
   out.space();
   word("=");
+  if (fluent.condition)
+    return list("[", fluent.condition, "]");
   {
     out.text("<");
     auto align = out.align();
@@ -295,8 +297,19 @@ void DocumentBuilder::method(StringRef spelling) {
 void DocumentBuilder::goal(const GoalDefinition &goal) {
   switch (goal.goal) {
   case GoalDefinition::GoalKind::DeadlockFree:
+  case GoalDefinition::GoalKind::ErrorFree:
+  case GoalDefinition::GoalKind::StuckFree:
     word("check");
-    header("deadlockfree", goal.subject);
+    header(goal.goal == GoalDefinition::GoalKind::DeadlockFree ? "deadlockfree"
+           : goal.goal == GoalDefinition::GoalKind::ErrorFree  ? "errorfree"
+                                                               : "stuckfree",
+           goal.subject);
+    break;
+  case GoalDefinition::GoalKind::Reaches:
+    header("check", goal.subject);
+    out.space();
+    word("reaches");
+    goal.target ? formula(*goal.target) : list("[", goal.condition, "]");
     break;
   case GoalDefinition::GoalKind::Satisfies:
   case GoalDefinition::GoalKind::Refines:
@@ -321,11 +334,21 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
     header("for", goal.property);
     break;
   }
+  auto fairness = [&] {
+    out.space();
+    header("fair", *goal.fairness);
+  };
+  bool isFairnessLast =
+      goal.fairness && goal.method && goal.method->range.Start.getPointer() < goal.fairness->range.Start.getPointer();
+  if (goal.fairness && !isFairnessLast)
+    fairness();
   if (goal.method) {
     out.space();
     word("using");
     method(goal.method->name);
   }
+  if (isFairnessLast)
+    fairness();
   if (goal.expectation != GoalDefinition::Expectation::None) {
     out.space();
     word("expect");
@@ -397,6 +420,14 @@ void DocumentBuilder::definition(const Definition &definition) {
     return goal(cast<GoalDefinition>(definition));
   case Definition::Kind::Channel:
     return channel(cast<ChannelDefinition>(definition));
+  case Definition::Kind::Shared:
+    word("shared");
+    declaration(cast<SharedDefinition>(definition).declaration);
+    return out.terminator(";");
+  case Definition::Kind::Invariant:
+    equation("invariant", definition.name);
+    expr(*cast<InvariantDefinition>(definition).condition);
+    return out.terminator(";");
   case Definition::Kind::Macro:
     return macro(cast<MacroDefinition>(definition));
   case Definition::Kind::Spec:
@@ -543,6 +574,13 @@ void DocumentBuilder::expr(const Expr &expr) {
     return path(cast<PathExpr>(expr));
   case Expr::Kind::List:
     return list("{", cast<ListExpr>(expr).items, "}");
+  case Expr::Kind::Quantifier: {
+    const auto &quantifier = cast<QuantifierExpr>(expr);
+    word(quantifier.universal ? "forall" : "exists");
+    indices(quantifier.indices);
+    out.space();
+    return this->expr(*quantifier.operand);
+  }
   case Expr::Kind::Call:
     return call(cast<CallExpr>(expr));
   case Expr::Kind::Conditional: {

@@ -59,7 +59,7 @@ private:
       size_t end = i + 1;
       while (isWord(tokens.at(end).type))
         ++end;
-      if (tokens.at(end).type != grammar::TenonParser::Semicolon)
+      if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.spelling(tokens.at(i + 2)) != "reaches")
         continue;
       tokens.seek(i);
       tokens.markGoalWords();

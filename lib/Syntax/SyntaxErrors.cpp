@@ -44,8 +44,8 @@ bool isGoalStart(const TokenBuffer &tokens, size_t i) {
   if (isUpperType(next.type) && (i == 0 || tokens.at(i - 1).type != TokenType::Arrow))
     return true;
   llvm::StringRef afterNext = tokens.spelling(tokens.at(i + 2));
-  return tokens.spelling(next) == "deadlockfree" || afterNext == "satisfies" || afterNext == "refines" ||
-         afterNext == "simulates" || afterNext == "in" || afterNext == "for";
+  return llvm::is_contained({"deadlockfree", "errorfree", "stuckfree"}, tokens.spelling(next)) ||
+         llvm::is_contained({"satisfies", "refines", "simulates", "reaches", "in", "for"}, afterNext);
 }
 
 bool isHeader(const TokenBuffer &tokens, size_t i) {
@@ -90,6 +90,8 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::ControlWord:
   case TokenType::LtlProperty:
   case TokenType::Def:
+  case TokenType::Shared:
+  case TokenType::Invariant:
   case TokenType::Observer:
     return true;
   case TokenType::Idle:

@@ -164,8 +164,21 @@ bool TokenBuffer::hasLexicalError(size_t first, size_t last) const {
   return bad != badOffsets.end() && *bad < at(last).end;
 }
 
+size_t TokenBuffer::behindTarget(size_t i) const {
+  for (int depth = 0; i < last() && at(i).type != TokenType::Semicolon;) {
+    size_t type = at(i++).type;
+    depth += (type == TokenType::LeftBracket || type == TokenType::LeftBrace) -
+             (type == TokenType::RightBracket || type == TokenType::RightBrace);
+    if (depth <= 0 && type != TokenType::Dot && at(i).type != TokenType::Dot && at(i).type != TokenType::LeftBracket)
+      break;
+  }
+  return i;
+}
+
 void TokenBuffer::markGoalWords() {
   for (size_t i = position; i < tokens.size(); ++i) {
+    if (i > position && tokens[i - 1]->type == TokenType::Reaches)
+      i = behindTarget(i);
     size_t type = tokens[i]->type, before = i > position ? tokens[i - 1]->type : 0;
     if (type == TokenType::Semicolon || type == TokenType::Equal || type == TokenType::Dot)
       return;
@@ -175,6 +188,10 @@ void TokenBuffer::markGoalWords() {
     tokens[i]->type = llvm::StringSwitch<size_t>(spelling(*tokens[i]))
                           .Case("check", TokenType::Check)
                           .Case("deadlockfree", TokenType::DeadlockFree)
+                          .Case("errorfree", TokenType::ErrorFree)
+                          .Case("stuckfree", TokenType::StuckFree)
+                          .Case("reaches", TokenType::Reaches)
+                          .Case("fair", TokenType::Fair)
                           .Case("satisfies", TokenType::Satisfies)
                           .Case("refines", TokenType::Refines)
                           .Case("simulates", TokenType::Simulates)

@@ -87,6 +87,8 @@ public:
   void retype(size_t i, size_t type) { tokens[i]->type = type; }
 
 private:
+  /// The token behind the label, fluent or condition that begins at token `i`. Its names are no keywords.
+  size_t behindTarget(size_t i) const;
   void read(std::vector<ast::Comment> &comments, DiagnosticEngine &diagnostics);
   void reportUnexpected(size_t begin, size_t end, DiagnosticEngine &diagnostics);
   /// A name whose bytes are no UTF-8: whether there was something to report.

@@ -277,10 +277,11 @@ ChoiceOption<ConstraintReading> constraints(
                clEnumValN(ConstraintReading::Interleaved, "interleaved",
                           "at any later time; components may move first")),
     cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
-ChoiceOption<OnOff>
-    fair("fair", cl::desc("Whether temporal formulas assume fair choice"), cl::init(OnOff::On),
-         cl::values(clEnumValN(OnOff::On, "on", "a choice that recurs for ever is made in every way (default)"),
-                    clEnumValN(OnOff::Off, "off", "a formula must hold for every infinite run")),
+ChoiceOption<Choice>
+    fair("fair", cl::desc("Which runs count for temporal formulas"), cl::init(Choice::Fair),
+         cl::values(clEnumValN(Choice::Fair, "on", "a choice that recurs for ever is made in every way (default)"),
+                    clEnumValN(Choice::Weak, "weak", "no thread stays able to move for ever without moving"),
+                    clEnumValN(Choice::Arbitrary, "off", "a formula must hold for every infinite run")),
          cl::sub(askingCommands), cl::cat(category));
 
 ChoiceOption<SatEncoding>
@@ -498,7 +499,7 @@ static void readCheckOptions(Options &options) {
   options.property = canonicalName(propertyName);
   options.each = each;
   options.certify = certify;
-  options.meaning = {fair == OnOff::On, constraints};
+  options.meaning = {fair, constraints};
   options.unwind = unwind;
   options.isMath = integers == Integers::Math;
   options.checkBounds = checkBounds;

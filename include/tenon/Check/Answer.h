@@ -32,7 +32,9 @@ enum class CheckKind {
   Repair,
   Equivalence,
   Controller,
-  Compatibility
+  Compatibility,
+  Reachability,
+  Stuck
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.

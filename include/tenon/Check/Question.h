@@ -5,6 +5,7 @@
 
 #include "tenon/Check/Answer.h"
 #include "tenon/Program/ProgramSystem.h"
+#include "tenon/Search/Liveness.h"
 #include "tenon/Sema/Model.h"
 
 namespace tenon {
@@ -14,9 +15,9 @@ class EngineTable;
 
 /// Everything beside the model that changes what a question means.
 struct Meaning {
-  /// If set, temporal formulas assume fair choice, where every enabled transition has positive probability. Otherwise
-  /// they must hold for every infinite run.
-  bool fair = true;
+  /// The runs for which temporal formulas must hold: almost all, where every enabled transition has positive
+  /// probability; or all infinite ones; or those of them that are weakly fair to each thread.
+  Choice fair = Choice::Fair;
   /// Systems with data: when a property's constraints are taken.
   ConstraintReading reading = ConstraintReading::Urgent;
 };

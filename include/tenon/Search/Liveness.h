@@ -80,8 +80,9 @@ ProgressSearch searchProgress(const Network &network, llvm::ArrayRef<ProgressReq
                               const Budget &budget, const LivenessOptions &options = {});
 
 enum class Choice {
-  Fair,     ///< A reachable terminal set with an accepting state.
-  Arbitrary ///< A reachable cycle through an accepting state.
+  Fair,      ///< A reachable terminal set with an accepting state.
+  Arbitrary, ///< A reachable cycle through an accepting state.
+  Weak       ///< Such a cycle on which each thread moves, or is unable to move in some state.
 };
 
 struct AcceptanceSearch {

@@ -304,6 +304,8 @@ struct Fluent {
   std::vector<LabelId> starting;
   std::vector<LabelId> ending;
   bool initially = false;
+  /// With a condition, it has no labels, and is true in the states where that holds. See bindCondition().
+  std::shared_ptr<const UnboundConstraint> condition = {};
 };
 
 /// A temporal formula, expanded: no quantifiers, names or parameters left. A tree of shared nodes.
@@ -383,7 +385,8 @@ struct Menu {
 //===----------------------------------------------------------------------===//
 
 struct Goal {
-  enum class Kind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair };
+  enum class Kind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair, Reaches, ErrorFree, StuckFree };
+  enum class Fairness { Default, On, Off, Weak };
   enum class Expectation { None, Holds, Violated, Vacuous };
   Kind kind = Kind::DeadlockFree;
   llvm::SMRange range;
@@ -392,6 +395,7 @@ struct Goal {
   Name property;
   Name method; ///< What stands after `using`, if anything.
   Expectation expectation = Expectation::None;
+  Fairness fairness = Fairness::Default;
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;
 };

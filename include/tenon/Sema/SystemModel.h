@@ -142,6 +142,12 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
 std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,
                                                   const Model &model, DiagnosticEngine &diagnostics);
 
+/// A condition on the variables of a system, before its names are resolved against one.
+struct UnboundConstraint;
+
+/// Resolves one condition as bindObserver() does. Returns null after a problem.
+DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
+
 } // namespace tenon
 
 #endif // TENON_SEMA_SYSTEMMODEL_H

@@ -69,10 +69,12 @@ public:
     Function,
     Macro,
     Spec,
+    Shared,
+    Invariant,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
-  Identifier name;     ///< Empty for `include`, `channel` and goals.
+  Identifier name;     ///< Empty for `include`, `channel`, `shared` and goals.
   bool given = false;  ///< Written with `given`.
 
 protected:
@@ -197,7 +199,7 @@ public:
   static bool classof(const Definition *d) { return d->kind() == Kind::Animation; }
 };
 
-/// `fluent F[i:R] = <labels, labels> initially e`
+/// `fluent F[i:R] = <labels, labels> initially e` or `fluent F[i:R] = [condition]`
 class FluentDefinition : public Definition {
 public:
   FluentDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Fluent, range, name) {}
@@ -205,7 +207,17 @@ public:
   const LabelElement *starting = nullptr;
   const LabelElement *ending = nullptr;
   const Expr *initially = nullptr;
+  const Expr *condition = nullptr; ///< If there is one, the three members above are null.
   static bool classof(const Definition *d) { return d->kind() == Kind::Fluent; }
+};
+
+/// `invariant I = condition;`
+class InvariantDefinition : public Definition {
+public:
+  InvariantDefinition(llvm::SMRange range, Identifier name, const Expr *condition)
+      : Definition(Kind::Invariant, range, name), condition(condition) {}
+  const Expr *condition;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Invariant; }
 };
 
 /// `assert A(N=e) = f + set` or `constraint C = f`
@@ -264,19 +276,25 @@ public:
 };
 
 /// A goal, which ends in `;`:
-///   check S satisfies P [using METHOD];   check deadlockfree S;   check P refines Q;   check Q simulates P;
-///   interface M for P;                    repair M in S for P [using METHOD];
+///   check S satisfies P [fair weak] [using METHOD];   check S reaches TARGET [using METHOD];
+///   check deadlockfree S;   check errorfree S [using METHOD];   check stuckfree S [using METHOD];
+///   check P refines Q;      check Q simulates P;
+///   interface M for P;      repair M in S for P [using METHOD];
 /// each with an optional `expect holds`, `expect violated` or `expect vacuous` before the semicolon.
 class GoalDefinition : public Definition {
 public:
-  enum class GoalKind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair };
+  enum class GoalKind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair, Reaches, ErrorFree, StuckFree };
   enum class Expectation { None, Holds, Violated, Vacuous };
   GoalDefinition(llvm::SMRange range, GoalKind goal) : Definition(Kind::Goal, range, Identifier()), goal(goal) {}
   GoalKind goal;
-  Identifier subject;               ///< S, P, Q or M above: the first name.
-  Identifier system;                ///< Repair: S.
-  Identifier property;              ///< The last name; empty for DeadlockFree.
-  std::optional<Identifier> method; ///< As written: `asym-learn`.
+  Identifier subject;                 ///< S, P, Q or M above: the first name.
+  Identifier system;                  ///< Repair: S.
+  Identifier property;                ///< The last name; empty for the goals that name only S.
+  std::optional<Identifier> method;   ///< As written: `asym-learn`.
+  std::optional<Identifier> fairness; ///< `weak`, `on` or `off`.
+  /// Reaches has one of these: a NameFormula or an ActionFormula, or what stands in brackets.
+  const FormulaNode *target = nullptr;
+  const Expr *condition = nullptr;
   Expectation expectation = Expectation::None;
   static bool classof(const Definition *d) { return d->kind() == Kind::Goal; }
 };
@@ -290,6 +308,15 @@ public:
   const Expr *capacity = nullptr; ///< `buffer 3`; null without a buffer.
   bool lossy = false, duplicating = false, reordering = false;
   static bool classof(const Definition *d) { return d->kind() == Kind::Channel; }
+};
+
+/// `shared bool flag[2] = false;`
+class SharedDefinition : public Definition {
+public:
+  SharedDefinition(llvm::SMRange range, const Declaration &declaration)
+      : Definition(Kind::Shared, range, Identifier()), declaration(declaration) {}
+  Declaration declaration;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Shared; }
 };
 
 /// `struct Packet { 0..9 id; Kind kind; }`

@@ -67,6 +67,7 @@ public:
     Call,
     Conditional,
     List,
+    Quantifier,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;
@@ -222,6 +223,17 @@ struct IndexSpec {
   const Expr *low = nullptr;     ///< The expression, or the range's lower bound.
   const Expr *high = nullptr;    ///< The range's upper bound.
   const LabelSet *set = nullptr; ///< Kind::Set: an explicit set `{…}` or a difference.
+};
+
+/// `forall [i:R] (e)`, `exists [i:R] (e)`
+class QuantifierExpr : public Expr {
+public:
+  QuantifierExpr(llvm::SMRange range, bool universal, llvm::ArrayRef<IndexSpec> indices, const Expr *operand)
+      : Expr(Kind::Quantifier, range), universal(universal), indices(indices), operand(operand) {}
+  bool universal;
+  llvm::ArrayRef<IndexSpec> indices;
+  const Expr *operand;
+  static bool classof(const Expr *e) { return e->kind() == Kind::Quantifier; }
 };
 
 /// One part of a label: a name, a set (of labels, so it denotes several), or an index.

@@ -118,7 +118,7 @@ TEST(Certify, AgreesWithTheCheckerOnRandomSystemsAndNotWithTheOppositeVerdict) {
       ASSERT_TRUE(text.ok()) << text.diagnostics() << source;
       CheckOptions options = optionsFor();
       options.certify = true;
-      options.meaning.fair = fair;
+      options.meaning.fair = fair ? Choice::Fair : Choice::Arbitrary;
       std::optional<Network> network = text.network("S");
       ASSERT_TRUE(network) << source;
       for (const Answer &result : Checker(*text.lowering, options).run("S")) {

@@ -63,6 +63,13 @@ public:
       label(llvm::cast<ast::FluentDefinition>(d).starting);
       label(llvm::cast<ast::FluentDefinition>(d).ending);
       expr(llvm::cast<ast::FluentDefinition>(d).initially);
+      expr(llvm::cast<ast::FluentDefinition>(d).condition);
+      break;
+    case Kind::Invariant:
+      expr(llvm::cast<ast::InvariantDefinition>(d).condition);
+      break;
+    case Kind::Shared:
+      declaration(llvm::cast<ast::SharedDefinition>(d).declaration);
       break;
     case Kind::Formula: {
       const auto &f = llvm::cast<ast::FormulaDefinition>(d);
@@ -116,7 +123,10 @@ public:
     case Kind::Goal: {
       const auto &g = llvm::cast<ast::GoalDefinition>(d);
       os << int(g.goal) << ' ' << g.subject.name << ' ' << g.system.name << ' ' << g.property.name << ' '
-         << (g.method ? g.method->name : "-") << ' ' << int(g.expectation);
+         << (g.method ? g.method->name : "-") << ' ' << int(g.expectation) << (g.fairness ? g.fairness->name : "-");
+      expr(g.condition);
+      if (g.target)
+        formula(g.target);
       break;
     }
     }
@@ -187,6 +197,11 @@ private:
       label(llvm::cast<ast::CallExpr>(e)->label);
       expr(llvm::cast<ast::CallExpr>(e)->width);
       exprs(llvm::cast<ast::CallExpr>(e)->arguments);
+      break;
+    case Kind::Quantifier:
+      os << llvm::cast<ast::QuantifierExpr>(e)->universal;
+      indices(llvm::cast<ast::QuantifierExpr>(e)->indices);
+      expr(llvm::cast<ast::QuantifierExpr>(e)->operand);
       break;
     case Kind::Conditional:
       expr(llvm::cast<ast::ConditionalExpr>(e)->condition);
