@@ -15,9 +15,10 @@ namespace tenon {
 
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
+  table->checkConstraints = checkMonitorConstraints;
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());
-  table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{.onlyRefutes = true});
+  table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});
   table->add(reducedEngine(options.search), Turn());
   table->add(compositionalEngine(options.search), Turn());
   table->add(partsEngine(), Turn());
@@ -27,7 +28,9 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(ruleEngine(Rule::Circular, options.rules));
   table->add(ruleEngine(Rule::NWay, options.rules));
   table->add(ruleEngine(Rule::Simulation, options.rules));
-  table->add(symbolicEngine(options.seed));
+  table->add(statesEngine(options.search));
+  table->add(solverEngine(), Turn{.suits = suitsSolver});
+  table->add(symbolicEngine());
   table->add(interfaceEngine(options.interface));
   return table;
 }

@@ -19,10 +19,9 @@ class PartsSearch {
 public:
   PartsSearch(const Task &asked, const Budget &outer, bool named)
       : task(asked), reporter(outer), isNamed(named), system(*asked.network, asked, outer) {
-    constexpr Work WorkOfState = 200;
     budget.inherit(outer);
     if (task.maxStates != 0)
-      budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfState));
+      budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfLimitedState));
   }
   Expected<Finding> run(bool isDeadlock);
 

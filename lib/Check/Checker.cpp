@@ -197,9 +197,10 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
 
 Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
   const Finding &finding = whole.about(isDeadlock);
+  const Network *searched = finding.network ? finding.network.get() : task.network;
   Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
-    const Network &network = *task.network;
+    const Network &network = *searched;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
     result.searched = search->statistics.states != 0 || !task.method.engine || !finding.isRough;
@@ -232,6 +233,11 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     result.method = "auto";
     result.engine = finding.engine->name;
   }
+  result.isAboutPrograms = task.programs != nullptr;
+  if (const Engine *named = task.method.engine; task.programs && finding.engine != named && result.engine.empty())
+    result.engine = finding.engine->title();
+  if (const Engine *named = task.method.engine; task.programs && named && named->input == Engine::Input::Programs)
+    result.method = named->name;
   StringRef property = task.question->property,
             culprit = result.counterexample ? result.counterexample->culprit : StringRef();
   if (property.empty())
@@ -300,8 +306,8 @@ std::vector<Answer> Checker::run(StringRef system) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  for (const Goal &goal : useGoals ? ArrayRef(model.goals) : std::nullopt)
-    llvm::move(ask({options, goal}), std::back_inserter(all));
+  for (upcoming = useGoals ? ArrayRef(model.goals) : std::nullopt; !upcoming.empty(); upcoming = upcoming.drop_front())
+    llvm::move(ask({options, upcoming.front()}), std::back_inserter(all));
   for (std::optional<DefinitionRef> target : chosen)
     llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
   if (options.review) {
@@ -438,7 +444,8 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     return addLimit(question);
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
-  if (Finding finding = decide(task); !std::holds_alternative<std::monostate>(finding.found))
+  if (Finding finding = programs ? decidePrograms(task, definition) : decide(task);
+      !std::holds_alternative<std::monostate>(finding.found))
     add(question, safetyResult(task, finding, isDeadlock));
 }
 
@@ -542,7 +549,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     // A race that corrupts data has a great many states behind it, and they all go when it is mended.
     constexpr size_t NearStates = 20'000;
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
-    add(question, safetyResult(task, decide(task), isDeadlock));
+    add(question, safetyResult(task, decidePrograms(task, definition), isDeadlock));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
     isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;

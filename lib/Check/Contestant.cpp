@@ -52,6 +52,10 @@ void Contestant::run(bool canWait) {
     venue.onProgress();
   };
   std::optional<Finding> result = expectedToStdOptional(turn.engine->attempt(task, budget));
+  if (result) {
+    result->network = network;
+    result->programs = programs;
+  }
   std::lock_guard lock(venue.mutex);
   // What it has found only after its share was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;

@@ -37,6 +37,9 @@ public:
 
   const Turn turn;
   const Task task;
+  /// What the task points to, if it was made for the contestants.
+  std::shared_ptr<const Network> network;
+  std::shared_ptr<const ProgramSystem> programs;
   SearchProgress progress;
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
 

@@ -40,6 +40,11 @@ void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<Turn> 
   rows.push_back(std::move(engine));
 }
 
+const Engine *EngineTable::searchOfPrograms() const {
+  auto found = find_if(rows, [](const auto &engine) { return engine->input == Engine::Input::Programs; });
+  return found == rows.end() ? nullptr : found->get();
+}
+
 std::optional<Method> EngineTable::findMethod(StringRef name) const {
   if (name == "auto")
     return Method{.mayDivide = true};

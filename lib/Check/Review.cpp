@@ -169,9 +169,9 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
       builder.add(start, label, ErrorState);
     return std::make_shared<const Lts>(builder.build("NEVER"));
   };
-  if (const Engine *engine = result ? result->answeredBy : nullptr;
-      engine ? engine->input == Engine::Input::Programs
-             : (!result || result->kind == CheckKind::Repair) && takesPrograms({options, name}, lowering)) {
+  if (result && result->answeredBy
+          ? result->isAboutPrograms
+          : (!result || result->kind == CheckKind::Repair) && takesPrograms({options, name}, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
     if (!system)
       return false;
@@ -261,7 +261,7 @@ void Review::annotate(Answer &result, Subject &subject) {
     return;
   // The engines for data call components as properties do, which is short already.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
-      result.engine.empty())
+      result.engine.empty() && !result.isAboutPrograms)
     if (std::optional<Network> network = lowering.networkNamed(result.system)) {
       std::vector<StringRef> names{result.property};
       for (const Component &component : network->components)

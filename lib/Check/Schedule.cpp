@@ -31,13 +31,14 @@ std::string describeProgress(const SearchProgress &progress) {
 /// Shortens the traces of a finding, and says whether they are runs of the network.
 bool polish(Finding &finding, const Task &task, const Budget &budget) {
   auto *search = std::get_if<SafetySearch>(&finding.found);
-  if (!search || !task.network)
+  const Network *network = finding.network ? finding.network.get() : task.network;
+  if (!search || !network)
     return true;
   for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
     if (*fault)
-      *fault = shortenTrace(*task.network, **fault, budget);
-  return (!search->error || canReplayTo(*task.network, search->error->trace, ReplayOutcome::Error)) &&
-         (!search->deadlock || canReplayTo(*task.network, search->deadlock->trace, ReplayOutcome::Deadlock));
+      *fault = shortenTrace(*network, **fault, budget);
+  return (!search->error || canReplayTo(*network, search->error->trace, ReplayOutcome::Error)) &&
+         (!search->deadlock || canReplayTo(*network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
 
 /// What a finding leaves open of its aim, where ERROR and deadlock are wanted together.
@@ -64,17 +65,14 @@ bool isDecisive(const Finding &finding) {
 /// rounds take place while it waits in Budget::spend().
 class Tournament {
 public:
-  Tournament(Task given, const Budget &limits)
-      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits) {
-    auto engines = task.engines->engines();
-    host = &*find_if(engines, [&](const Engine &engine) {
-      return !is_contained(map_range(schedule.turns, std::mem_fn(&Turn::engine)), &engine) &&
-             engine.obstacle(task).empty();
-    });
+  Tournament(Task given, const Engine &first, const Budget &limits)
+      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), host(&first),
+        termCount(task.programs ? task.programs->terms->size() : 0) {
     venue.onProgress = [this] { showProgress(); };
   }
 
-  Finding run();
+  /// It fails if the host meets an obstacle.
+  Expected<Finding> run();
 
 private:
   /// The direct search needs at least this much for a state.
@@ -82,15 +80,19 @@ private:
   /// While the direct search runs, the others end when the process has this share of the memory.
   static constexpr double SpareMemory = 0.5;
 
-  Finding contest();
+  Expected<Finding> contest();
   bool settles(Finding &finding, SafetyAim asked);
   Finding conclude(Finding finding) const;
   bool hostMayGoOn(Work work);
-  bool isLarge() const { return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates); }
+  bool isLarge() const;
   Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
   double workOfStates(double count) const;
+  double need() const;
+  bool isWaiting(const Turn &turn) const { return turn.suits && !isHopeless && !turn.suits(task); }
   bool isRoundDue() const;
   void enter(double memoryShare);
+  void enter(const Turn &turn, Task own);
+  void lowerParts();
   double weightOf(const Contestant &contestant) const;
   bool playRound();
   bool mayWin(const Contestant &contestant) const;
@@ -102,12 +104,16 @@ private:
   const Schedule &schedule;
   const Budget &budget;
   const Engine *host;
+  size_t termCount; ///< Those that the host makes depend on its threads, so the others do not get them.
+  std::shared_ptr<const Network> parts;
+  Work loweringWork = schedule.firstRound; ///< What the next attempt to get `parts` may take.
+  double contestantsMemory = 0;
   SearchProgress hostProgress;
   Work hostWork = 0, totalWork = 0;
   std::vector<Turn> turns = schedule.turns;
   Work clock = 0;       ///< The sum of the rounds of this contest.
   double reachable = 0; ///< The system has at least so many states.
-  bool isOpening = true;
+  bool isOpening = true, isHopeless = false;
   /// The direct search keeps one fault to itself while it looks for the other. So it is stopped once, when the system
   /// turns out to be large and it is still cheap to begin again.
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
@@ -118,9 +124,9 @@ private:
 };
 
 std::vector<Attempt> Tournament::attempts() const {
-  std::vector<Attempt> all{{host->name.str(), describeProgress(hostProgress)}};
+  std::vector<Attempt> all{{host->title().str(), describeProgress(hostProgress)}};
   for (const Contestant &contestant : contestants)
-    all.push_back({contestant.turn.engine->name.str(), describeProgress(contestant.progress)});
+    all.push_back({contestant.turn.engine->title().str(), describeProgress(contestant.progress)});
   erase_if(all, [](const Attempt &attempt) { return attempt.progress.empty(); });
   return all;
 }
@@ -134,17 +140,54 @@ void Tournament::showProgress() const {
   budget.progress(progress);
 }
 
-/// An engine that cannot look for ERROR and deadlock together may still look for ERROR.
 void Tournament::enter(double memoryShare) {
-  for (const Turn &turn : turns) {
-    Task own = task;
-    own.maxStates = 0;
-    own.jobs = 1;
-    if (wantsBoth(own) && !turn.engine->obstacle(own).empty())
-      std::get<SafetyAim>(own.aim).wantDeadlock = false;
-    if (turn.engine != task.method.engine && turn.engine->obstacle(own).empty())
-      contestants.emplace_back(turn, std::move(own), budget, memoryShare, venue);
+  contestantsMemory = memoryShare;
+  for (const Turn &turn : turns)
+    enter(turn, task);
+}
+
+void Tournament::enter(const Turn &turn, Task own) {
+  own.maxStates = 0;
+  own.jobs = 1;
+  auto *aim = std::get_if<SafetyAim>(&own.aim);
+  bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
+  if (ignoresMonitor)
+    aim->wantError = false;
+  if (parts && turn.engine->input == Engine::Input::Network && !turn.engine->alsoReadsPrograms()) {
+    own.network = parts.get();
+    own.programs = nullptr;
   }
+  // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
+  if (wantsBoth(own) && !turn.engine->obstacle(own).empty())
+    aim->wantDeadlock = false;
+  if (turn.engine == task.method.engine || !turn.engine->obstacle(own).empty())
+    return;
+  std::shared_ptr<ProgramSystem> programs;
+  if (own.programs) {
+    programs = std::make_shared<ProgramSystem>(*own.programs);
+    programs->terms = std::make_shared<TermContext>(programs->terms, termCount);
+    if (ignoresMonitor)
+      programs->monitor.reset();
+    own.programs = programs.get();
+  }
+  Contestant &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
+  contestant.network = programs ? nullptr : parts;
+  contestant.programs = programs;
+}
+
+/// Lowering changes the table of labels, so it takes place between rounds. It gets about a third of their work.
+void Tournament::lowerParts() {
+  constexpr unsigned Growth = 4;
+  if (!task.lowerParts || parts || clock < 2 * loweringWork || loweringWork > schedule.hopelessWork)
+    return;
+  std::optional<Network> network = task.lowerParts(loweringWork);
+  clock += std::exchange(loweringWork, Growth * loweringWork);
+  if (!network)
+    return;
+  parts = std::make_shared<const Network>(std::move(*network));
+  for (const Turn &turn : turns)
+    if (!turn.engine->alsoReadsPrograms() && turn.engine->input == Engine::Input::Network)
+      enter(turn, task);
 }
 
 void Tournament::dismissAll() {
@@ -161,24 +204,41 @@ double Tournament::workOfStates(double count) const {
   return count * std::max(WorkOfState, isKnown ? double(hostWork) / double(hostProgress.states) : 0);
 }
 
-bool Tournament::isRoundDue() const {
-  double need = std::max(double(hostWork), workOfStates(reachable));
+/// Few states of programs can have very many transitions.
+bool Tournament::isLarge() const {
+  return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
+         (task.programs && hostWork > schedule.evenWork);
+}
+
+/// The work that the direct search is known to need.
+double Tournament::need() const {
+  double known = workOfStates(task.programs ? reachable / schedule.savedByPasses : reachable);
   if (task.maxStates != 0)
-    need = std::min(need, std::max(double(hostWork), double(task.maxStates) * WorkOfState * schedule.greatestLead));
-  double allowed = std::sqrt(need * std::sqrt(need * double(schedule.evenWork)));
-  return double(nextClock()) <= std::min(allowed, double(hostWork) * schedule.greatestLead);
+    known = std::min(known, double(task.maxStates) * WorkOfState * schedule.greatestLead);
+  return std::max(double(hostWork), known);
+}
+
+bool Tournament::isRoundDue() const {
+  double needed = need(), lead = schedule.greatestLead;
+  if (task.programs && none_of(turns, [&](const Turn &turn) { return turn.suits && turn.suits(task); }))
+    lead = std::min(lead, std::max(schedule.modestShare, needed / double(2 * schedule.hopelessWork)));
+  double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
+  return double(nextClock()) <= std::min(allowed, double(hostWork) * lead);
 }
 
 /// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
 bool Tournament::mayWin(const Contestant &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
-  return !winner && finding && isDecisive(*finding) &&
-         (!task.needsCertificate || finding->certificate || finding->verdict() != Verdict::Holds);
+  if (winner || !finding || !isDecisive(*finding))
+    return false;
+  const auto *answer = std::get_if<Answer>(&finding->found);
+  return !task.needsCertificate || finding->certificate || (answer && answer->certified) ||
+         finding->verdict() != Verdict::Holds;
 }
 
 /// Whoever has covered the most states gains the most, if those are more than the direct search has.
 double Tournament::weightOf(const Contestant &contestant) const {
-  if (contestant.hasEnded())
+  if (contestant.hasEnded() || isWaiting(contestant.turn))
     return 0;
   if (contestant.turn.onlyRefutes)
     return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
@@ -188,6 +248,8 @@ double Tournament::weightOf(const Contestant &contestant) const {
 
 /// Returns whether there is anybody left who could prove the task.
 bool Tournament::playRound() {
+  lowerParts();
+  isHopeless |= need() > double(schedule.hopelessWork);
   Work round = nextClock() - clock;
   clock += round;
   std::unique_lock lock(venue.mutex);
@@ -234,7 +296,8 @@ bool Tournament::hostMayGoOn(Work work) {
     halt = Halt::Now;
     return false;
   }
-  if (isOpening && !isLarge() && hostWork <= schedule.openingWork)
+  // A host that has words in the place of counts has its answer, and only improves on it.
+  if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) || !hostProgress.text.empty())
     return true;
   if (std::exchange(isOpening, false))
     enter(SpareMemory);
@@ -245,7 +308,7 @@ bool Tournament::hostMayGoOn(Work work) {
 }
 
 /// Runs the engines until one has settled something.
-Finding Tournament::contest() {
+Expected<Finding> Tournament::contest() {
   clock = hostWork = 0;
   hostProgress = {};
   isOpening = true;
@@ -258,13 +321,19 @@ Finding Tournament::contest() {
     hostProgress = progress;
     showProgress();
   };
-  Finding finding = cantFail(host->attempt(task, own));
+  Expected<Finding> attempt = host->attempt(task, own);
+  if (!attempt) {
+    dismissAll();
+    return attempt;
+  }
+  Finding finding = std::move(*attempt);
   totalWork += hostWork;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found))
     hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
   // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
   // short, so then they get only the work that they would have got beside it.
-  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge()) && task.network) {
+  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge())) {
+    isHopeless = true;
     Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
     dismissAll();
     enter(1);
@@ -303,11 +372,14 @@ Finding Tournament::conclude(Finding finding) const {
   return finding;
 }
 
-Finding Tournament::run() {
+Expected<Finding> Tournament::run() {
   if (wantsBoth(task) && any_of(task.network->components, [](const Component &c) { return c.lts->hasError(); }))
     halt = Halt::Due;
   for (;;) {
-    Finding own = contest();
+    Expected<Finding> attempt = contest();
+    if (!attempt)
+      return attempt;
+    Finding own = std::move(*attempt);
     if (own.limit == Limit::None)
       return conclude(std::move(own));
     if (winner && !polish(*winner, task, budget)) {
@@ -353,17 +425,32 @@ Expected<Finding> runAlone(const Task &task, const Budget &budget) {
   return finding;
 }
 
+/// The host is the first engine without a turn that takes the task. The last one for each form of a system takes all.
+Finding followSchedule(const Task &task, const Budget &budget) {
+  for (const Engine &host : task.engines->engines()) {
+    if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host) ||
+        !host.obstacle(task).empty())
+      continue;
+    if (std::optional<Finding> finding =
+            expectedToStdOptional(host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, budget).run()))
+      return std::move(*finding);
+  }
+  llvm_unreachable("some engine takes every task");
+}
+
 } // namespace
 
 Finding decide(const Task &given, const EngineTable &table, const Budget &budget) {
   Task task = given;
   task.engines = &table;
+  if (task.programs && task.method.engine && task.method.engine->input == Engine::Input::Programs)
+    task.method.engine = nullptr;
   if (!task.method.engine)
-    return Tournament(task, budget).run();
+    return followSchedule(task, budget);
   Expected<Finding> attempt = runAlone(task, budget);
   if (attempt)
     return std::move(*attempt);
-  Finding finding = Tournament(task, budget).run();
+  Finding finding = followSchedule(task, budget);
   finding.notes.push_back(task.method.engine->refusal(attempt.takeError()));
   return finding;
 }

@@ -290,9 +290,13 @@ public:
   SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
+  bool alsoReadsPrograms() const override {
+    return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
+  }
+
   std::string obstacle(const Task &task) const override {
     if (!task.network)
-      return whyNoNetwork(task);
+      return searchOfPrograms(task) ? "" : whyNoNetwork(task);
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
@@ -304,6 +308,8 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!task.network)
+      return searchOfPrograms(task)->run(task, budget);
     if (technique == Technique::Compositional && task.maxStates != 0)
       return runForWorkOfStates(task, budget);
     const Network &network = *task.network;
@@ -323,13 +329,18 @@ public:
   }
 
 private:
+  /// The engine that does the work if this one is named for programs.
+  const Engine *searchOfPrograms(const Task &task) const {
+    const Engine *search = task.method.engine == this && task.engines ? task.engines->searchOfPrograms() : nullptr;
+    return alsoReadsPrograms() && search && search->obstacle(task).empty() ? search : nullptr;
+  }
+
   /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
   Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
-    constexpr Work WorkPerState = 200;
     Budget share;
     share.inherit(budget);
     share.onProgress = budget.onProgress;
-    share.limitWork(WorkPerState * std::min(std::exchange(task.maxStates, 0), UINT64_MAX / WorkPerState));
+    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkOfLimitedState));
     return run(task, share);
   }
 

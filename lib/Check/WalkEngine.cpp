@@ -3,7 +3,6 @@
 #include "tenon/Check/WalkEngine.h"
 
 #include "tenon/Check/ProgramWalks.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Program/FiniteStates.h"
 
 using namespace llvm;
@@ -14,15 +13,13 @@ namespace {
 
 class WalkEngine : public Engine {
 public:
-  WalkEngine(uint64_t seed, ConstraintCheck check)
-      : Engine("walk", "take random runs; this finds deep violations, but proves nothing", Input::Network), seed(seed),
-        checkConstraints(std::move(check)) {}
+  explicit WalkEngine(uint64_t seed)
+      : Engine("walk", "take random runs; this finds deep violations, but proves nothing", Input::Network), seed(seed) {
+  }
 
   bool alsoReadsPrograms() const override { return true; }
 
   std::string obstacle(const Task &task) const override {
-    if (task.programs && task.method.engine != this)
-      return "the engines for data have walks of their own";
     if (task.programs)
       return FiniteStates::canEnumerate(*task.programs) ? "" : "the data is not finite";
     if (!task.network)
@@ -36,11 +33,11 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    constexpr Work Patience = 3000 * WorkPerMillisecond, WorkOfState = 200;
+    constexpr Work Patience = 3000 * WorkPerMillisecond;
     bool isNamed = task.method.engine == this;
     WalkOptions how{seed, isNamed ? Patience : UINT64_MAX, isNamed};
     if (task.maxStates != 0)
-      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfState));
+      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
     if (task.programs)
       return walkPrograms(task, how, budget);
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
@@ -80,9 +77,6 @@ private:
 
   Finding walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
-    if (checkConstraints && task.question && task.lowering->theModel().findObserver(task.question->property) &&
-        !checkConstraints(system, task.lowering->theDiagnostics(), budget))
-      return {};
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ProgramWalks walks(system, isDeadlock, seed, budget);
     std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire);
@@ -104,13 +98,12 @@ private:
   }
 
   uint64_t seed;
-  ConstraintCheck checkConstraints;
 };
 
 } // namespace
 
-std::unique_ptr<Engine> walkEngine(uint64_t seed, ConstraintCheck checkConstraints) {
-  return std::make_unique<WalkEngine>(seed, std::move(checkConstraints));
+std::unique_ptr<Engine> walkEngine(uint64_t seed) {
+  return std::make_unique<WalkEngine>(seed);
 }
 
 } // namespace tenon

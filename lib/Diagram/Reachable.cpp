@@ -4,6 +4,7 @@
 
 #include "Orders.h"
 
+#include "tenon/Check/Engine.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -11,8 +12,7 @@ using namespace llvm;
 namespace tenon::diagram {
 
 Work mostWork(const SaturationOptions &options) {
-  constexpr Work PerState = 200;
-  return options.maxStates == 0 ? Meter::Endless : SaturatingMultiply(options.maxStates, PerState);
+  return options.maxStates == 0 ? Meter::Endless : SaturatingMultiply(options.maxStates, WorkOfLimitedState);
 }
 
 namespace {

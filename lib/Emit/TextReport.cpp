@@ -96,7 +96,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   // Which engine for data answers may change from run to run, so only --verbose tells that.
   bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
   StringRef method = isScheduled ? result.engine : result.method;
-  if (!method.empty() && (isScheduled || result.engine.empty()) && result.attempts.empty() &&
+  if (!method.empty() && (isScheduled || result.engine.empty() || result.engine == method) && result.attempts.empty() &&
       (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
     parts.push_back("by the " + method.str() + " method");
   if (options.verbose && !result.engine.empty())

@@ -241,6 +241,24 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
   return std::nullopt;
 }
 
+bool Lowering::hasPartsWithin(const SystemModel &system, Work work) {
+  // Progress is told after about a thousand states or transitions.
+  constexpr Work WorkBetweenReports = WorkPerMillisecond;
+  if (!dataCache.contains(system.name)) {
+    Budget limits;
+    limits.inherit(budget, 0.5);
+    Work spent = 0;
+    limits.onProgress = [&](const SearchProgress &) {
+      if ((spent += WorkBetweenReports) > work)
+        limits.cancel();
+    };
+    lowerApart(system, limits);
+    setLimit(Budget::Limit::None);
+  }
+  auto cached = dataCache.find(system.name);
+  return cached != dataCache.end() && cached->second.network.components.size() == system.leaves.size();
+}
+
 std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
   std::optional<SystemParts> parts = lowerParts(system, *this);
   SystemChannels channels(system, model);

@@ -81,14 +81,31 @@ public:
     return node;
   }
 
+  size_t size() const { return terms.size(); }
+  void adopt(std::shared_ptr<const TermContext> from, size_t count) {
+    origin = std::move(from);
+    terms.reserve(count);
+    for (Term term : origin->storage->terms)
+      if (term->id() < count)
+        terms.insert(term);
+  }
+
 private:
+  std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   llvm::DenseSet<Term, ShapeInfo> terms;
 };
 
 TermContext::TermContext() : storage(std::make_unique<Storage>()) {}
+TermContext::TermContext(std::shared_ptr<const TermContext> origin, size_t count) : TermContext() {
+  storage->adopt(std::move(origin), count);
+}
 TermContext::~TermContext() = default;
+
+size_t TermContext::size() const {
+  return storage->size();
+}
 
 //===----------------------------------------------------------------------===//
 // Leaves

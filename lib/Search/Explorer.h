@@ -74,6 +74,9 @@ public:
     return total;
   }
 
+  /// Pays for what the present level has cost beyond its estimate. That depends on the threads, if there are several.
+  void payForExcess() { pay(states.states().size(), transitionCount(), transitionCount()); }
+
   /// Calls `body(worker, s)` for every state of a level, from several threads if the level is large.
   template <typename Body> void forEachOfLevel(size_t level, Body body);
 
@@ -117,6 +120,7 @@ private:
   size_t levelEnd(size_t level, unsigned worker) const { return levelBegin(level + 1, worker); }
   void beginLevel();
   bool payForLevel();
+  Budget::Limit pay(uint64_t stateCount, uint64_t transitions, uint64_t expectedTransitions);
   bool takeBlock(Worker &w);
   void halt(Budget::Limit why) {
     limit = why;
@@ -191,15 +195,21 @@ template <typename Store> void Explorer<Store>::beginLevel() {
 /// Its states are taken to have as many transitions as those before.
 template <typename Store> bool Explorer<Store>::payForLevel() {
   uint64_t expanded = statesBefore - levelTotal;
-  Work due = product.workOf(statesBefore, transitionsBefore + levelTotal * (transitionsBefore / expanded + 1));
-  if (due < paid + WorkBatch)
-    return true;
-  budget.progress({statesBefore, transitionsBefore, levelCount() - 1});
-  Work before = std::exchange(paid, due);
-  Budget::Limit reached = budget.spend(due - before);
+  Budget::Limit reached =
+      pay(statesBefore, transitionsBefore, transitionsBefore + levelTotal * (transitionsBefore / expanded + 1));
   if (reached != Budget::Limit::None)
     halt(reached);
   return reached == Budget::Limit::None;
+}
+
+template <typename Store>
+Budget::Limit Explorer<Store>::pay(uint64_t stateCount, uint64_t transitions, uint64_t expectedTransitions) {
+  Work due = product.workOf(statesBefore, expectedTransitions);
+  if (due < paid + WorkBatch)
+    return Budget::Limit::None;
+  budget.progress({stateCount, transitions, levelCount() - 1});
+  Work before = std::exchange(paid, due);
+  return budget.spend(due - before);
 }
 
 /// The next piece of the level that nobody has; a piece lies in one arena.

@@ -77,6 +77,8 @@ public:
 
   /// The step of a trace in which `action` leads from one state to another (`to` null: to ERROR).
   Step step(const uint64_t *from, Action action, const uint64_t *to) const;
+  /// The trace of a path, with its culprit if it leads to ERROR.
+  std::optional<SafetySearch::Finding> findingOf(const std::optional<StatePath> &path) const;
   /// The first component that can move to ERROR by `action`, or else the observer.
   std::optional<uint32_t> culprit(const uint64_t *from, Action action) const;
 

@@ -253,20 +253,6 @@ StatePath TraceFinder<Levels, Words>::pathTo(size_t node, std::optional<Action> 
   return path;
 }
 
-std::optional<SafetySearch::Finding> findingOf(const Product &product, const std::optional<StatePath> &path) {
-  if (!path)
-    return std::nullopt;
-  SafetySearch::Finding finding;
-  for (auto [i, action] : llvm::enumerate(path->actions)) {
-    const uint64_t *from = path->states[i].data(),
-                   *to = i + 1 < path->states.size() ? path->states[i + 1].data() : nullptr;
-    finding.trace.steps.push_back(product.step(from, action, to));
-    if (!to)
-      finding.culprit = product.culprit(from, action);
-  }
-  return finding;
-}
-
 NumberedLevels levelsOf(Explorer<PlainStore<0>> &explorer, size_t deepest) {
   return {explorer, deepest};
 }
@@ -308,17 +294,32 @@ std::optional<SafetySearch> searchWithStore(const Product &product, const Safety
   FaultPaths paths;
   if (!findPaths(explorer, visitor.error, visitor.deadlock, budget, paths) && result.limit == Budget::Limit::None)
     result.limit = budget.causeOfFailure();
-  result.error = findingOf(product, paths.error);
-  result.deadlock = findingOf(product, paths.deadlock);
+  result.error = product.findingOf(paths.error);
+  result.deadlock = product.findingOf(paths.deadlock);
   return result;
 }
 
 } // namespace
 
-/// Looks for one fault, notes the other, and pauses when a thread has used up its part of a portion.
+std::optional<SafetySearch::Finding> Product::findingOf(const std::optional<StatePath> &path) const {
+  if (!path)
+    return std::nullopt;
+  SafetySearch::Finding finding;
+  for (auto [i, action] : llvm::enumerate(path->actions)) {
+    const uint64_t *from = path->states[i].data(),
+                   *to = i + 1 < path->states.size() ? path->states[i + 1].data() : nullptr;
+    finding.trace.steps.push_back(step(from, action, to));
+    if (!to)
+      finding.culprit = culprit(from, action);
+  }
+  return finding;
+}
+
+/// Looks for the first wanted fault, notes the other, and pauses when a thread has used up its part of a portion.
 template <typename Store> struct PortionedSearch {
-  PortionedSearch(const Product &product, bool forDeadlock, unsigned jobs, const Budget &budget)
-      : explorer(product, budget, jobs), wantsDeadlock(forDeadlock), shares(jobs) {}
+  PortionedSearch(const Product &product, const SafetyOptions &options, const Budget &budget)
+      : explorer(product, budget, options.jobs), wantsError(options.wantError), wantsDeadlock(options.wantDeadlock),
+        shares(options.jobs) {}
 
   Visit expanded(unsigned worker, uint64_t, const uint64_t *vector, const SuccessorBuffer &successors, size_t first) {
     if (successors.size() == first && deadlock == NotSighted && !explorer.theProduct().mayRest(vector))
@@ -330,13 +331,15 @@ template <typename Store> struct PortionedSearch {
   }
   void transition(unsigned, Action, StateId) {}
   static bool levelDone() { return true; }
-  bool hasFound() const { return (wantsDeadlock ? deadlock : error) != NotSighted; }
+  bool hasFound() const { return (wantsDeadlock && deadlock != NotSighted) || (wantsError && error != NotSighted); }
 
   StateSearch::Status advance(uint64_t transitions) {
     using Status = StateSearch::Status;
     for (Share &share : shares)
       share.left = static_cast<int64_t>(std::min<uint64_t>(transitions / shares.size(), INT64_MAX));
     Budget::Limit limit = explorer.run(*this);
+    if (shares.size() == 1 && shares.front().left < 0 && !hasFound())
+      explorer.payForExcess();
     return hasFound()                                                                ? Status::Found
            : limit != Budget::Limit::None                                            ? Status::OutOfBudget
            : llvm::any_of(shares, [](const Share &share) { return share.left < 0; }) ? Status::Paused
@@ -347,7 +350,7 @@ template <typename Store> struct PortionedSearch {
     int64_t left = 0;
   };
   Explorer<Store> explorer;
-  bool wantsDeadlock;
+  bool wantsError, wantsDeadlock;
   std::vector<Share> shares;
   std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
 };
@@ -371,7 +374,7 @@ struct StateSearch::Parts {
       : product(system), options(wanted), budget(limits) {}
   template <typename Search> void begin() {
     search.emplace<std::unique_ptr<Search>>();
-    search = std::make_unique<Search>(product, options.wantDeadlock, options.jobs, budget);
+    search = std::make_unique<Search>(product, options, budget);
   }
 
   Product product;
@@ -383,7 +386,6 @@ struct StateSearch::Parts {
 
 StateSearch::StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget)
     : parts(std::make_unique<Parts>(system, options, budget)) {
-  assert(options.wantError != options.wantDeadlock);
   if (options.compress)
     parts->begin<Parts::Compact>();
   else
@@ -425,7 +427,7 @@ std::optional<StatePath> StateSearch::path() {
   FaultPaths paths;
   std::visit(
       [&](auto &search) {
-        findPaths(search->explorer, search->wantsDeadlock ? NotSighted : search->error.load(),
+        findPaths(search->explorer, search->wantsError ? search->error.load() : NotSighted,
                   search->wantsDeadlock ? search->deadlock.load() : NotSighted, parts->budget, paths);
       },
       parts->search);

@@ -2,7 +2,7 @@
 
 #include "EngineAnswer.h"
 
-#include "TermTransfer.h"
+#include "tenon/Program/TermTransfer.h"
 
 using namespace llvm;
 

@@ -2,91 +2,129 @@
 
 #include "FiniteSearch.h"
 
+#include "tenon/Program/FiniteValues.h"
+#include "tenon/Program/JointMonitor.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// A monitor without constraints that is no observer neither moves alone nor keeps the system from moving.
-static bool onlyFollows(const std::optional<Monitor> &monitor) {
-  return !monitor || (!monitor->partial && none_of(monitor->program.transitions, [](const ProgramTransition &t) {
-    return t.action.kind == ActionKind::Constraint;
-  }));
+bool hasCompoundSteps(const ProgramSystem &system) {
+  return any_of(system.components, [](const Program &component) {
+    return any_of(component.transitions, [](const ProgramTransition &t) { return t.action.isCompound; });
+  });
 }
 
-FiniteSearch::FiniteSearch(const ProgramSystem &source, const ProgramCheckOptions &wanted, uint64_t openingStates,
-                           const Budget &limits)
-    : system(source), options(wanted), opening(openingStates) {
+FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
+    : system(source), options(std::move(wanted)),
+      opening(all_of(system.variables, smallDomainOf) && hasCompoundSteps(system) ? 2'000 : 50'000) {
+  if (!options.wantError && system.monitor)
+    options.passes = {};
   budget.inherit(limits);
   budget.setMaxStates(std::nullopt);
-  budget.onProgress = limits.onProgress;
+  budget.onWork = [this](Work) { return !present().steps.isIncomplete(); };
+  budget.onProgress = [this, &limits](SearchProgress progress) {
+    if (isShortening)
+      progress.text = "violated; " + std::to_string(progress.states) + " states searched for a shortest run";
+    limits.progress(progress);
+  };
 }
 
 SafetyOptions FiniteSearch::searchOptions(bool isLarge) const {
-  bool wantsDeadlock = options.goal == ReachabilityGoal::Deadlock;
-  return {.wantError = !wantsDeadlock,
-          .wantDeadlock = wantsDeadlock,
+  return {.wantError = options.wantError,
+          .wantDeadlock = options.wantDeadlock,
+          .stopAtFirst = true,
           .jobs = isLarge ? options.jobs : 1,
           .compress = isLarge};
 }
 
 SearchStatistics FiniteSearch::Stage::statistics() const {
-  SearchStatistics result = search.statistics();
+  SearchStatistics result = seen.statistics;
   result.states -= std::min<uint64_t>(result.states, 1);
   result.transitions -= std::min(result.transitions, steps.initialCount());
   result.depth -= std::min<uint64_t>(result.depth, 1);
   return result;
 }
 
-FiniteSearch::Status FiniteSearch::Stage::advance() {
+void FiniteSearch::Stage::advance(bool inPortions) {
   // Portions grow, because each starts the threads again.
   constexpr uint64_t LeastPortion = 20'000, GreatestPortion = 1'000'000;
-  StateSearch::Status reached = search.advance(std::clamp(statistics().transitions / 8, LeastPortion, GreatestPortion));
-  return status = steps.isIncomplete() || reached == StateSearch::Status::OutOfBudget ? Status::GivenUp
-                  : reached == StateSearch::Status::Found                             ? Status::Violated
-                  : reached == StateSearch::Status::Exhausted                         ? Status::Exhausted
-                                                                                      : Status::Running;
+  StateSearch::Status reached =
+      search.advance(inPortions ? std::clamp(statistics().transitions / 8, LeastPortion, GreatestPortion) : UINT64_MAX);
+  seen = {reached, search.statistics(), search.hasSeenError(), search.hasSeenDeadlock(), steps.isIncomplete()};
 }
 
-/// A certificate is about all states, so the search shows that they are within reach.
+FiniteSearch::Status FiniteSearch::Stage::status() const {
+  return seen.isIncomplete || seen.status == StateSearch::Status::OutOfBudget ? Status::GivenUp
+         : seen.status == StateSearch::Status::Found                          ? Status::Violated
+         : seen.status == StateSearch::Status::Exhausted                      ? Status::Exhausted
+                                                                              : Status::Running;
+}
+
 void FiniteSearch::endOpening() {
-  StepPasses passes = options.wantInvariant ? StepPasses() : StepPasses::all();
-  if (options.goal == ReachabilityGoal::Deadlock && !onlyFollows(system.monitor))
-    passes.mergeLocal = passes.orderBuffers = false;
-  large.emplace(system, planSteps(system, passes), searchOptions(true), budget);
+  large.emplace(system, planSteps(system, options.passes), searchOptions(true), budget);
   if (!large->reduces)
     plain.reset();
+  if (options.shared)
+    large->seen = options.shared(system, options.passes, searchOptions(true), budget);
+}
+
+FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
+  if (!large && (!options.opens || counts.states > opening))
+    endOpening();
+  else if (!plain && !large)
+    openPlain();
+  if (Stage &stage = large ? *large : *plain; stage.status() == Status::Running)
+    stage.advance(inPortions || !large);
+  counts = present().statistics();
+  return present().status();
 }
 
 FiniteSearch::Status FiniteSearch::advance() {
-  if (!plain && !large)
-    plain.emplace(system, planSteps(system, {}), searchOptions(false), budget);
-  else if (!large && counts.states > opening)
-    endOpening();
-  Status status = (large ? *large : *plain).advance();
-  counts = present().statistics();
+  Status status = advance(/*inPortions=*/true);
   return status == Status::Running && !budget.allows(counts.storageBytes) ? Status::GivenUp : status;
 }
 
+/// Threads pay for a level in advance. With many inputs it can cost thousands of times as much as the one before, so
+/// then one thread searches, and pays as it goes.
+FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
+  constexpr uint64_t FewInputs = 256;
+  bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputs);
+  if (inPortions)
+    options.jobs = 1;
+  if (maxStates != 0)
+    options.shared = nullptr;
+  Status status = Status::Running;
+  while (status == Status::Running && (maxStates == 0 || counts.states < maxStates))
+    status = budget.exceeded() == Budget::Limit::None ? advance(inPortions) : Status::GivenUp;
+  return status;
+}
+
 bool FiniteSearch::isFaultless() const {
-  return onlyFollows(system.monitor) && !reachesError() && !present().search.hasSeenDeadlock();
+  return (!system.monitor || (options.wantError && onlyWatches(*system.monitor, system))) && !reachesError() &&
+         !present().seen.hasSeenDeadlock;
 }
 
 std::optional<ProgramRun> FiniteSearch::run() {
   constexpr uint64_t StatesForShortest = uint64_t(1) << 20, StepsOfState = 16;
   auto runOf = [&](Stage &stage) {
-    std::optional<StatePath> path = stage.search.path();
+    bool isShared = options.shared && large && &stage == &*large;
+    std::optional<StatePath> path = isShared ? std::move(stage.seen.path) : stage.search.path();
     return path ? stage.steps.runAlong(*path, budget) : std::nullopt;
   };
-  if (!large || !plain)
+  if (!isReduced())
     return runOf(large ? *large : *plain);
   std::optional<ProgramRun> found = runOf(*large);
+  isShortening = true;
+  if (!plain)
+    openPlain();
   uint64_t most = StatesForShortest + counts.states;
-  while (plain->status == Status::Running && plain->statistics().states < most &&
+  while (plain->status() == Status::Running && plain->statistics().states < most &&
          plain->statistics().transitions < StepsOfState * most)
-    plain->advance();
-  std::optional<ProgramRun> shortest = plain->status == Status::Violated ? runOf(*plain) : std::nullopt;
+    plain->advance(/*inPortions=*/true);
+  std::optional<ProgramRun> shortest = plain->status() == Status::Violated ? runOf(*plain) : std::nullopt;
   return shortest ? std::move(shortest) : std::move(found);
 }
 

@@ -4,6 +4,7 @@
 #define TENON_LIB_SYMBOLIC_FINITESEARCH_H
 
 #include "tenon/Program/CompiledSteps.h"
+#include "tenon/Program/SharedSteps.h"
 #include "tenon/Symbolic/ProgramChecker.h"
 
 namespace tenon {
@@ -14,17 +15,31 @@ class FiniteSearch {
 public:
   enum class Status { Running, Violated, Exhausted, GivenUp };
 
-  /// The opening ends after so many states.
-  FiniteSearch(const ProgramSystem &system, const ProgramCheckOptions &options, uint64_t opening, const Budget &limits);
+  struct Options {
+    bool wantError = true, wantDeadlock = false;
+    unsigned jobs = 1;
+    StepPasses passes = StepPasses::all();
+    bool opens = true;             ///< Otherwise it begins with the passes.
+    SharedStepsSearch shared = {}; ///< If it is set, it does the search after the opening.
+  };
+
+  FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
 
   /// Takes a portion of steps. Gives up where a state has millions of them, a number does not fit, or the states would
   /// take the memory that other engines need.
   Status advance();
+  /// Searches to the end, or to about `maxStates` if that is not 0. What it tells the budget does not depend on the
+  /// jobs.
+  Status finish(uint64_t maxStates);
+  /// After GivenUp: whether it has left out steps. Otherwise it has reached a limit.
+  bool isIncomplete() const { return (plain || large) && present().seen.isIncomplete; }
 
+  /// Writing an invariant of more states takes many times as long as the search, and nobody reads it.
+  bool isDescribable() const { return counts.states <= opening && !isReduced(); }
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->reduces; }
-  bool reachesError() const { return present().search.hasSeenError(); }
+  bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
 
@@ -36,27 +51,36 @@ private:
   struct Stage {
     Stage(const ProgramSystem &system, StepPlan plan, const SafetyOptions &options, const Budget &budget)
         : reduces(plan.reduces), steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
-    Status advance();
+    /// Without portions, the threads never pause.
+    void advance(bool inPortions);
+    Status status() const;
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
     bool reduces;
     CompiledSteps steps;
     StateSearch search;
-    Status status = Status::Running;
+    StepsSearch seen;
   };
 
   const Stage &present() const { return large ? *large : *plain; }
   SafetyOptions searchOptions(bool isLarge) const;
+  void openPlain() { plain.emplace(system, planSteps(system, {}), searchOptions(false), budget); }
   void endOpening();
+  Status advance(bool inPortions);
 
   const ProgramSystem &system;
-  const ProgramCheckOptions &options;
-  uint64_t opening;
+  Options options;
+  uint64_t opening; ///< The opening ends after so many states.
+  bool isShortening = false;
   Budget budget;
   std::optional<Stage> plain, large;
   SearchStatistics counts;
 };
+
+/// Whether the system has buffers, operations or atomic blocks. Finite data in these makes large terms, on which the
+/// solvers are rarely faster than single states.
+bool hasCompoundSteps(const ProgramSystem &system);
 
 /// What the values are at each place, by listing all states of a system that a FiniteSearch has exhausted without
 /// reducing. Nullopt if the budget ends.

@@ -75,7 +75,7 @@ NodeLemmas HornEncoder::lemmasOf(const HornAnswer &answer) const {
   return blocks.complete(std::move(lemmas));
 }
 
-EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, const Budget &budget) {
+EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, uint64_t effort, const Budget &budget) {
   EngineAnswer answer;
   if (!blocks.hasNode(0)) {
     answer.verdict = Verdict::Holds; // No row of steps leads to a violation.
@@ -86,6 +86,7 @@ EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, const Bud
   HornProblem problem = encoder.encode();
   HornOptions options;
   options.quantifiers = quantifiers;
+  options.effort = effort;
   options.firstFresh = blocks.steps().firstFree();
   SmtContext smt(blocks.terms());
   HornAnswer found = solveHorn(smt, problem, options, budget);

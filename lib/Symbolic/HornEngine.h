@@ -9,8 +9,8 @@
 namespace tenon {
 
 /// Spacer on a graph: a relation for each node, over the variables that are live there, and a clause for each edge.
-/// Facts are believed.
-EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, const Budget &budget);
+/// Facts are believed. The effort is that of HornOptions.
+EngineAnswer solveBySpacer(const BlockGraph &blocks, bool quantifiers, uint64_t effort, const Budget &budget);
 
 } // namespace tenon
 

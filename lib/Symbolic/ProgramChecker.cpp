@@ -14,7 +14,6 @@
 #include "HornEngine.h"
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
-#include "tenon/Check/ProgramWalks.h"
 #include "tenon/Program/FiniteStates.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -31,7 +30,7 @@ using namespace llvm;
 namespace tenon {
 
 StringRef programEngineName(ProgramEngine engine) {
-  static constexpr const char *Names[] = {"states", "search", "intervals", "induction", "spacer", "walk"};
+  static constexpr const char *Names[] = {"states", "search", "intervals", "induction", "spacer"};
   return Names[static_cast<size_t>(engine)];
 }
 
@@ -76,14 +75,26 @@ constexpr double SliceSeconds = 0.02;
 /// More places than this make all engines slow but that of single states. It then gets more time, and is also tried on
 /// integers without small bounds, which often take few values nevertheless.
 constexpr size_t ManyPlaces = 1000;
+constexpr size_t MaxPlaces = 100'000; ///< With more, no proof is tried.
 
 class Portfolio {
 public:
   Portfolio(const ProgramSystem &programSystem, const ProgramCheckOptions &checkOptions, const Budget &limits)
-      : system(programSystem), options(checkOptions), budget(limits), graph(programSystem, checkOptions.goal),
-        isFinite(all_of(programSystem.variables, smallDomainOf)) {
-    if (uses(ProgramEngine::States) && FiniteStates::canEnumerate(system))
-      finite.emplace(system, options, maxDescribed(), budget);
+      : system(programSystem), options(checkOptions), budget(checkOptions.countsWork ? counting : limits),
+        graph(programSystem, checkOptions.goal), isFinite(all_of(programSystem.variables, smallDomainOf)) {
+    counting.inherit(limits);
+    counting.onProgress = limits.onProgress;
+    counting.onWork = [this](Work work) {
+      spent += work;
+      return true;
+    };
+    bool isDeadlock = options.goal == ReachabilityGoal::Deadlock;
+    // A certificate is about all states, so the search shows that they are within reach.
+    if (uses(ProgramEngine::States) && !options.countsWork && FiniteStates::canEnumerate(system))
+      finite.emplace(system,
+                     FiniteSearch::Options{!isDeadlock, isDeadlock, options.jobs,
+                                           options.wantInvariant ? StepPasses() : StepPasses::all()},
+                     budget);
   }
 
   ProgramAnswer run();
@@ -92,7 +103,7 @@ private:
   struct Prover {
     ProgramEngine engine;
     std::string title; ///< In notes.
-    std::function<EngineAnswer(const BlockGraph &, const Budget &)> solve;
+    std::function<EngineAnswer(const BlockGraph &, uint64_t effort, const Budget &)> solve;
     std::unique_ptr<Worker> worker = nullptr;
     unsigned turns = 0; ///< That it has had.
     std::chrono::steady_clock::time_point turnEnd = {};
@@ -102,12 +113,9 @@ private:
   bool uses(ProgramEngine engine) const { return options.engines[static_cast<size_t>(engine)]; }
   bool isSearching() const { return uses(ProgramEngine::Search) && searched == SymbolicSearch::Status::Running; }
   bool isEnumerating() const { return finite && !isEnumerated; }
-  /// Writing an invariant of more states takes many times as long as the search, and nobody reads it.
-  size_t maxDescribed() const { return favorsStates ? 2'000 : 50'000; }
   bool isAnswered() const { return answer.engine.has_value(); }
   /// Each says whether the question is answered.
   bool tryStates();
-  bool tryWalks();
   bool advanceStates(double seconds);
   bool proveByStates();
   bool leadWithStates();
@@ -120,8 +128,11 @@ private:
   bool advanceProvers();
   bool race();
   void look();
+  bool takeTurns();
+  bool takeTurn(Prover &prover, Work share);
   void enumerateAlone();
-  bool takeAnswer(Prover &prover);
+  bool takeAnswer(Prover &prover, std::optional<EngineAnswer> found);
+  std::optional<EngineAnswer> answerOfWorker(Prover &prover);
   bool accept(ProgramEngine engine, ProgramInvariant invariant);
 
   void addProvers();
@@ -136,20 +147,15 @@ private:
 
   const ProgramSystem &system;
   const ProgramCheckOptions &options;
+  Budget counting;
+  Work spent = 0;
   const Budget &budget;
   std::optional<FiniteSearch> finite; ///< Where it is possible, and not given up.
   bool isEnumerated = false;          ///< It has seen all states, and its proof waits to be confirmed.
   double statesCredit = 0;            ///< Seconds that it may still take. Negative if it has taken more.
-  Budget quiet; ///< The walks are a small part of the work, so they do not tell of their progress.
-  std::optional<ProgramWalks> walks;
   StepGraph graph;
   bool isFinite;
-  /// Finite data in buffers and operations makes large terms, on which the solvers are rarely faster than single
-  /// states.
-  bool favorsStates =
-      isFinite && any_of(system.components, [](const Program &component) {
-        return any_of(component.transitions, [](const ProgramTransition &t) { return t.action.isCompound; });
-      });
+  bool favorsStates = isFinite && hasCompoundSteps(system);
   std::optional<SmtContext> smt; ///< Z3 takes longer to start than small systems take to be searched.
   std::optional<SymbolicSearch> search;
   Stopwatch sinceStart, sincePause; ///< Of the interval analysis.
@@ -226,6 +232,10 @@ bool Portfolio::factsExclude(uint32_t node) {
 /// The searches go on beside the analysis. The provers wait for its facts, but only for a while.
 bool Portfolio::pauseIntervals() {
   constexpr double Patience = 2;
+  if (options.countsWork) {
+    Work width = graph.view().variables().size();
+    return budget.spend(20'000 + 200 * width * width) != Budget::Limit::None;
+  }
   if (isAnswered() || options.maxSets != 0 || sincePause.seconds() < SliceSeconds)
     return isAnswered();
   bool hasAnswer = advanceSearches() || (sinceStart.seconds() > Patience && advanceProvers());
@@ -259,7 +269,7 @@ bool Portfolio::analyzeIntervals() {
 bool Portfolio::proveByStates() {
   bool needsInvariant = options.wantInvariant && !options.certifiesStates;
   std::optional<ProgramInvariant> invariant;
-  if (needsInvariant || (finite->stateCount() <= maxDescribed() && !finite->isReduced()))
+  if (needsInvariant || finite->isDescribable())
     invariant = invariantOfStates(system, budget);
   if (!needsInvariant) {
     answer.verdict = Verdict::Holds;
@@ -276,34 +286,13 @@ bool Portfolio::proveByStates() {
   return isAnswered();
 }
 
-/// The walks get about a tenth of the work of single states. They begin late, and later still where the search on sets
-/// is quick, so that a violation keeps its shortest run if that is within reach.
-bool Portfolio::tryWalks() {
-  constexpr size_t FewStates = 100'000, ManyStates = 1'000'000;
-  constexpr Work WorkOfState = 30;
-  if (!options.walkSeed || !isFinite ||
-      finite->stateCount() < (favorsStates || graph.size() > ManyPlaces ? FewStates : ManyStates))
-    return false;
-  if (!walks) {
-    quiet.inherit(budget);
-    walks.emplace(system, options.goal == ReachabilityGoal::Deadlock, *options.walkSeed, quiet);
-  }
-  answer.run = walks->run(WorkOfState * finite->stateCount());
-  if (!answer.run)
-    return false;
-  answer.verdict = Verdict::Violated;
-  answer.engine = ProgramEngine::Walk;
-  finite.reset();
-  return true;
-}
-
 bool Portfolio::tryStates() {
   FiniteSearch::Status status = finite->advance();
   answer.states = finite->stateCount();
   answer.depth = finite->statistics().depth;
   answer.reachesError = finite->reachesError();
   if (status == FiniteSearch::Status::Running)
-    return tryWalks();
+    return false;
   if (status == FiniteSearch::Status::Exhausted) {
     // Another engine may have a shorter invariant before a long one would be confirmed.
     size_t quicklyConfirmed = options.certifiesStates && favorsStates ? 200'000 : 20'000;
@@ -349,8 +338,7 @@ bool Portfolio::advanceStates(double seconds) {
 
 /// Single states have their turns while the graph grows.
 bool Portfolio::buildGraph() {
-  constexpr size_t MaxNodes = 100'000;
-  for (size_t nodes = ManyPlaces; nodes <= MaxNodes; nodes += ManyPlaces) {
+  for (size_t nodes = ManyPlaces; nodes <= MaxPlaces; nodes += ManyPlaces) {
     Stopwatch watch;
     if (graph.complete(nodes, budget))
       break;
@@ -416,8 +404,8 @@ void Portfolio::addProvers() {
   if (!graph.isComplete())
     return;
   auto spacer = [](bool quantifiers) {
-    return [quantifiers](const BlockGraph &blocks, const Budget &limits) {
-      return solveBySpacer(blocks, quantifiers, limits);
+    return [quantifiers](const BlockGraph &blocks, uint64_t effort, const Budget &limits) {
+      return solveBySpacer(blocks, quantifiers, effort, limits);
     };
   };
   bool hasArrays = any_of(graph.view().variables(), [](const CellView::Variable &variable) {
@@ -428,8 +416,9 @@ void Portfolio::addProvers() {
   if (uses(ProgramEngine::Spacer))
     provers.push_back({ProgramEngine::Spacer, "spacer", spacer(false)});
   if (uses(ProgramEngine::Induction))
-    provers.push_back({ProgramEngine::Induction, "induction",
-                       [](const BlockGraph &blocks, const Budget &limits) { return solveBackwards(blocks, limits); }});
+    provers.push_back(
+        {ProgramEngine::Induction, "induction",
+         [](const BlockGraph &blocks, uint64_t, const Budget &limits) { return solveBackwards(blocks, limits); }});
 }
 
 /// As many as there are jobs beside the search, but at least one; those that have had the fewest turns first.
@@ -447,7 +436,7 @@ void Portfolio::startProvers() {
     next->worker = Worker::start([&] {
       Budget limits;
       limits.inherit(budget, 0.4);
-      return next->solve(BlockGraph(graph, facts), limits).pack();
+      return next->solve(BlockGraph(graph, facts), 0, limits).pack();
     });
     next->isDone = !next->worker;
     auto turn = std::chrono::duration<double>(TurnSeconds * static_cast<double>(1U << std::min(2 * next->turns, 30U)));
@@ -466,11 +455,12 @@ void Portfolio::endTurns() {
     }
 }
 
-bool Portfolio::takeAnswer(Prover &prover) {
-  std::optional<EngineAnswer> found;
-  if (const std::optional<std::string> &text = prover.worker->answer())
-    found = EngineAnswer::unpack(graph.terms(), *text);
-  prover.worker.reset();
+std::optional<EngineAnswer> Portfolio::answerOfWorker(Prover &prover) {
+  std::unique_ptr<Worker> worker = std::move(prover.worker);
+  return worker && worker->answer() ? EngineAnswer::unpack(graph.terms(), *worker->answer()) : std::nullopt;
+}
+
+bool Portfolio::takeAnswer(Prover &prover, std::optional<EngineAnswer> found) {
   prover.isDone = true;
   if (!found) {
     note(prover.title, "it broke down");
@@ -509,7 +499,7 @@ bool Portfolio::advanceProvers() {
     return false;
   constexpr int PollMilliseconds = 20;
   std::optional<size_t> ended = Worker::waitForAny(workers, isSearching() || isEnumerating() ? 0 : PollMilliseconds);
-  return ended && takeAnswer(*running[*ended]);
+  return ended && takeAnswer(*running[*ended], answerOfWorker(*running[*ended]));
 }
 
 bool Portfolio::race() {
@@ -562,6 +552,56 @@ void Portfolio::look() {
     answer.reason = backwards.reason;
 }
 
+/// Spacer does not tell of its work, so its turn is paid in advance.
+bool Portfolio::takeTurn(Prover &prover, Work share) {
+  constexpr int PollMilliseconds = 20;
+  ++prover.turns;
+  Budget limits;
+  limits.inherit(budget);
+  if (prover.engine == ProgramEngine::Induction) {
+    limits.limitWork(share);
+    EngineAnswer found = prover.solve(BlockGraph(graph, facts), 0, limits);
+    return (found.verdict != Verdict::Unknown || limits.exceeded() == Budget::Limit::None) && takeAnswer(prover, found);
+  }
+  if (budget.spend(share) != Budget::Limit::None)
+    return false;
+  prover.worker =
+      Worker::start([&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits).pack(); });
+  while (prover.worker && !Worker::waitForAny(prover.worker.get(), PollMilliseconds))
+    if (budget.spend(0) != Budget::Limit::None)
+      return false;
+  std::optional<EngineAnswer> found = answerOfWorker(prover);
+  bool isCut = found && found->verdict == Verdict::Unknown &&
+               (StringRef(found->reason).contains("resource") || StringRef(found->reason).contains("cancel"));
+  return !isCut && takeAnswer(prover, std::move(found));
+}
+
+/// The turns double. The search goes on where it stopped, and the provers begin again.
+bool Portfolio::takeTurns() {
+  constexpr Work FirstShare = 20 * WorkPerMillisecond, WorkOfPlace = 50'000, WorkOfSet = 50'000;
+  constexpr size_t FewPlaces = 100;
+  budget.spend(FirstShare); // That is what it takes to start Z3.
+  for (size_t nodes = FewPlaces; nodes <= MaxPlaces && !graph.complete(nodes, budget); nodes += FewPlaces)
+    if (budget.spend(FewPlaces * WorkOfPlace) != Budget::Limit::None)
+      return false;
+  search.emplace(graph, smt.emplace(*system.terms), budget);
+  for (Work share = FirstShare; budget.exceeded() == Budget::Limit::None; share = SaturatingAdd(share, share)) {
+    for (Work before = spent; isSearching() && spent - before < share; budget.spend(WorkOfSet))
+      if (advanceSearch(0))
+        return true;
+    if (share == FirstShare && analyzeIntervals())
+      return true;
+    if (share == FirstShare)
+      addProvers();
+    for (Prover &prover : provers)
+      if (!prover.isDone && violatedBy.empty() && takeTurn(prover, share))
+        return true;
+    if (!isSearching() && (!violatedBy.empty() || all_of(provers, [](const Prover &p) { return p.isDone; })))
+      break;
+  }
+  return false;
+}
+
 /// Without a solver there are only single states. Integers without small bounds may take new values for ever.
 void Portfolio::enumerateAlone() {
   constexpr size_t UnboundedStates = 1'000'000;
@@ -589,6 +629,13 @@ ProgramAnswer Portfolio::run() {
     enumerateAlone();
     return std::move(answer);
   }
+  if (options.countsWork) {
+    if (takeTurns()) {
+      answer.states = search->stateCount();
+      answer.depth = search->depth();
+    }
+    return std::move(answer);
+  }
   if ((finite && isFinite && tryStates()) || (favorsStates && leadWithStates()) || buildGraph())
     return std::move(answer);
   search.emplace(graph, smt.emplace(*system.terms), budget);
@@ -600,7 +647,7 @@ ProgramAnswer Portfolio::run() {
     if (!isAnswered() && !analyzeIntervals() && !race())
       giveUp();
   }
-  if (answer.engine != ProgramEngine::States && answer.engine != ProgramEngine::Walk) {
+  if (answer.engine != ProgramEngine::States) {
     answer.states = search->stateCount();
     answer.depth = search->depth();
   }

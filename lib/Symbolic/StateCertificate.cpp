@@ -17,15 +17,14 @@ using namespace llvm;
 
 namespace tenon {
 
-bool hasFewInputs(const ProgramSystem &system) {
-  constexpr uint64_t FewInputs = uint64_t(1) << 16;
+bool hasFewInputs(const ProgramSystem &system, uint64_t few) {
   DenseMap<LabelId, unsigned> users;
   for (const Program &component : system.components)
     for (LabelId channel : component.channels)
       ++users[channel];
   return all_of(system.components, [&](const Program &component) {
     return all_of(component.transitions, [&](const ProgramTransition &t) {
-      return users.lookup(t.action.label) != 1 || countValues(t.action.inputs) <= FewInputs;
+      return users.lookup(t.action.label) != 1 || countValues(t.action.inputs) <= few;
     });
   });
 }
@@ -147,11 +146,11 @@ bool StateChecker::expand() {
 
 std::optional<bool> StateChecker::run() {
   constexpr uint64_t MovesBetweenPolls = 1000;
+  constexpr Work WorkOfMove = 4000;
   for (addInitialStates(); !queue.empty(); queue.pop_front()) {
     if (++moves > MovesBetweenPolls) {
-      if (budget.exceeded() != Budget::Limit::None)
+      if (budget.spend(WorkOfMove * std::exchange(moves, 0)) != Budget::Limit::None)
         return std::nullopt;
-      moves = 0;
     }
     unpack(queue.front());
     if (goal == ReachabilityGoal::Violation && isViolation(system, now.place))

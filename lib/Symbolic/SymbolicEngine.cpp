@@ -1,30 +1,15 @@
-//===- SymbolicEngine.cpp - The engines for data, as one row --------------===//
+//===- SymbolicEngine.cpp - The engines for data, as rows of the table ----===//
 
 #include "tenon/Symbolic/SymbolicEngine.h"
 
-#include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Symbolic/MonitorConstraints.h"
-#include "tenon/Symbolic/ProgramChecker.h"
+#include "FiniteSearch.h"
+
+#include "tenon/Program/FiniteStates.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-/// Whether the system may be large, and none of its components has ERROR as a transition system: then there is nothing
-/// to search for. Small systems are left to the engines, which give an invariant.
-static bool isSafeByParts(const ProgramSystem &system, StringRef name, Lowering &lowering) {
-  constexpr uint64_t FewPlaces = 10'000;
-  uint64_t places = 1;
-  for (const Program &component : system.components)
-    places = SaturatingMultiply<uint64_t>(places, component.locations.size());
-  const Model &model = lowering.theModel();
-  std::optional<DefinitionRef> definition = model.findDefinition(name);
-  if (places <= FewPlaces || !definition || !whyNotExplicit(*model.findSystem(name)).empty())
-    return false;
-  std::optional<Network> network = lowering.network(*definition);
-  lowering.setLimit(Budget::Limit::None);
-  return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
-}
 
 static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer,
                     const Budget &budget) {
@@ -46,113 +31,171 @@ static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoa
       (limit != Budget::Limit::None ? budget.describe(limit) : "the queries about the invariant are too hard");
 }
 
-/// Whether the system has no monitor, or one that stays in an accepting state because it sees nothing.
-static bool isUnwatched(const ProgramSystem &system) {
-  if (!system.monitor)
-    return true;
-  const Program &monitor = system.monitor->program;
-  auto isSeen = [&](LabelId label) {
-    return binary_search(monitor.events, system.visible(label)) ||
-           binary_search(monitor.channels, system.visible(label));
-  };
-  return monitor.initial != ErrorLocation && monitor.locations[monitor.initial].accepting &&
-         none_of(monitor.transitions,
-                 [](const ProgramTransition &t) { return t.action.kind == ActionKind::Constraint; }) &&
-         none_of(system.components,
-                 [&](const Program &part) { return any_of(part.events, isSeen) || any_of(part.channels, isSeen); });
+static ReachabilityGoal goalOf(const Task &task) {
+  return std::get<SafetyAim>(task.aim).wantDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
+}
+
+static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Budget &budget) {
+  const ProgramSystem &system = *task.programs;
+  Answer result;
+  result.verdict = answer.verdict;
+  result.reason = answer.reason;
+  result.statistics.states = answer.states;
+  result.statistics = answer.searched.value_or(result.statistics);
+  result.searched = answer.searched.has_value();
+  if (answer.verdict == Verdict::Unknown)
+    result.notes = answer.notes;
+  if (answer.states > budget.stateLimit())
+    result.notes.emplace_back("--max-states does not apply to the engines for data");
+  if (answer.verdict == Verdict::Holds && answer.reachesError)
+    result.reason = EndsInError;
+  if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
+    result.reachesError = answer.reachesError;
+  if (answer.invariant)
+    result.evidence = InvariantReport{describeInvariant(system, *answer.invariant)};
+  if (answer.engine)
+    result.engine = programEngineName(*answer.engine);
+  if (answer.run)
+    result.counterexample = runOf(system, *answer.run);
+  if (task.certify)
+    certify(result, system, goalOf(task), answer, budget);
+  Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
+  return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
+}
+
+static std::string whyNotFinite(const Task &task) {
+  if (!task.programs || !std::holds_alternative<SafetyAim>(task.aim))
+    return "it is for deadlock and safety of systems with data";
+  return all_of(task.programs->variables, smallDomainOf) && FiniteStates::canEnumerate(*task.programs)
+             ? ""
+             : "the data is not finite";
+}
+
+bool suitsSolver(const Task &task) {
+  constexpr uint64_t FewValues = 256;
+  return task.programs && hasSolver() && !hasCompoundSteps(*task.programs) &&
+         (!hasFewInputs(*task.programs, FewValues) || any_of(task.programs->variables, [](const ProgramVariable &v) {
+           return smallDomainOf(v).value_or(SmallDomain()).size() > FewValues;
+         }));
 }
 
 namespace {
-/// The systems that a long search has shown to reach neither ERROR nor a deadlock, with its answer.
-struct FaultlessSystems {
-  StringMap<ProgramAnswer> answers;
-};
-} // namespace
 
-static ProgramAnswer search(const Task &task, ReachabilityGoal asked, uint64_t seed, const Budget &budget) {
-  const Question *question = task.question;
-  StringMap<ProgramAnswer> *known =
-      question && !task.certify ? &task.lowering->memo<FaultlessSystems>().answers : nullptr;
-  if (known && known->contains(question->system) && isUnwatched(*task.programs))
-    return known->at(question->system);
-  if (question && !question->aim && asked == ReachabilityGoal::Violation && !task.certify &&
-      isSafeByParts(*task.programs, question->system, *task.lowering)) {
-    ProgramAnswer answer;
-    answer.verdict = Verdict::Holds;
-    answer.engine = ProgramEngine::States;
-    return answer;
+class StatesEngine : public Engine {
+public:
+  explicit StatesEngine(SearchOptions given) : Engine("", "", Input::Programs), options(std::move(given)) {}
+
+  StringRef title() const override { return programEngineName(ProgramEngine::States); }
+
+  std::string obstacle(const Task &task) const override {
+    if (std::string why = whyNotFinite(task); !why.empty())
+      return why;
+    return task.maxSets != 0                               ? "the limit is on sets of states"
+           : task.certify && !hasFewInputs(*task.programs) ? "the certificate would have to try too many inputs"
+                                                           : "";
   }
-  ProgramCheckOptions how{.goal = asked,
-                          .jobs = task.jobs,
-                          .maxSets = task.maxSets,
-                          .maxStates = task.maxStates,
-                          .wantInvariant = task.certify,
-                          .certifiesStates = task.certify && hasFewInputs(*task.programs),
-                          .walkSeed = seed};
-  if (task.maxSets != 0)
-    how.engines = {/*States=*/true, /*Search=*/true};
-  ProgramAnswer answer = checkProgram(*task.programs, how, budget);
-  // A small system is searched again, so that each goal has its own invariant.
-  if (known && answer.isFaultless && !answer.invariant)
-    known->try_emplace(question->system, answer);
-  return answer;
-}
 
-namespace {
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const auto &aim = std::get<SafetyAim>(task.aim);
+    const Engine *named = task.method.engine;
+    bool isReduced = named && named->name == "reduced";
+    // A certificate is about all states, so the search shows that they are within reach.
+    FiniteSearch search(*task.programs,
+                        {aim.wantError, aim.wantDeadlock, task.jobs,
+                         task.certify && !isReduced ? StepPasses() : StepPasses::all(), !isReduced,
+                         options.sharedSteps},
+                        budget);
+    FiniteSearch::Status status = search.finish(task.maxStates);
+    if (search.isIncomplete())
+      return problem("a step has too many inputs to try them all");
+    ProgramAnswer answer;
+    answer.states = search.stateCount();
+    if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
+      answer.run = search.run();
+    if (status == FiniteSearch::Status::Exhausted) {
+      answer.verdict = Verdict::Holds;
+      answer.reachesError = search.reachesError();
+      answer.isFaultless = search.isFaultless();
+      if (search.isDescribable())
+        answer.invariant = invariantOfStates(*task.programs, budget);
+    } else if (status == FiniteSearch::Status::Violated && (answer.run || task.wantsOnlyProof)) {
+      answer.verdict = Verdict::Violated;
+    } else {
+      Budget::Limit limit = status == FiniteSearch::Status::Running ? Budget::Limit::States : budget.causeOfFailure();
+      answer.reason = budget.describe(limit);
+      Finding finding = findingOf(answer, task, budget);
+      finding.limit = limit;
+      return finding;
+    }
+    answer.engine = ProgramEngine::States;
+    answer.searched = search.statistics();
+    Finding finding = findingOf(answer, task, budget);
+    if (auto &result = std::get<Answer>(finding.found); isReduced)
+      result.method = result.engine = named->name;
+    return finding;
+  }
+
+private:
+  SearchOptions options;
+};
+
+class SolverEngine : public Engine {
+public:
+  SolverEngine() : Engine("", "", Input::Programs) {}
+
+  StringRef title() const override { return "solver"; }
+  std::string obstacle(const Task &task) const override { return hasSolver() ? whyNotFinite(task) : needsSolver(); }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    Budget own;
+    own.inherit(budget);
+    own.onProgress = [&](const SearchProgress &now) {
+      budget.progress({.text = std::to_string(now.states) + " sets of states to depth " + std::to_string(now.depth)});
+    };
+    ProgramAnswer answer =
+        checkProgram(*task.programs, {.goal = goalOf(task), .wantInvariant = task.certify, .countsWork = true}, own);
+    Finding finding = findingOf(answer, task, budget);
+    if (finding.verdict() == Verdict::Unknown)
+      return problem("no prover could decide it");
+    return finding;
+  }
+};
 
 class SymbolicEngine : public Engine {
 public:
-  explicit SymbolicEngine(uint64_t seed)
-      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs), seed(seed) {
-  }
+  SymbolicEngine()
+      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs) {}
 
+  bool isTimed() const override { return true; }
   std::string obstacle(const Task &task) const override {
     return task.programs ? "" : "it is for deadlock and safety of systems with data";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    const ProgramSystem &system = *task.programs;
-    if (task.question && task.lowering->theModel().findObserver(task.question->property) &&
-        !checkMonitorConstraints(system, task.lowering->theDiagnostics(), budget))
-      return Finding();
-    bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
-    ReachabilityGoal asked = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
-    ProgramAnswer answer = search(task, asked, seed, budget);
-    Answer result;
-    result.verdict = answer.verdict;
-    result.reason = answer.reason;
-    result.statistics.states = answer.states;
-    result.statistics = answer.searched.value_or(result.statistics);
-    result.searched = answer.searched.has_value();
-    if (task.method.engine == this)
-      result.method = name;
-    if (answer.verdict == Verdict::Unknown)
-      result.notes = answer.notes;
-    if (answer.states > budget.stateLimit())
-      result.notes.emplace_back("--max-states does not apply to the engines for data");
-    if (answer.verdict == Verdict::Holds && answer.reachesError)
-      result.reason = EndsInError;
-    if (isDeadlock && answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
-      result.reachesError = answer.reachesError;
-    if (answer.invariant)
-      result.evidence = InvariantReport{describeInvariant(system, *answer.invariant)};
-    if (answer.engine)
-      result.engine = programEngineName(*answer.engine);
-    if (answer.run)
-      result.counterexample = runOf(system, *answer.run);
-    if (task.certify)
-      certify(result, system, asked, answer, budget);
-    return Finding{std::move(result), answer.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None};
+    ProgramCheckOptions how{.goal = goalOf(task),
+                            .jobs = task.jobs,
+                            .maxSets = task.maxSets,
+                            .maxStates = task.maxStates,
+                            .wantInvariant = task.certify,
+                            .certifiesStates = task.certify && hasFewInputs(*task.programs)};
+    if (task.maxSets != 0)
+      how.engines = {/*States=*/true, /*Search=*/true};
+    return findingOf(checkProgram(*task.programs, how, budget), task, budget);
   }
-
-private:
-  uint64_t seed;
 };
 
 } // namespace
 
-std::unique_ptr<Engine> symbolicEngine(uint64_t seed) {
-  return std::make_unique<SymbolicEngine>(seed);
+std::unique_ptr<Engine> statesEngine(SearchOptions options) {
+  return std::make_unique<StatesEngine>(std::move(options));
+}
+
+std::unique_ptr<Engine> solverEngine() {
+  return std::make_unique<SolverEngine>();
+}
+
+std::unique_ptr<Engine> symbolicEngine() {
+  return std::make_unique<SymbolicEngine>();
 }
 
 } // namespace tenon

@@ -166,6 +166,7 @@ struct Answer {
   std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
+  bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason; ///< The reason for Unknown, or an optional remark on Violated.

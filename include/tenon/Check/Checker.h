@@ -79,6 +79,16 @@ private:
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
   void addLimit(const Question &question);
 
+  // JointGoals.cpp
+  /// decide() for programs. What a search has shown about other goals is kept for them.
+  Finding decidePrograms(Task task, std::optional<DefinitionRef> definition);
+  /// Lets the properties of later goals watch, too, unless the system is small. Those that hold go to `watching`. There
+  /// is no result if the task is still open.
+  std::optional<Finding> decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried);
+  /// The monitors of later goals that can watch the search for this one, with the names of their properties.
+  std::vector<Monitor> laterMonitors(const Question &question, const ProgramSystem &system,
+                                     std::vector<std::string> &names);
+
   // LivenessChecks.cpp
   /// Checks all `tests` on the network in one search. If there are none, it checks the default test.
   void checkProgress(const Question &question, const Network &network, llvm::ArrayRef<const ProgressTest *> tests,
@@ -96,9 +106,10 @@ private:
   Lowering &lowering;
   const CheckOptions options;
   std::unique_ptr<Review> review;
-  std::optional<bool> compiles; ///< What compileEverything() has found.
-  bool isOnlyTarget = false;    ///< The default checks of the file are about one system.
-  std::vector<Answer> results;  ///< Of the question at hand.
+  std::optional<bool> compiles;  ///< What compileEverything() has found.
+  bool isOnlyTarget = false;     ///< The default checks of the file are about one system.
+  std::vector<Answer> results;   ///< Of the question at hand.
+  llvm::ArrayRef<Goal> upcoming; ///< The goals that run() has yet to answer.
   Stopwatch watch;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };

@@ -16,9 +16,15 @@
 
 namespace tenon {
 
+class DiagnosticEngine;
 class Lowering;
 
-/// Can the system reach ERROR, or a deadlock? The members mean what those of SafetyOptions do.
+/// A limit on states gives an engine that does not visit them one by one so much work for each.
+constexpr Work WorkOfLimitedState = 200;
+
+/// Can the system reach ERROR, or a deadlock? The members mean what those of SafetyOptions do. Programs are asked for
+/// one of the two. With both, the question is that of deadlock, and only the search of states minds the monitor: it
+/// also ends at a violation.
 struct SafetyAim {
   bool wantError = true, wantDeadlock = false, stopAtFirst = false;
 };
@@ -50,6 +56,11 @@ struct Task {
   uint64_t maxStates = 0, maxSets = 0;
   /// decide() sets it, for an engine that has questions of its own.
   const EngineTable *engines = nullptr;
+  /// Only a proof is of use, so a violation of programs may come without its run.
+  bool wantsOnlyProof = false;
+  /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that read only
+  /// networks then have their turns on it. No engine is running during the call.
+  std::function<std::optional<Network>(Work)> lowerParts = {};
 };
 
 /// What an engine has found. A search gives the result that fits the aim, which the checker describes and certifies.
@@ -76,6 +87,11 @@ struct Finding {
   /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
   std::shared_ptr<const Finding> earlier = {};
   bool isDeadlockEarlier = false;
+  /// It has also shown that the programs without their monitor reach neither ERROR nor a deadlock.
+  bool isFaultless = false;
+  /// What the engine was given, if the schedule has made that of the programs of the task.
+  std::shared_ptr<const Network> network = {};
+  std::shared_ptr<const ProgramSystem> programs = {};
 
   /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
   const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
@@ -101,6 +117,10 @@ public:
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
+  /// Whether its course depends on a clock. No other engine runs beside such a one.
+  virtual bool isTimed() const { return false; }
+  /// What reports call it.
+  virtual llvm::StringRef title() const { return name; }
   /// The sentence for the user about an obstacle.
   std::string refusal(llvm::Error obstacle) const;
 
@@ -114,6 +134,8 @@ public:
 struct Turn {
   /// It cannot prove anything, and finds most of what it finds at once. So its share falls from round to round.
   bool onlyRefutes = false;
+  /// If this is set, the engine is a last resort. Unless it suits the task, it waits until the search looks hopeless.
+  bool (*suits)(const Task &) = nullptr;
   const Engine *engine = nullptr;
 };
 
@@ -131,6 +153,13 @@ struct Schedule {
   Work evenWork = 300 * WorkPerMillisecond;
   /// However hopeless the direct search is, the others get no more than so many times its work.
   unsigned greatestLead = 12;
+  /// The search of programs looks hopeless when it is known to need this much work.
+  Work hopelessWork = 3000 * WorkPerMillisecond;
+  /// The passes make the search of programs hard to beat. So the others get only this share of its work at first. The
+  /// share grows with the need, to a half where the search looks hopeless.
+  double modestShare = 0.1;
+  /// The states that others have found may be so many times as many as those that the passes leave.
+  double savedByPasses = 1000;
   std::vector<Turn> turns = {}; ///< Of two engines that decide in the same round, the earlier one wins.
 };
 
@@ -142,6 +171,8 @@ public:
 
   /// All engines, in the order in which they were added.
   auto engines() const { return llvm::make_pointee_range(rows); }
+  /// The search of the states of programs, which is the first engine for these. There may be none.
+  const Engine *searchOfPrograms() const;
   /// The first engine. It takes every task about a network, and finds shortest runs.
   const Engine &direct() const { return *rows.front(); }
   const Schedule &schedule() const { return plan; }
@@ -152,17 +183,23 @@ public:
   /// The names that findMethod() knows.
   std::vector<llvm::StringRef> methodNames() const;
 
+  /// Says whether the constraints of a system's monitor are well formed, and reports those that are not. That needs a
+  /// solver, so it comes from above; see checkMonitorConstraints().
+  bool (*checkConstraints)(const ProgramSystem &, DiagnosticEngine &, const Budget &) = nullptr;
+
 private:
   std::vector<std::unique_ptr<const Engine>> rows;
   Schedule plan;
 };
 
 /// Answers a task by its method. If that is `auto`, or has an obstacle, it follows the schedule. The place of the
-/// direct search goes to the first engine without a turn that can take the task.
+/// direct search goes to the first engine without a turn that can take the task. For programs with finite data, that is
+/// the search of their states. The name of an engine for programs stands for this schedule, too.
 ///
 /// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
 /// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
 /// again whenever its share has doubled, so another one may win there. The winner's trace is shortened and replayed.
+/// Each engine gets programs with a TermContext of its own.
 ///
 /// With several jobs, the budget must not have a Budget::onWork.
 Finding decide(const Task &task, const EngineTable &table, const Budget &budget);

@@ -9,6 +9,7 @@
 #define TENON_CHECK_SEARCHENGINES_H
 
 #include "tenon/Check/Engine.h"
+#include "tenon/Program/SharedSteps.h"
 #include "tenon/Search/Reduce.h"
 
 namespace tenon {
@@ -18,11 +19,14 @@ struct SearchOptions {
   bool compress = true; ///< See SafetyOptions.
   /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
+  /// The same for compiled steps. If it is set, the direct engine leaves programs to the search of their states.
+  SharedStepsSearch sharedSteps = {};
 };
 
 /// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
 std::unique_ptr<Engine> directEngine(SearchOptions options = {});
-/// Searches by searchReduced(), and by stubborn sets for liveness.
+/// Searches by searchReduced(), and by stubborn sets for liveness. As the named method, it has the states of programs
+/// searched with all passes.
 std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Searches by searchCompositional(), and in projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});

@@ -44,6 +44,8 @@ struct HornOptions {
   bool quantifiers = false;
   /// The bound variables of lemmas are numbered from here upwards.
   VariableId firstFresh = 0;
+  /// It gives up after so many of Z3's units of effort, which do not depend on the machine. 0 means never.
+  uint64_t effort = 0;
 };
 
 struct HornAnswer {

@@ -64,6 +64,8 @@ enum class SmtAnswer { Satisfiable, Unsatisfiable, Unknown };
 
 /// About a second of Z3's work (rlimit).
 constexpr uint64_t DefaultSmtEffort = 5'000'000;
+/// What a unit of effort costs. A check counts it as work, if its budget has a Budget::onWork.
+constexpr Work WorkOfSmtEffort = 400;
 
 /// The sorts that a solver's terms use. Bits allows only truth values and words, which are then decided as clauses.
 enum class SmtTheory { General, Bits };

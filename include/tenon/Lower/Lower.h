@@ -50,6 +50,9 @@ public:
   /// A definition as a network to explore, with a component for each leaf (docs/processes.md, Compositions).
   /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
   std::optional<Network> network(const DefinitionRef &definition);
+  /// Whether network() of a system with finite data has a component for each leaf, and is at hand after at most about
+  /// so much work. It sets no limit().
+  bool hasPartsWithin(const SystemModel &system, Work work);
   /// The components of network(), grouped by the operands of the composite that they come from. Where that is a single
   /// one, they are grouped by their units. Components that compete for a channel stay together. The groups are finer
   /// where there would be only one.

@@ -71,9 +71,14 @@ inline bool isConstant(Term term) {
 class TermContext {
 public:
   TermContext();
+  /// A context that has the first `count` terms of another, and goes its own way from there, so that each can be used
+  /// by a thread. The other one must not be in use during this call, which takes O(its terms).
+  TermContext(std::shared_ptr<const TermContext> origin, size_t count);
   ~TermContext();
   TermContext(const TermContext &) = delete;
   TermContext &operator=(const TermContext &) = delete;
+
+  size_t size() const;
 
   Term boolean(bool value);
   Term number(const Sort &sort, Rational value); ///< Reduced modulo 2^width for Bits.

@@ -90,7 +90,7 @@ struct StatePath {
   std::vector<Action> actions;
 };
 
-/// searchSafety() for such a system, in portions. It looks for ERROR or for a deadlock, and ignores
+/// searchSafety() for such a system, in portions. It ends at the first fault that is wanted, and ignores
 /// SafetyOptions::maxStates. The system and the budget must outlive it.
 class StateSearch {
 public:
@@ -99,7 +99,8 @@ public:
   StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget);
   ~StateSearch();
 
-  /// Goes on for about so many transitions. After any other result than Paused, it must not be called again.
+  /// Goes on for about so many transitions. After any other result than Paused, it must not be called again. With one
+  /// job, a pause tells the budget if the present level has cost more than was paid for it.
   Status advance(uint64_t transitions);
   /// During a pause, the counts depend on the threads.
   SearchStatistics statistics() const;

@@ -32,7 +32,7 @@ std::optional<bool> certifyInvariant(const ProgramSystem &system, ReachabilityGo
                                      const ProgramInvariant &invariant, const Budget &budget);
 
 /// Whether the environment has so few values to choose from that certifyStates() can try them all.
-bool hasFewInputs(const ProgramSystem &system);
+bool hasFewInputs(const ProgramSystem &system, uint64_t few = uint64_t(1) << 16);
 
 /// Checks that the goal is unreachable by visiting all states with the interpreter of Program/Replay.h. Of the search
 /// it shares only stepsFrom(), which proposes the moves, and liveVariables(). The system has few inputs and finitely

@@ -23,9 +23,7 @@ enum class ProgramEngine {
   Intervals, ///< Uses octagons (Mine, 2006) with widening. It finds a proof, or facts for the other engines.
   Induction, ///< Searches backwards from the goal, within the facts that Intervals has found.
   Spacer,    ///< Solves Horn clauses, in a process of its own.
-  Walk,      ///< Walks at random beside States, once that has seen many states. Its trace may not be the shortest.
 };
-/// The number of engines that can decide a question alone, which are all but Walk.
 constexpr size_t ProgramEngineCount = 5;
 llvm::StringRef programEngineName(ProgramEngine engine);
 
@@ -45,8 +43,9 @@ struct ProgramCheckOptions {
   bool wantInvariant = false;
   /// With wantInvariant, States need not give one, because the caller will use certifyStates().
   bool certifiesStates = false;
-  /// With a seed, there are random walks too. A large system with finite data may then get a run that is not canonical.
-  std::optional<uint64_t> walkSeed = {};
+  /// The engines but States take turns by the work that they count, in the calling thread, so that all of the answer is
+  /// the same each time. This is slower, because the provers begin again with each turn.
+  bool countsWork = false;
 };
 
 struct ProgramAnswer {
@@ -54,8 +53,8 @@ struct ProgramAnswer {
   /// The engine that gave the answer. It may differ from run to run, as may the invariant.
   std::optional<ProgramEngine> engine;
   /// For Violated, this is the shortest run. Ties go to the least sequence of positions in stepsFrom(), and then to the
-  /// least values (leastValues()), initial ones first, then those that are read, in order. A run of Walk is only short.
-  /// So is a run of States, if it would take millions of states to find the shortest.
+  /// least values (leastValues()), initial ones first, then those that are read, in order. A run of States is only
+  /// short, if it would take millions of states to find the shortest.
   std::optional<ProgramRun> run;
   std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
   std::string reason;                        ///< Why the verdict is Unknown.

@@ -1,17 +1,24 @@
-//===- tenon/Symbolic/SymbolicEngine.h - The engines for data, as one row -===//
+//===- tenon/Symbolic/SymbolicEngine.h - The engines for data -------------===//
 
 #ifndef TENON_SYMBOLIC_SYMBOLICENGINE_H
 #define TENON_SYMBOLIC_SYMBOLICENGINE_H
 
-#include "tenon/Check/Engine.h"
-#include "tenon/Search/Walk.h"
+#include "tenon/Check/SearchEngines.h"
 
 namespace tenon {
 
-/// Decides deadlock and safety of programs by checkProgram(). Its engines are one row of the table, because they
-/// exchange facts. A limit on states leaves only single states, and one on sets only the searches. The seed is
-/// that of its random walks.
-std::unique_ptr<Engine> symbolicEngine(uint64_t seed = DefaultSeed);
+/// Decides deadlock and safety of programs with finite data by a search of their compiled steps. It has the place of
+/// the direct search in their schedule, and fails where a step has millions of inputs.
+std::unique_ptr<Engine> statesEngine(SearchOptions options = {});
+
+/// The solver as a contestant beside that search: checkProgram(), with turns that count work.
+std::unique_ptr<Engine> solverEngine();
+/// Whether the programs have numbers of a wide range, and steps that make small terms.
+bool suitsSolver(const Task &task);
+
+/// Decides deadlock and safety of any programs by checkProgram(). Its engines are one row of the table, because they
+/// exchange facts. A limit on states leaves only single states, and one on sets only the searches.
+std::unique_ptr<Engine> symbolicEngine();
 
 } // namespace tenon
 

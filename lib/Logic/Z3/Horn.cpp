@@ -209,6 +209,8 @@ HornAnswer HornSolver::solve(const Budget &budget) {
       addClause(clause);
   z3::func_decl_vector query(bridge.context);
   query.push_back(failure);
+  if (options.effort != 0)
+    bridge.context.set("rlimit", static_cast<int>(std::min<uint64_t>(options.effort, INT32_MAX)));
   Watch watch([this] { bridge.context.interrupt(); }, budget);
   z3::check_result result = z3::unknown;
   try {

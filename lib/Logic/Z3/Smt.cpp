@@ -149,6 +149,16 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   return answer;
 }
 
+void SmtSolver::Engine::countWork(const Budget &budget) {
+  constexpr Work WorkOfCheck = 100'000;
+  z3::stats counts = solver.statistics();
+  uint32_t before = bridge.countedEffort;
+  for (unsigned i = 0; i < counts.size(); ++i)
+    if (counts.is_uint(i) && counts.key(i) == "rlimit count")
+      bridge.countedEffort = counts.uint_value(i);
+  budget.spend(WorkOfCheck + WorkOfSmtEffort * (bridge.countedEffort - before));
+}
+
 /// Assumptions are to be literals: others get a name.
 z3::expr SmtSolver::Engine::literal(Term assumption) {
   z3::expr condition = bridge.translate(assumption);
@@ -235,6 +245,8 @@ SmtAnswer SmtSolver::check(ArrayRef<Term> assumptions, const Budget &budget) {
     for (Term assumption : assumptions)
       assumed.push_back(engine->literal(assumption));
     answer = engine->check(assumed, budget);
+    if (budget.onWork)
+      engine->countWork(budget);
   } catch (const z3::exception &exception) {
     engine->reason = exception.msg();
     engine->limit = budget.exceeded();

@@ -14,6 +14,8 @@ public:
   Engine(Z3Bridge &bridge, uint64_t effort, SmtTheory theory);
 
   SmtAnswer check(const z3::expr_vector &assumed, const Budget &budget);
+  /// Tells the budget of the effort that all solvers of the context have made since the last time.
+  void countWork(const Budget &budget);
   z3::expr literal(Term assumption);
   std::optional<DataValue> value(Term term);
   /// What Z3 refuses to do makes all later answers Unknown.

@@ -40,6 +40,8 @@ public:
   /// The variables that no term of a program has, for use within this room; numbered from 0.
   static VariableId internalVariable(uint32_t number) { return ~VariableId(0) - number; }
 
+  uint32_t countedEffort = 0; ///< What a budget has been told of.
+
 private:
   struct Entry {
     z3::expr expression; ///< Keeps the id alive.

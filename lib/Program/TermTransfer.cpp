@@ -1,6 +1,6 @@
 //===- TermTransfer.cpp - Terms between processes -------------------------===//
 
-#include "TermTransfer.h"
+#include "tenon/Program/TermTransfer.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"

@@ -1,7 +1,7 @@
-//===- TermTransfer.h - Terms between processes ---------------------------===//
+//===- tenon/Program/TermTransfer.h - Terms between processes -------------===//
 
-#ifndef TENON_LIB_SYMBOLIC_TERMTRANSFER_H
-#define TENON_LIB_SYMBOLIC_TERMTRANSFER_H
+#ifndef TENON_PROGRAM_TERMTRANSFER_H
+#define TENON_PROGRAM_TERMTRANSFER_H
 
 #include "tenon/Program/Term.h"
 
@@ -46,4 +46,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_SYMBOLIC_TERMTRANSFER_H
+#endif // TENON_PROGRAM_TERMTRANSFER_H
