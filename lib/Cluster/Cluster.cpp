@@ -11,6 +11,8 @@
 #include "../Search/StateTable.h"
 #include "SearchOrder.h"
 
+#include "tenon/Program/CompiledSteps.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -53,9 +55,19 @@ constexpr size_t NoLevel = SIZE_MAX;
 
 /// What the ranks tell each other with each round. They decide by this alone, so that all decide alike.
 struct RankStatus : RankShare {
-  size_t errorLevel = NoLevel, deadlockLevel = NoLevel;
+  size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< Of the faults that are wanted.
+  bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
   size_t largestBatch = 0; ///< In words.
   bool hasMore = false;    ///< Of the present level.
+};
+
+/// What all ranks know at the end of a search.
+struct JointResult {
+  SearchStatistics statistics;
+  Budget::Limit limit = Budget::Limit::None;
+  std::optional<StatePath> error, deadlock;
+  RankStatus total;
+  std::vector<RankShare> shares;
 };
 
 /// One rank's part in a search. Words is as in Expander.
@@ -66,7 +78,8 @@ public:
         successors(source.words()), filling(job.count(), words() + 1), sending(job.count(), words() + 1),
         received(job.count(), words() + 1) {}
 
-  ClusterSearch run();
+  /// `steps` is the source of the product, if that is no network.
+  JointResult run(const CompiledSteps *steps);
 
 private:
   /// A state that the least trace may be in, and how it is reached from the level before.
@@ -98,7 +111,7 @@ private:
     return std::nullopt;
   }
   bool seeksError() const { return options.wantError && product.hasError(); }
-  bool isStopped() const { return total.limit != Budget::Limit::None; }
+  bool isStopped() const { return total.limit != Budget::Limit::None || total.isIncomplete; }
   bool isSettled() const;
 
   void startSending();
@@ -112,16 +125,17 @@ private:
   bool makeRoom(size_t more);
   void insert(llvm::ArrayRef<uint64_t> vectors);
   void insertReceived();
-  SafetySearch explore();
+  JointResult explore();
 
   bool isUseful(const uint64_t *vector, size_t level) const;
   void answerReceived(size_t level);
   Front advance(const Front &front, size_t level);
-  std::optional<SafetySearch::Finding> trace(size_t lastLevel, bool isError);
+  std::optional<StatePath> trace(size_t lastLevel, bool isError);
 
   StateTable<Words> table;
   Ranks &ranks;
   const Product &product;
+  const CompiledSteps *compiled = nullptr;
   const SafetyOptions &options;
   const Budget &budget;
   Expander<Words> expander;
@@ -150,6 +164,7 @@ template <unsigned Words> void RankSearch<Words>::startSending() {
 
 template <unsigned Words> void RankSearch<Words>::startStatus() {
   own.states = table.size();
+  own.isIncomplete = compiled && compiled->isIncomplete();
   own.sentBytes += (ranks.count() - 1) * sizeof(RankStatus);
   told = own;
   ranks.startGathering(told, statuses);
@@ -163,6 +178,9 @@ template <unsigned Words> void RankSearch<Words>::awaitStatus() {
     total.transitions += status.transitions;
     total.largestBatch += status.largestBatch;
     total.hasMore |= status.hasMore;
+    total.hasSeenError |= status.hasSeenError;
+    total.hasSeenDeadlock |= status.hasSeenDeadlock;
+    total.isIncomplete |= status.isIncomplete;
     total.errorLevel = std::min(total.errorLevel, status.errorLevel);
     total.deadlockLevel = std::min(total.deadlockLevel, status.deadlockLevel);
     total.limit = std::max(total.limit, status.limit);
@@ -249,10 +267,14 @@ template <unsigned Words> bool RankSearch<Words>::isSettled() const {
 
 template <unsigned Words> void RankSearch<Words>::inspect(const uint64_t *vector, size_t level) {
   own.transitions += successors.size();
-  if (options.wantDeadlock && level < own.deadlockLevel && isDeadlock(vector))
-    own.deadlockLevel = level;
-  if (seeksError() && level < own.errorLevel && errorAction())
-    own.errorLevel = level;
+  if (!own.hasSeenDeadlock && (options.wantDeadlock || compiled) && isDeadlock(vector)) {
+    own.hasSeenDeadlock = true;
+    own.deadlockLevel = options.wantDeadlock ? level : NoLevel;
+  }
+  if (!own.hasSeenError && (seeksError() || compiled) && errorAction()) {
+    own.hasSeenError = true;
+    own.errorLevel = seeksError() ? level : NoLevel;
+  }
 }
 
 template <unsigned Words> bool RankSearch<Words>::makeRoom(size_t more) {
@@ -293,11 +315,11 @@ template <unsigned Words> void RankSearch<Words>::insertReceived() {
       insert(received.content(rank));
 }
 
-template <unsigned Words> SafetySearch RankSearch<Words>::explore() {
+template <unsigned Words> JointResult RankSearch<Words>::explore() {
   if (std::vector<uint64_t> initial = product.initial(); ownerOf(initial.data()) == ranks.own() && makeRoom(1))
     insert(initial);
   checkBudget(Pass::Explore);
-  SafetySearch search;
+  JointResult search;
   SearchStatistics &counts = search.statistics;
   for (counts.states = 1;; ++counts.depth) {
     levelStart.push_back(table.size());
@@ -369,8 +391,7 @@ template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, si
 }
 
 /// Marks the useful states from the last level back to the first, and then follows the least actions through them.
-template <unsigned Words>
-std::optional<SafetySearch::Finding> RankSearch<Words>::trace(size_t lastLevel, bool isError) {
+template <unsigned Words> std::optional<StatePath> RankSearch<Words>::trace(size_t lastLevel, bool isError) {
   useful.assign(levelStart[lastLevel + 1], false);
   for (size_t s = levelStart[lastLevel]; s < useful.size(); ++s) {
     expand(table.vector(s));
@@ -385,27 +406,27 @@ std::optional<SafetySearch::Finding> RankSearch<Words>::trace(size_t lastLevel, 
   while (fronts.size() <= lastLevel)
     fronts.push_back(advance(fronts.back(), fronts.size()));
 
-  SafetySearch::Finding finding;
-  auto addStep = [&](const Node &from, Action action, const uint64_t *to) {
-    finding.trace.steps.push_back(product.step(from.vector.data(), action, to));
-  };
+  StatePath path;
   auto lastAction = [&](const Node &last) {
     expand(last.vector.data());
     return errorAction();
   };
   const Node *node = &*std::ranges::min_element(fronts.back(), {}, lastAction);
-  if (std::optional<Action> action = lastAction(*node)) {
-    addStep(*node, *action, nullptr);
-    finding.culprit = product.culprit(node->vector.data(), *action);
+  if (std::optional<Action> action = lastAction(*node))
+    path.actions.push_back(*action);
+  for (size_t level = lastLevel; level-- > 0; node = &fronts[level][node->parent]) {
+    path.states.push_back(node->vector);
+    path.actions.push_back(node->action);
   }
-  for (size_t level = lastLevel; level-- > 0; node = &fronts[level][node->parent])
-    addStep(fronts[level][node->parent], node->action, node->vector.data());
-  std::ranges::reverse(finding.trace.steps);
-  return finding;
+  path.states.push_back(node->vector);
+  std::ranges::reverse(path.states);
+  std::ranges::reverse(path.actions);
+  return path;
 }
 
-template <unsigned Words> ClusterSearch RankSearch<Words>::run() {
-  SafetySearch search = explore();
+template <unsigned Words> JointResult RankSearch<Words>::run(const CompiledSteps *steps) {
+  compiled = steps;
+  JointResult search = explore();
   size_t errorLevel = total.errorLevel, deadlockLevel = total.deadlockLevel;
   if (options.stopAtFirst && deadlockLevel != NoLevel) // A move to ERROR from the same level is a step longer.
     errorLevel = NoLevel;
@@ -428,13 +449,22 @@ template <unsigned Words> ClusterSearch RankSearch<Words>::run() {
     search.statistics.storageBytes += status.storageBytes;
     search.statistics.tableLoad += status.tableLoad / ranks.count();
   }
-  return {std::move(search), {statuses.begin(), statuses.end()}};
+  search.total = total;
+  search.shares.assign(statuses.begin(), statuses.end());
+  return search;
 }
 
-ClusterSearch takePart(Ranks &ranks, const Network &network, const SafetyOptions &options, const Budget &budget) {
-  Product product(network);
-  return withWords(
-      product, [&](auto words) { return RankSearch<decltype(words)::value>(ranks, product, options, budget).run(); });
+JointResult takePart(Ranks &ranks, const Product &product, const CompiledSteps *steps, const SafetyOptions &options,
+                     const Budget &budget) {
+  return withWords(product, [&](auto words) {
+    return RankSearch<decltype(words)::value>(ranks, product, options, budget).run(steps);
+  });
+}
+
+JointResult takePart(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options,
+                     const Budget &budget) {
+  CompiledSteps steps(system, planSteps(system, passes), options.wantError);
+  return takePart(ranks, Product(steps), &steps, options, budget);
 }
 
 std::optional<SearchOrder> awaitOrder(Ranks &ranks) {
@@ -449,16 +479,33 @@ void sendOrder(Ranks &ranks, std::vector<uint64_t> words) {
 
 } // namespace
 
-ClusterSearch searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
-                              const Budget &budget) {
+ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
+                                            const Budget &budget) {
   sendOrder(ranks, encodeOrder(network, options));
-  return takePart(ranks, network, options, budget);
+  Product product(network);
+  JointResult found = takePart(ranks, product, nullptr, options, budget);
+  return {{product.findingOf(found.error), product.findingOf(found.deadlock), found.limit, found.statistics},
+          std::move(found.shares)};
+}
+
+ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
+                                           const SafetyOptions &options, const Budget &budget) {
+  using Status = StateSearch::Status;
+  sendOrder(ranks, encodeOrder(system, passes, options));
+  JointResult found = takePart(ranks, system, passes, options, budget);
+  std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
+  Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;
+  return {{status, found.statistics, found.total.hasSeenError, found.total.hasSeenDeadlock, found.total.isIncomplete,
+           std::move(path)},
+          std::move(found.shares)};
 }
 
 bool serveSearch(Ranks &ranks, const Budget &budget) {
   std::optional<SearchOrder> order = awaitOrder(ranks);
-  if (order)
-    takePart(ranks, order->network, order->options, budget);
+  if (order && order->programs)
+    takePart(ranks, *order->programs, order->passes, order->options, budget);
+  else if (order)
+    takePart(ranks, Product(order->network), nullptr, order->options, budget);
   return order.has_value();
 }
 

@@ -2,19 +2,32 @@
 
 #include "SearchOrder.h"
 
+#include "tenon/Program/TermTransfer.h"
+
 #include "llvm/ADT/STLExtras.h"
+
+#include <array>
+#include <bit>
 
 namespace tenon::detail {
 
 namespace {
 
+using PassBytes = std::array<uint8_t, sizeof(StepPasses)>;
+
 struct OrderWriter {
   std::vector<uint64_t> words;
+  std::vector<Term> terms = {}; ///< They travel as one text. The words have their numbers, which count from 1.
 
   template <typename... Numbers> void put(Numbers... numbers) { (words.push_back(numbers), ...); }
   template <typename List> void putList(const List &list) {
     put(list.size());
     llvm::append_range(words, list);
+  }
+  void putHead(bool hasPrograms, const SafetyOptions &options, const LabelTable &table) {
+    put(hasPrograms, options.wantError, options.wantDeadlock, options.stopAtFirst, options.maxStates, table.size());
+    for (LabelId label = 0; label < table.size(); ++label)
+      putList(table.text(label));
   }
   void putMatcher(const LabelMatcher &matcher, const LabelTable &table) {
     std::vector<LabelId> matched;
@@ -39,11 +52,85 @@ struct OrderWriter {
         put(t.action, t.target);
     }
   }
+  void putTerm(Term term) {
+    if (term)
+      terms.push_back(term);
+    put(term ? terms.size() : 0);
+  }
+  void putBounds(const std::optional<Rational> &low, const std::optional<Rational> &high, TermContext &context) {
+    for (const std::optional<Rational> *bound : {&low, &high})
+      putTerm(*bound ? context.number(Sort::real(), **bound) : nullptr);
+  }
+  void putAction(const ProgramAction &action, TermContext &context) {
+    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
+        action.isOperation());
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+      putTerm(term);
+    put(action.sent.size());
+    for (Term term : action.sent)
+      putTerm(term);
+    put(action.inputs.size());
+    for (const StepInput &input : action.inputs) {
+      putTerm(input.name);
+      putBounds(input.low, input.high, context);
+    }
+    put(action.stores.size());
+    for (const ProgramAction::Store &store : action.stores) {
+      put(store.variable);
+      putTerm(store.index);
+      putTerm(store.value);
+    }
+  }
+  void putProgram(const Program &program, TermContext &context) {
+    put(program.initial, program.isLibrary, program.isBuffer);
+    putList(program.name);
+    putList(program.channels);
+    putList(program.events);
+    put(program.locations.size());
+    for (const ProgramLocation &location : program.locations)
+      put(location.accepting, location.end, location.idle);
+    put(program.transitions.size());
+    for (const ProgramTransition &transition : program.transitions) {
+      put(transition.from, transition.to, transition.isBystander);
+      putAction(transition.action, context);
+    }
+  }
+  void putSystem(const ProgramSystem &system) {
+    // A new member of ProgramSystem is an error here, until it is sent, too.
+    const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers] = system;
+    put(variables.size());
+    for (auto [id, variable] : llvm::enumerate(variables)) {
+      put(variable.component);
+      putTerm(context->variable(id, variable.sort));
+      putTerm(variable.initial);
+      putBounds(variable.low, variable.high, *context);
+    }
+    put(components.size());
+    for (const Program &component : components)
+      putProgram(component, *context);
+    putList(hidden);
+    put(static_cast<uint64_t>(reading), monitor.has_value());
+    if (monitor) {
+      putProgram(monitor->program, *context);
+      put(monitor->partial);
+    }
+    put(seenAs.size());
+    for (auto [rule, label] : seenAs)
+      put(rule, label);
+    putList(buffered);
+    put(servers.size());
+    for (const auto &[component, profile] : servers) {
+      put(component);
+      putProfile(profile);
+    }
+  }
 };
 
 struct OrderReader {
   const uint64_t *next;
   std::shared_ptr<LabelTable> table = std::make_shared<LabelTable>();
+
+  std::vector<Term> terms{nullptr};
 
   uint64_t get() { return *next++; }
   bool getFlag() { return get() != 0; }
@@ -71,6 +158,87 @@ struct OrderReader {
     }
     return std::make_shared<const Lts>(builder.build("", LtsBuilder::Keep::All));
   }
+  Term getTerm() { return terms[get()]; }
+  void getBounds(std::optional<Rational> &low, std::optional<Rational> &high) {
+    for (std::optional<Rational> *bound : {&low, &high})
+      if (Term term = getTerm())
+        *bound = term->constant();
+  }
+  void getAction(ProgramAction &action) {
+    action.kind = static_cast<ActionKind>(get());
+    action.label = get();
+    for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.isChoosy})
+      *flag = getFlag();
+    if (getFlag())
+      action.message = std::make_shared<const MessageType>(true, std::vector<DataType>(), std::nullopt);
+    for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
+      *term = getTerm();
+    action.sent.resize(get());
+    for (Term &term : action.sent)
+      term = getTerm();
+    action.inputs.resize(get());
+    for (StepInput &input : action.inputs) {
+      input.name = getTerm();
+      getBounds(input.low, input.high);
+    }
+    action.stores.resize(get());
+    for (ProgramAction::Store &store : action.stores)
+      store = {static_cast<VariableId>(get()), getTerm(), getTerm()};
+  }
+  void getProgram(Program &program) {
+    program.initial = get();
+    program.isLibrary = getFlag();
+    program.isBuffer = getFlag();
+    program.name = getList<std::string>();
+    program.channels = getList();
+    program.events = getList();
+    program.locations.resize(get());
+    for (ProgramLocation &location : program.locations)
+      for (bool *flag : {&location.accepting, &location.end, &location.idle})
+        *flag = getFlag();
+    program.transitions.resize(get());
+    for (ProgramTransition &transition : program.transitions) {
+      transition.from = get();
+      transition.to = get();
+      transition.isBystander = getFlag();
+      getAction(transition.action);
+    }
+  }
+  ProgramSystem getSystem() {
+    ProgramSystem system;
+    system.labels = table;
+    system.terms = std::make_shared<TermContext>();
+    auto text = getList<std::string>();
+    for (TermReader reader(*system.terms, text); !reader.rest().empty();)
+      terms.push_back(reader.term());
+    system.variables.resize(get());
+    for (ProgramVariable &variable : system.variables) {
+      variable.component = get();
+      variable.sort = getTerm()->sort();
+      variable.initial = getTerm();
+      getBounds(variable.low, variable.high);
+    }
+    system.components.resize(get());
+    for (Program &component : system.components)
+      getProgram(component);
+    system.hidden = getList();
+    system.reading = static_cast<ConstraintReading>(get());
+    if (getFlag()) {
+      getProgram(system.monitor.emplace().program);
+      system.monitor->partial = getFlag();
+    }
+    for (size_t left = get(); left > 0; --left) {
+      LabelId rule = get();
+      system.seenAs[rule] = get();
+    }
+    for (LabelId label : getList())
+      system.buffered.insert(label);
+    for (size_t left = get(); left > 0; --left) {
+      uint32_t component = get();
+      system.servers[component] = *getProfile();
+    }
+    return system;
+  }
 };
 
 } // namespace
@@ -79,9 +247,8 @@ std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &o
   // A new member of Network is an error here, until it is sent, too.
   const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
   OrderWriter out;
-  out.put(options.wantError, options.wantDeadlock, options.stopAtFirst, options.maxStates, ltsaEndRule, table->size());
-  for (LabelId label = 0; label < table->size(); ++label)
-    out.putList(table->text(label));
+  out.putHead(/*hasPrograms=*/false, options, *table);
+  out.put(ltsaEndRule);
   out.put(components.size());
   for (const Component &component : components) {
     out.putLts(*component.lts);
@@ -108,15 +275,36 @@ std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &o
   return std::move(out.words);
 }
 
+std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options) {
+  OrderWriter head, body;
+  body.putSystem(system);
+  std::string text;
+  llvm::raw_string_ostream os(text);
+  TermWriter writer(os);
+  for (Term term : body.terms)
+    writer.write(term);
+  head.putHead(/*hasPrograms=*/true, options, *system.labels);
+  head.putList(std::bit_cast<PassBytes>(passes));
+  head.putList(text);
+  llvm::append_range(head.words, body.words);
+  return std::move(head.words);
+}
+
 SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words) {
   OrderReader in{words.data()};
+  bool hasPrograms = in.getFlag();
   SafetyOptions options{
       .wantError = in.getFlag(), .wantDeadlock = in.getFlag(), .stopAtFirst = in.getFlag(), .maxStates = in.get()};
+  for (size_t left = in.get(); left > 0; --left)
+    in.table->intern(in.getList<std::string>());
+  if (hasPrograms) {
+    PassBytes passes;
+    llvm::copy(in.getList<std::vector<uint8_t>>(), passes.begin());
+    return {{}, options, in.getSystem(), std::bit_cast<StepPasses>(passes)};
+  }
   Network network;
   network.table = in.table;
   network.ltsaEndRule = in.getFlag();
-  for (size_t left = in.get(); left > 0; --left)
-    in.table->intern(in.getList<std::string>());
   for (size_t left = in.get(); left > 0; --left)
     network.components.push_back({"", in.getLts(), in.getProfile()});
   for (size_t left = in.get(); left > 0; --left) {

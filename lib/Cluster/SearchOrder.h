@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_CLUSTER_SEARCHORDER_H
 #define TENON_LIB_CLUSTER_SEARCHORDER_H
 
+#include "tenon/Program/StepPlan.h"
 #include "tenon/Search/Compose.h"
 
 namespace tenon::detail {
@@ -10,10 +11,14 @@ namespace tenon::detail {
 struct SearchOrder {
   Network network;
   SafetyOptions options;
+  std::optional<ProgramSystem> programs = {}; ///< If there are some, they take the place of the network.
+  StepPasses passes = {};
 };
 
 /// Labels and states keep their numbers, so that all ranks pack a state in the same way. Names are left out.
 std::vector<uint64_t> encodeOrder(const Network &network, const SafetyOptions &options);
+/// Of the programs, it leaves out what only explains a run.
+std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options);
 SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words);
 
 } // namespace tenon::detail

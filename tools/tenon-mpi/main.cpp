@@ -89,9 +89,9 @@ static double memoryOfRank(double givenGiB) {
   std::_Exit(0);
 }
 
-static void tellShares(const Session &session, const ClusterSearch &found, StringRef system) {
+static void tellShares(const Session &session, ArrayRef<RankShare> shares, uint64_t depth, StringRef system) {
   bool isTold = false;
-  for (auto [rank, share] : enumerate(found.shares)) {
+  for (auto [rank, share] : enumerate(shares)) {
     double gib = static_cast<double>(share.peakBytes) / BytesInGiB;
     if (session.options().verbose)
       errs() << formatv("tenon: {0}: rank {1} has {2} states, sent {3} bytes, used {4:F2} GiB\n", system, rank,
@@ -100,10 +100,20 @@ static void tellShares(const Session &session, const ClusterSearch &found, Strin
     bool isFull = share.limit == Budget::Limit::Memory;
     if ((isFull || (rank != 0 && share.limit == Budget::Limit::Cancelled)) && !std::exchange(isTold, true))
       session.undecided(formatv("rank {0} {1} at depth {2}, with {3} of {4} states in {5:F2} GiB", rank,
-                                isFull ? "ran out of memory" : "was interrupted", found.search.statistics.depth,
-                                share.states, job.states.load(), gib),
+                                isFull ? "ran out of memory" : "was interrupted", depth, share.states,
+                                job.states.load(), gib),
                         system);
   }
+}
+
+template <typename Search>
+static Search conclude(Session &session, ClusterSearch<Search> found, StringRef system, const Budget &budget) {
+  job.isTogether = job.hasWarned = false;
+  tellShares(session, found.shares, found.search.statistics.depth, system);
+  if (is_contained(map_range(found.shares, std::mem_fn(&RankShare::limit)), Budget::Limit::Cancelled) &&
+      budget.exceeded() != Budget::Limit::Cancelled)
+    session.cancel(); // Another rank got the signal.
+  return std::move(found.search);
 }
 
 static SafetySearch searchTogether(Session &session, const Network &network, const SafetyOptions &options,
@@ -111,20 +121,22 @@ static SafetySearch searchTogether(Session &session, const Network &network, con
   job.isTogether = true;
   SafetyOptions limited = options; // The other ranks get the options, but not the budget.
   limited.maxStates = std::min(options.maxStates != 0 ? options.maxStates : UINT64_MAX, budget.stateLimit());
-  ClusterSearch found = searchOnCluster(*job.ranks, network, limited, budget);
-  if (found.search.limit == Budget::Limit::States && !budget.allowsStates(job.states))
-    found.search.limit = Budget::Limit::Memory;
-  job.isTogether = job.hasWarned = false;
-  tellShares(session, found, network.name);
-  if (found.search.limit == Budget::Limit::Cancelled && budget.exceeded() != Budget::Limit::Cancelled)
-    session.cancel(); // Another rank got the signal.
-  return std::move(found.search);
+  SafetySearch search = conclude(session, searchOnCluster(*job.ranks, network, limited, budget), network.name, budget);
+  if (search.limit == Budget::Limit::States && !budget.allowsStates(job.states))
+    search.limit = Budget::Limit::Memory;
+  return search;
+}
+
+static StepsSearch searchStepsTogether(Session &session, const ProgramSystem &system, const StepPasses &passes,
+                                       const SafetyOptions &options, const Budget &budget) {
+  job.isTogether = true;
+  return conclude(session, searchOnCluster(*job.ranks, system, passes, options, budget), "data", budget);
 }
 
 static void watchSearch(const SearchProgress &progress) {
   constexpr uint64_t ManyStates = 1'000'000;
   keepPosition(progress);
-  if (progress.states > ManyStates && !job.isTogether && !job.hasWarned.exchange(true))
+  if (progress.states > ManyStates && progress.text.empty() && !job.isTogether && !job.hasWarned.exchange(true))
     job.session->warn(Warning::UnsharedSearch,
                       "rank 0 does this search alone; the ranks share only direct searches for deadlock and safety");
 }
@@ -145,9 +157,12 @@ static ExitCode checkAndLeave(Session &session) {
 static void lead(Options &options) {
   options.maxMemory = memoryOfRank(options.maxMemory);
   std::shared_ptr<const EngineTable> table = standardEngines();
+  bool countsAllStates = options.method && options.method->name == table->direct().name;
   if (!options.method)
     options.method = &table->direct();
   Session session(options);
+  if (!countsAllStates)
+    options.engines.search.sharedSteps = std::bind_front(searchStepsTogether, std::ref(session));
   options.engines.search.sharedSearch = std::bind_front(searchTogether, std::ref(session));
   job.session = &session;
   session.logProgress(watchSearch);

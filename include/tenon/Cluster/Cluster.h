@@ -1,7 +1,7 @@
 //===- tenon/Cluster/Cluster.h - The direct search on many machines -------===//
 //
 // Each state belongs to one rank, by its hash, and all ranks work on one level. Only rank 0 knows the model; it sends
-// the others the network of each search.
+// the others the network or the programs of each search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -9,7 +9,7 @@
 #define TENON_CLUSTER_CLUSTER_H
 
 #include "tenon/Cluster/Ranks.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Program/SharedSteps.h"
 
 namespace tenon {
 
@@ -21,15 +21,19 @@ struct RankShare {
   Budget::Limit limit = Budget::Limit::None; ///< What has stopped this rank, and with it all others.
 };
 
-struct ClusterSearch {
-  SafetySearch search;
+template <typename Search> struct ClusterSearch {
+  Search search;
   std::vector<RankShare> shares; ///< By rank.
 };
 
 /// Rank 0 calls this to search with all ranks. The findings and counts are the same as those of searchSafety(). A rank
 /// takes the space of searchSafety() without compression for its share of the states, and works with one thread. Each
 /// transition sends one state vector; a trace sends those of the levels before its end once more.
-ClusterSearch searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options, const Budget &budget);
+ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
+                                            const Budget &budget);
+/// The same as a SharedStepsSearch. Each rank compiles the steps that it needs.
+ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
+                                           const SafetyOptions &options, const Budget &budget);
 
 /// The other ranks call this to wait for the next search and take part in it. Returns false if they were dismissed.
 bool serveSearch(Ranks &ranks, const Budget &budget);
