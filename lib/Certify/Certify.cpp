@@ -220,10 +220,14 @@ public:
 private:
   std::optional<RunGraph> runs(const std::vector<LabelId> &prefix, uint32_t from) {
     RunGraphOptions options;
-    options.rests = question.choice == Choice::Fair;
+    options.rests = question.choice != Choice::Arbitrary;
+    options.threads = isWeak() ? question.threads : nullptr;
     options.limit = MaxPositions;
     return RunGraphBuilder(formula, graph, occurring, options).build(prefix, from);
   }
+  /// Every finite run goes on to a fair one, so for prefixes the two kinds of fairness are the same.
+  bool isWeak() const { return question.choice == Choice::Weak && !question.byPrefix; }
+  bool isFair(llvm::ArrayRef<Step> cycle, Configuration c);
   std::optional<bool> failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c);
 
   const Network &network;
@@ -237,7 +241,7 @@ std::optional<bool> FormulaCertifier::holds() {
   std::optional<RunGraph> all = runs({}, graph.initial());
   if (!all)
     return std::nullopt;
-  if (question.choice == Choice::Fair) {
+  if (question.choice != Choice::Arbitrary && !isWeak()) {
     std::optional<Outcomes> outcomes = randomOutcomes(*all, formula, MaxPositions);
     return outcomes ? std::optional(!outcomes->canFail) : std::nullopt;
   }
@@ -270,6 +274,17 @@ std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelI
   return outcomes ? std::optional(!outcomes->canHold) : std::nullopt;
 }
 
+bool FormulaCertifier::isFair(llvm::ArrayRef<Step> cycle, Configuration c) {
+  std::map<unsigned, size_t> waits;
+  for (const Step &step : cycle) {
+    for (unsigned thread : waitingThreads(graph, graph.number(c), step.visibleLabel, *question.threads))
+      ++waits[thread];
+    for (auto [mover, target] : llvm::zip(step.movers, step.targets))
+      c[mover] = target;
+  }
+  return !llvm::is_contained(llvm::make_second_range(waits), cycle.size());
+}
+
 std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
   std::vector<LabelId> prefix = labelsOf(run.prefix.steps), cycle = labelsOf(run.cycle);
   bool rests = run.cycle.size() == 1 && run.cycle.front().movers.empty();
@@ -278,6 +293,8 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
   std::set<Configuration> ends = loopingConfigurations(network, run);
   if (question.choice == Choice::Arbitrary)
     return !ends.empty();
+  if (question.choice == Choice::Weak)
+    return llvm::any_of(ends, [&](const Configuration &c) { return isFair(run.cycle, c); });
   for (const Configuration &c : ends)
     if (std::optional<bool> fails = failsAlmostSurely(prefix, c); !fails || *fails)
       return fails;
@@ -294,6 +311,46 @@ std::optional<bool> certifyViolation(const Network &network, const FormulaQuesti
                                      const Budget &budget) {
   FormulaCertifier certifier(network, question, budget);
   return run.cycle.empty() ? certifier.isBadPrefix(run.prefix) : certifier.isViolation(run);
+}
+
+//===----------------------------------------------------------------------===//
+// Stuck threads
+//===----------------------------------------------------------------------===//
+
+std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
+                                 const Budget &budget) {
+  if (claim.found && !replay(network, claim.found->prefix))
+    return false;
+  Configuration start(network.components.size(), Lts::initial());
+  for (const Step &step : claim.found ? llvm::ArrayRef(claim.found->prefix.steps) : std::nullopt)
+    for (auto [mover, target] : llvm::zip(step.movers, step.targets))
+      start[mover] = target;
+  ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
+  size_t count = graph.reachableFrom(graph.number(start)).size();
+  if (graph.isCutOff())
+    return std::nullopt;
+  Rows previous(count);
+  std::vector<std::vector<uint32_t>> getsOn(threads.names.size());
+  for (uint32_t c = 0; c < count; ++c) {
+    llvm::BitVector served(threads.names.size());
+    for (const ConfigurationGraph::Edge &edge : graph.edges(c))
+      if (ThreadRoles::Role role = threads.byRule.lookup(edge.rule); !role.isCrash) {
+        served |= role.acts;
+        if (edge.target == ConfigurationGraph::Error)
+          served.set();
+        else
+          previous[edge.target].push_back(c);
+      }
+    for (uint32_t thread = 0; thread < served.size(); ++thread)
+      if (served[thread] || threads.mayRest(thread, graph.configuration(c)))
+        getsOn[thread].push_back(c);
+  }
+  for (uint32_t thread = 0; thread < getsOn.size(); ++thread) {
+    std::vector<bool> isFree = reachableNodes(previous, getsOn[thread]);
+    if (claim.found ? isFree.front() == claim.stuck[thread] : llvm::is_contained(isFree, false))
+      return false;
+  }
+  return !claim.found || claim.stuck.any();
 }
 
 } // namespace tenon

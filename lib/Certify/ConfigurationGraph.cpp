@@ -104,7 +104,7 @@ const std::vector<ConfigurationGraph::Edge> &ConfigurationGraph::edges(uint32_t 
   if (cutOff)
     return *row;
   for (const Interpreter::Move &move : interpreter.moves(configurations[number]))
-    row->push_back({move.label, isInError(move.target) ? Error : this->number(move.target)});
+    row->push_back({move.label, isInError(move.target) ? Error : this->number(move.target), move.visibleLabel});
   return *row;
 }
 

@@ -30,6 +30,7 @@ public:
   struct Edge {
     LabelId label;   ///< After hiding.
     uint32_t target; ///< Or Error.
+    LabelId rule;
   };
   static constexpr uint32_t Error = ~uint32_t(0);
 
@@ -38,6 +39,7 @@ public:
       : interpreter(network), limit(limit), budget(budget) {}
 
   uint32_t number(const Configuration &c);
+  const Configuration &configuration(uint32_t number) const { return configurations[number]; }
   uint32_t initial() { return number(interpreter.initial()); }
   const std::vector<Edge> &edges(uint32_t number);
   /// All that can be reached from one, itself included.

@@ -84,6 +84,17 @@ bool FlatFormula::now(size_t i, LabelId label, const std::vector<bool> &fluents,
   }
 }
 
+std::set<unsigned> waitingThreads(ConfigurationGraph &graph, uint32_t configuration, LabelId rule,
+                                  const ThreadRoles &threads) {
+  std::set<unsigned> waiting;
+  for (const ConfigurationGraph::Edge &edge : graph.edges(configuration))
+    for (ThreadRoles::Role role = threads.byRule.lookup(edge.rule); unsigned thread : role.due.set_bits())
+      waiting.insert(thread);
+  for (ThreadRoles::Role role = threads.byRule.lookup(rule); unsigned thread : role.moves.set_bits())
+    waiting.erase(thread);
+  return waiting;
+}
+
 RunGraphBuilder::RunGraphBuilder(const FlatFormula &source, ConfigurationGraph &network,
                                  const std::set<LabelId> &occurring, const RunGraphOptions &which)
     : formula(source), configurations(network), letters{LabelTable::Tau}, options(which) {
@@ -124,8 +135,12 @@ void RunGraphBuilder::expand(uint32_t node) {
       follow(Chaos, letter);
   } else {
     const std::vector<ConfigurationGraph::Edge> &edges = configurations.edges(configuration);
-    for (const ConfigurationGraph::Edge &edge : edges)
-      follow(edge.target, edge.label);
+    for (const ConfigurationGraph::Edge &edge : edges) {
+      Position reached = after(position, edge.label);
+      if (options.threads)
+        reached.waiting = waitingThreads(configurations, configuration, edge.rule, *options.threads);
+      next.insert(add(edge.target, std::move(reached)));
+    }
     if (edges.empty() && options.rests)
       follow(configuration, LabelTable::Tau);
   }

@@ -9,6 +9,7 @@
 
 #include "ConfigurationGraph.h"
 
+#include "tenon/Search/ThreadSearch.h"
 #include "tenon/Sema/Model.h"
 
 namespace tenon {
@@ -63,6 +64,7 @@ private:
 struct Position {
   LabelId label = LabelTable::Tau;
   std::vector<bool> fluents;
+  std::set<unsigned> waiting = {}; ///< Under weak fairness, these threads were able to move, and others did instead.
   friend auto operator<=>(const Position &, const Position &) = default;
 };
 
@@ -72,6 +74,10 @@ struct RunGraph {
   Rows next;
 };
 
+/// The threads that are able to move in a configuration, and do not move by this rule.
+std::set<unsigned> waitingThreads(ConfigurationGraph &graph, uint32_t configuration, LabelId rule,
+                                  const ThreadRoles &threads);
+
 /// How many steps a graph may have for each node that it may have, on average.
 constexpr size_t MaxStepsPerNode = 20;
 
@@ -79,7 +85,8 @@ constexpr size_t MaxStepsPerNode = 20;
 struct RunGraphOptions {
   /// Where nothing is possible, silence follows for ever; otherwise runs end there.
   bool rests = true;
-  size_t limit = 0; ///< On nodes; on steps, that many times MaxStepsPerNode.
+  const ThreadRoles *threads = nullptr; ///< They are given for weak fairness.
+  size_t limit = 0;                     ///< On nodes; on steps, that many times MaxStepsPerNode.
 };
 
 class RunGraphBuilder {

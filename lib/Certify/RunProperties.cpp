@@ -228,13 +228,19 @@ bool ValuedRuns::agree(const FlatFormula &formula, const Values &here, const Val
   return true;
 }
 
-/// Runs end up in a strongly connected component, where every until that holds somewhere has to arrive somewhere.
+/// Runs end up in a strongly connected component, where every until that holds somewhere has to arrive somewhere, and
+/// no thread may wait everywhere.
 void ValuedRuns::findInfinite() {
   std::vector<uint32_t> component = strongComponents(next);
   size_t count = component.empty() ? 0 : *std::max_element(component.begin(), component.end()) + 1;
   std::vector<bool> hasCycle(count);
   std::vector<Values> kept(count, Values(formula.size()));
+  std::vector<std::optional<std::set<unsigned>>> starving(count);
   for (uint32_t number = 0; number < nodes.size(); ++number) {
+    const std::set<unsigned> &waiting = graph.positions[nodes[number].first].waiting;
+    std::optional<std::set<unsigned>> &always = starving[component[number]];
+    std::erase_if(always ? *always : always.emplace(waiting),
+                  [&](unsigned thread) { return !waiting.contains(thread); });
     const Values &values = valuesAt(graph.positions[nodes[number].first])[nodes[number].second];
     for (size_t i = 0; i < formula.size(); ++i)
       if (formula.isUntil(i) && (values[i] == formula.isNegated(i) || formula.arrives(i, values)))
@@ -245,7 +251,7 @@ void ValuedRuns::findInfinite() {
   }
   std::vector<uint32_t> good;
   for (uint32_t number = 0; number < nodes.size(); ++number) {
-    bool isGood = hasCycle[component[number]];
+    bool isGood = hasCycle[component[number]] && starving[component[number]]->empty();
     for (size_t i = 0; i < formula.size(); ++i)
       isGood = isGood && (!formula.isUntil(i) || kept[component[number]][i]);
     if (isGood)

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Checker.h"
 
+#include "LiveSystem.h"
 #include "ProgramGoals.h"
 #include "UnaskedFaults.h"
 #include "WatchedVariables.h"
@@ -371,6 +372,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     results.back().method = name;
     return;
   }
+  if (kind == CheckKind::Stuck)
+    return checkStuck(question, definition);
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
   if (kind == CheckKind::Simulation) {
@@ -442,22 +445,6 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     add(question, safetyResult(task, finding, isDeadlock));
 }
 
-void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
-  const Model &model = lowering.theModel();
-  const AssertionModel *assertion = model.findAssertion(question.property);
-  if (assertion && lowering.reportDeferred(assertion->deferredErrors))
-    return;
-  const SystemModel *data = model.findSystem(question.system);
-  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
-    return addUnknown(question, kindOf(question), "", std::move(obstacle));
-  std::optional<Network> network = networkOf(definition);
-  if (!network)
-    return addLimit(question);
-  if (assertion)
-    return checkFormula(question, *network, *assertion);
-  checkProgress(question, *network, model.findProgressTests(question.property));
-}
-
 void Checker::checkRefines(const Question &question) {
   const Model &model = lowering.theModel();
   LtsRef left = lowering.lts(*model.findDefinition(question.system));
@@ -499,7 +486,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
       return;
     for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
       addUnknown(question, kind, "", lowering.describeLimit());
-    return checkLiveness(question, network, {SafetySearch()}, lowering.describeLimit());
+    return checkLiveness(question, std::nullopt, {SafetySearch()}, lowering.describeLimit());
   }
   if (network->components.empty()) {
     SMRange where = definition && definition->kind == DefinitionKind::Composite
@@ -523,7 +510,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     finding.notes.clear(); // They are the search's, which both share.
   }
   results.back().seconds = 0;
-  checkLiveness(question, network, finding, "");
+  checkLiveness(question, LiveSystem(*network), finding, "");
 }
 
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
@@ -549,53 +536,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
   }
   std::swap(results.front(), results.back());
 
-  // The remaining checks need transition systems.
-  std::string obstacle = whyInfinite(*model.findSystem(question.system));
-  std::optional<Network> network = obstacle.empty() ? networkOf(definition) : std::nullopt;
-  Finding explored{SafetySearch()};
-  if (isUnsafe) {
-    std::get<SafetySearch>(explored.found).error.emplace();
-    explored.engine = &options.engines->direct();
-  } else if (network) {
-    explored = decide(taskFor(question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}, &*network));
-  }
-  if (!network && obstacle.empty()) {
-    obstacle = lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
-    lowering.setLimit(Budget::Limit::None);
-  }
-  if (!network && model.progressTests.empty())
-    results.back().notes.push_back("progress of every action was not checked: " +
-                                   (obstacle.empty() ? "the product was not explored" : obstacle));
-  checkLiveness(question, network, explored, obstacle);
-}
-
-/// The file's progress tests, or the default one, and its assertions.
-void Checker::checkLiveness(const Question &question, const std::optional<Network> &network, const Finding &known,
-                            const std::string &obstacle) {
-  const Model &model = lowering.theModel();
-  std::vector<const ProgressTest *> tests;
-  for (const ProgressTest &test : model.progressTests)
-    tests.push_back(&test);
-  // It is the purpose of a controller that some actions do not happen.
-  if (!tests.empty() || ((network || !model.findSystem(question.system)) && model.specs.empty())) {
-    if (network)
-      checkProgress(question, *network, tests, &known);
-    else
-      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
-        addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
-  }
-  bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
-  for (const AssertionModel &assertion : model.assertions) {
-    // Beside a spec, an assertion without temporal operators is the name of a condition.
-    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
-      continue;
-    if (!network)
-      addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
-    else if (isSettled && !isSafety(model, *assertion.formula))
-      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
-    else
-      checkFormula(question, *network, assertion);
-  }
+  checkDataLiveness(question, definition);
 }
 
 } // namespace tenon

@@ -1,6 +1,7 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
 #include "BoundedActions.h"
+#include "LiveSystem.h"
 #include "ProgramGoals.h"
 #include "Starvation.h"
 #include "SystemActions.h"
@@ -21,11 +22,10 @@ namespace tenon {
 static constexpr const char *ReachesError = "no violation was found, but the system can reach ERROR; see its safety";
 
 /// The network whose steps are looked at: LTSA does not hide what the target itself hides.
-static Network watched(const Network &network, const LanguageOptions &language) {
-  Network result = network;
+static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
   if (language.ltsa)
-    result.hiding.reset();
-  return result;
+    system.network.hiding.reset();
+  return system;
 }
 
 static std::vector<std::string> texts(const LabelTable &table, ArrayRef<LabelId> labels) {
@@ -138,12 +138,21 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   return labels;
 }
 
-void Checker::checkProgress(const Question &question, const Network &whole, ArrayRef<const ProgressTest *> tests,
+Task Checker::taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
+  Task task = taskFor(question, std::move(aim), &system.network);
+  // A graph has one component, so the reductions have nothing to add.
+  if (system.graph && (!question.method.engine || asksForReduction(question)))
+    task.method = {&options.engines->direct()};
+  return task;
+}
+
+void Checker::checkProgress(const Question &question, const LiveSystem &whole, ArrayRef<const ProgressTest *> tests,
                             const Finding *known) {
   StringRef system = question.system;
   const SafetySearch *faults = known ? &std::get<SafetySearch>(known->found) : nullptr;
   bool hasDeadlock = faults && faults->deadlock;
-  Network network = watched(whole, lowering.language());
+  LiveSystem seen = watched(whole, lowering.language());
+  const Network &network = seen.network;
   std::vector<ProgressRequirement> requirements;
   Alphabet occurring = network.visibleAlphabet();
   for (const ProgressTest *test : tests)
@@ -164,7 +173,7 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
     return;
   }
   const Engine *direct = &options.engines->direct();
-  Task task = taskFor(question, ProgressAim(requirements), &network);
+  Task task = taskOn(seen, question, ProgressAim(requirements));
   bool isExplored = known && known->engine == direct && !known->exceedsOneProcess;
   if (known && known->exceedsOneProcess)
     task.method = {};
@@ -189,10 +198,12 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
   for (size_t i = 0; i < requirements.size(); ++i) {
     if (onlyViolated && search.violations[i].count == 0)
       continue;
-    Answer result = progressResult(network, requirements[i], search, i);
+    Answer result = progressResult(seen, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
     credit(result, finding);
+    if (seen.isReduced())
+      result.method = "reduced";
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
@@ -211,7 +222,7 @@ void Checker::checkProgress(const Question &question, const Network &whole, Arra
   }
 }
 
-Answer Checker::progressResult(const Network &network, const ProgressRequirement &requirement,
+Answer Checker::progressResult(const LiveSystem &system, const ProgressRequirement &requirement,
                                const ProgressSearch &search, size_t number) const {
   Answer result;
   result.kind = CheckKind::Progress;
@@ -231,13 +242,16 @@ Answer Checker::progressResult(const Network &network, const ProgressRequirement
   }
   result.verdict = Verdict::Violated;
   auto &sets = result.evidence.emplace<TerminalSets>();
-  sets.count = violations.count;
+  // The terminal sets of a reduced graph are parts of the real ones, so neither their number nor their sizes are known.
+  sets.count = system.isReduced() ? 1 : violations.count;
+  const Network &network = system.network;
   auto shared = std::make_shared<const Network>(network);
-  for (uint32_t index : violations.sets) {
+  for (uint32_t index : ArrayRef(violations.sets).take_front(sets.count)) {
     const TerminalSet &set = search.sets[index];
     TerminalSetReport &report = sets.listed.emplace_back();
     report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
-    report.states = set.states;
+    system.tidy(report.run);
+    report.states = system.isReduced() ? 0 : set.states;
     report.actions = lowering.memo<LastActions>().textsOf(*network.table, set.actions);
     std::vector<LabelId> missing;
     for (LabelId label : requirement.labels)
@@ -300,10 +314,11 @@ void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, con
   }
 }
 
-void Checker::explain(Answer &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const {
+void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
+                      const Lasso &run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
-  Run &counterexample = result.counterexample.emplace(runOf(network, run.prefix.steps, run.cycle));
+  Run &counterexample = result.counterexample.emplace(system.runAlong(run));
   counterexample.starving = starvingIn(run, question.formula, model);
   // The second pass through the cycle: from then on, fluents repeat.
   std::vector<LabelId> labels;
@@ -320,53 +335,129 @@ void Checker::explain(Answer &result, const Network &network, const FormulaQuest
   };
   describeFluents(counterexample.trace, 0);
   if (options.certify)
-    setCertified(result, certifyViolation(network, question, run, lowering.theBudget()));
+    setCertified(result, certifyViolation(system.network, question, run, lowering.theBudget()));
   describeFluents(counterexample.cycle, run.prefix.size() + run.cycle.size());
+  system.tidy(counterexample);
 }
 
-/// A formula with the names of channels replaced by labels with values, and the fluents that it speaks of.
-struct FormulaOverValues {
+namespace {
+
+/// A formula and its fluents over the labels that a system really has: those with the values of channels, and those
+/// that say which conditions a step changes.
+class FormulaOverValues {
+public:
+  /// The fluents with conditions come in the order of those of the graph.
+  FormulaOverValues(const TemporalFormula &source, const LiveSystem &system, const Lowering &lowering);
+
+  Alphabet occurring;
   Model model;
   TemporalFormulaRef formula;
+
+private:
+  std::vector<LabelId> expand(ArrayRef<LabelId> labels) const;
+  TemporalFormulaRef expand(const TemporalFormula *source) const;
+
+  const Lowering &lowering;
+  ArrayRef<SystemGraph::Change> changes;
 };
 
-static TemporalFormulaRef overValues(const TemporalFormulaRef &formula, const Lowering &lowering,
-                                     const Alphabet &occurring) {
-  if (!formula)
+} // namespace
+
+FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const LiveSystem &system, const Lowering &lowering)
+    : occurring(system.network.visibleAlphabet()), model(lowering.theModel().labels), lowering(lowering),
+      changes(system.graph ? ArrayRef(system.graph->changes) : std::nullopt) {
+  size_t condition = 0;
+  for (uint32_t number : fluentsOf(source)) {
+    model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
+    Fluent &fluent = model.fluents[number] = lowering.theModel().fluents[number];
+    fluent.starting = expand(fluent.starting);
+    fluent.ending = expand(fluent.ending);
+    for (const SystemGraph::Change &change : fluent.condition ? changes : std::nullopt)
+      if (change.started[condition] || change.ended[condition])
+        (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
+    condition += fluent.condition != nullptr;
+  }
+  formula = expand(&source);
+}
+
+std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
+  std::vector<LabelId> all = lowering.overValues(labels, occurring);
+  DenseSet<LabelId> plain(all.begin(), all.end());
+  for (const SystemGraph::Change &change : changes)
+    if (plain.contains(change.plain))
+      all.push_back(change.label);
+  return all;
+}
+
+TemporalFormulaRef FormulaOverValues::expand(const TemporalFormula *source) const {
+  if (!source)
     return nullptr;
-  auto copy = std::make_shared<TemporalFormula>(*formula);
-  copy->labels = lowering.overValues(formula->labels, occurring);
-  copy->lhs = overValues(formula->lhs, lowering, occurring);
-  copy->rhs = overValues(formula->rhs, lowering, occurring);
+  auto copy = std::make_shared<TemporalFormula>(*source);
+  copy->labels = expand(source->labels);
+  copy->lhs = expand(source->lhs.get());
+  copy->rhs = expand(source->rhs.get());
   return copy;
 }
 
-static void expandOverValues(FormulaOverValues &result, const AssertionModel &assertion, const Lowering &lowering,
-                             const Alphabet &occurring) {
-  result.model.labels = lowering.theModel().labels;
-  for (uint32_t number : fluentsOf(*assertion.formula)) {
-    result.model.fluents.resize(std::max<size_t>(result.model.fluents.size(), number + 1));
-    Fluent &fluent = result.model.fluents[number] = lowering.theModel().fluents[number];
-    fluent.starting = lowering.overValues(fluent.starting, occurring);
-    fluent.ending = lowering.overValues(fluent.ending, occurring);
-  }
-  result.formula = overValues(assertion.formula, lowering, occurring);
+/// The conditions of the fluents of a formula, or nothing if the system lacks a variable that they name.
+static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
+                                                            const Model &model, DiagnosticEngine &diagnostics) {
+  std::vector<DataExprRef> conditions;
+  for (uint32_t number : fluentsOf(formula))
+    if (const auto &condition = model.fluents[number].condition) {
+      const SystemModel *data = model.findSystem(system), plain{system.str()};
+      if (!conditions.emplace_back(bindCondition(*condition, data ? *data : plain, diagnostics)))
+        return std::nullopt;
+      if (!data) {
+        diagnostics.error(conditions.back()->range,
+                          "a fluent in brackets is about variables, and '" + system + "' has none");
+        return std::nullopt;
+      }
+    }
+  return conditions;
 }
 
-void Checker::checkFormula(const Question &asked, const Network &whole, const AssertionModel &assertion) {
+void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
+                           function_ref<std::optional<Network>()> parts) {
+  const Model &model = lowering.theModel();
   StringRef system = asked.system;
-  Network network = watched(whole, lowering.language());
-  Alphabet occurring = network.visibleAlphabet();
-  FormulaOverValues expanded;
-  if (lowering.hasChannels())
-    expandOverValues(expanded, assertion, lowering, occurring);
-  FormulaQuestion question{lowering.hasChannels() ? expanded.model : lowering.theModel(),
-                           lowering.hasChannels() ? *expanded.formula : *assertion.formula, asked.meaning.fair, false};
-  if (!expectsVacuous(lowering.theModel(), system, assertion.name.text))
+  // The default checks ask every assertion of every system, also of those that it was not written for.
+  bool isMeant = asked.aim || isOnlyTarget, isWeak = asked.meaning.fair == Choice::Weak;
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  std::optional<std::vector<DataExprRef>> conditions =
+      conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
+  if (!conditions)
+    return;
+  std::optional<LiveSystem> live;
+  if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
+    GraphView view{isWeak ? GraphView::Threads::Fair : GraphView::Threads::Ignored, {}, *conditions};
+    collectLabels(model, *assertion.formula, view.labels);
+    live = graphFor(asked, view, lowering, options, [&](const LiveSystem &reduced) {
+      FormulaOverValues over(*assertion.formula, reduced, lowering);
+      return noticesOthers({over.model, *over.formula}, over.occurring, lowering.theBudget()) == false;
+    });
+  } else if (std::optional<Network> network = parts()) {
+    live = watched(LiveSystem(std::move(*network)), lowering.language());
+    if (isWeak)
+      live->separate(model);
+  }
+  if (!live) {
+    if (lowering.limit() != Budget::Limit::None)
+      addUnknown(asked, CheckKind::Ltl, assertion.name.text, lowering.describeLimit());
+    return;
+  }
+  const Network &network = live->network;
+  std::optional<FormulaOverValues> expanded;
+  if (lowering.hasChannels() || live->graph)
+    expanded.emplace(*assertion.formula, *live, lowering);
+  Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
+  FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
+                           asked.meaning.fair, false, &live->threads};
+  if (!expectsVacuous(model, system, assertion.name.text))
     warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
   Finding finding = decideFormula(network, question, lowering.theBudget(),
-                                  [&](FormulaAim aim) { return decide(taskFor(asked, std::move(aim), &network)); });
+                                  [&](FormulaAim aim) { return decide(taskOn(*live, asked, std::move(aim))); });
   const auto &search = std::get<AcceptanceSearch>(finding.found);
   Answer result;
   result.statistics = search.statistics;
@@ -377,7 +468,7 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
   } else if (search.limit != Budget::Limit::None) {
     result.reason = lowering.theBudget().describe(search.limit);
   } else if (search.found) {
-    explain(result, network, question, *search.found);
+    explain(result, *live, question, *search.found);
   } else if (search.reachesError) {
     result.searched = false;
     result.reason = ReachesError;
@@ -385,18 +476,149 @@ void Checker::checkFormula(const Question &asked, const Network &whole, const As
     result.verdict = Verdict::Holds;
   }
   credit(result, finding);
+  if (live->isReduced())
+    result.method = "reduced";
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;
   result.system = system.str();
   result.property = assertion.name.text.str();
-  // The default checks ask every assertion of every system, also of those that it was not written for.
-  if (asked.aim || isOnlyTarget) {
+  if (isMeant && conditions->empty()) {
     std::vector<LabelId> labels;
     collectLabels(question.model, question.formula, labels);
     markIfVacuous(result, labels, occurring, &question);
   }
   add(asked, std::move(result));
+}
+
+//===----------------------------------------------------------------------===//
+// Goals and default checks
+//===----------------------------------------------------------------------===//
+
+/// Terminal sets are what fair choice leads to. `--fair=off` leaves progress alone, but a goal can ask for it.
+static bool isAboutTerminalSets(const Question &question) {
+  return question.meaning.fair != Choice::Weak && (!question.goal || question.goal->fairness != Goal::Fairness::Off);
+}
+
+/// Progress tests as the formula that their actions recur.
+static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRef name) {
+  using Op = TemporalFormula::Op;
+  auto make = [](Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr, std::vector<LabelId> labels = {}) {
+    return std::make_shared<const TemporalFormula>(
+        TemporalFormula{op, std::move(labels), 0, std::move(lhs), std::move(rhs)});
+  };
+  auto recurs = [&](const std::vector<LabelId> &labels) {
+    return make(Op::Always, make(Op::Eventually, make(Op::Action, nullptr, nullptr, labels)));
+  };
+  AssertionModel assertion{{name, tests.front()->range}, false, nullptr, {}};
+  for (const ProgressTest *test : tests) {
+    TemporalFormulaRef own =
+        test->conditional ? make(Op::Implies, recurs(test->condition), recurs(test->labels)) : recurs(test->labels);
+    assertion.formula = assertion.formula ? make(Op::And, assertion.formula, own) : own;
+  }
+  return assertion;
+}
+
+void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  const AssertionModel *assertion = model.findAssertion(question.property);
+  if (assertion && lowering.reportDeferred(assertion->deferredErrors))
+    return;
+  const SystemModel *data = model.findSystem(question.system);
+  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
+    return addUnknown(question, kindOf(question), "", std::move(obstacle));
+  auto parts = [&] { return networkOf(definition); };
+  if (assertion)
+    return checkFormula(question, *assertion, parts);
+  std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
+  if (!tests.empty() && !isAboutTerminalSets(question))
+    return checkFormula(question, assertionOf(tests, question.property), parts);
+  std::optional<LiveSystem> system = takesParts(question, lowering, options)
+                                         ? std::optional<LiveSystem>(parts())
+                                         : graphFor(question, {}, lowering, options);
+  system ? checkProgress(question, *system, tests) : addLimit(question);
+}
+
+void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  const SystemModel &data = *model.findSystem(question.system);
+  Verdict deadlock = results[0].verdict;
+  bool isUnsafe = results[1].verdict == Verdict::Violated;
+  std::string obstacle = whyInfinite(data);
+  bool isFinite = obstacle.empty(), hasParts = isFinite && takesParts(question, lowering, options);
+  bool wantsWarning = isFinite && options.review && deadlock == Verdict::Holds && !isUnsafe;
+
+  // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
+  constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4;
+  std::optional<LiveSystem> system, graph;
+  if (wantsWarning || (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty()))) {
+    GraphView view{GraphView::Threads::Stuck};
+    if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / 50);
+        hasParts || model.progressTests.empty())
+      view.maxStates = std::max(PatientStates, StatesOfMergedState * visited);
+    Question unasked = question;
+    if (hasParts)
+      unasked.method = {};
+    graph = graphFor(unasked, view, lowering, options);
+  }
+  if (graph && wantsWarning)
+    warnOfStuckThreads(data, *graph);
+  else if (wantsWarning)
+    results[0].notes.emplace_back("stuck threads were not looked for; `check stuckfree " + data.name + ";` does that");
+  if (hasParts)
+    lowering.setLimit(Budget::Limit::None);
+  system = hasParts ? std::optional<LiveSystem>(networkOf(definition)) : std::move(graph);
+
+  Finding explored{SafetySearch()};
+  explored.engine = &options.engines->direct();
+  if (isUnsafe)
+    std::get<SafetySearch>(explored.found).error.emplace();
+  else if (system && (hasParts || deadlock != Verdict::Holds))
+    explored = decide(taskOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}));
+  if (!system && isFinite) {
+    obstacle = isUnsafe ? SettledByError : lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
+    lowering.setLimit(Budget::Limit::None);
+  }
+  if (!system && model.progressTests.empty())
+    results[1].notes.push_back("progress of every action was not checked: " +
+                               (obstacle.empty() || isUnsafe ? "the product was not explored" : obstacle));
+  checkLiveness(question, system, explored, obstacle);
+}
+
+/// The file's progress tests, or the default one, and its assertions.
+void Checker::checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+                            const std::string &obstacle) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  // A formula has a graph of its own.
+  bool takesFormulas = system || (data && whyInfinite(*data).empty() && !takesParts(question, lowering, options));
+  auto check = [&](const AssertionModel &assertion) {
+    bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
+    if (!takesFormulas)
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
+    else if (isSettled && !isSafety(model, *assertion.formula))
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
+    else
+      checkFormula(question, assertion, [&] { return system->network; });
+  };
+  std::vector<const ProgressTest *> tests;
+  for (const ProgressTest &test : model.progressTests)
+    if (isAboutTerminalSets(question))
+      tests.push_back(&test);
+    else
+      check(assertionOf(&test, test.name));
+  // It is the purpose of a controller that some actions do not happen.
+  if (!tests.empty() || (model.progressTests.empty() && (system || !data) && model.specs.empty())) {
+    if (system)
+      checkProgress(question, *system, tests, &known);
+    else
+      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
+        addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
+  }
+  // Beside a spec, an assertion without temporal operators is the name of a condition.
+  for (const AssertionModel &assertion : model.assertions)
+    if (!assertion.constraint && (model.specs.empty() || !isPropositional(*assertion.formula)))
+      check(assertion);
 }
 
 } // namespace tenon

@@ -192,10 +192,13 @@ static std::optional<BuchiAutomaton> violationsOf(const TemporalFormula &formula
                                                                                : automaton;
 }
 
-static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations, Choice choice,
-                                        const LivenessOptions &options, const Budget &budget) {
-  network.observer = {"", std::make_shared<const Lts>(violations.lts), choice == Choice::Fair};
-  return searchAcceptance(network, violations.accepting, choice, budget, options);
+static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
+                                        const FormulaQuestion &question, const LivenessOptions &options,
+                                        const Budget &budget) {
+  network.observer = {"", std::make_shared<const Lts>(violations.lts), question.choice != Choice::Arbitrary};
+  return question.choice == Choice::Weak
+             ? searchFairCycle(network, violations.accepting, *question.threads, budget, options)
+             : searchAcceptance(network, violations.accepting, question.choice, budget, options);
 }
 
 /// By stubborn sets if the options say so, and else by projections.
@@ -224,7 +227,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
     if (!isConclusive(result))
       break;
     AcceptanceSearch part =
-        searchViolation(projection ? projection->network : network, *bad, question.choice, options, budget);
+        searchViolation(projection ? projection->network : network, *bad, question, options, budget);
     result.reachesError = part.reachesError;
     if (goesOnAfter(result, part) && part.found) {
       result.found = projection ? projection->lift(*part.found) : part.found;
@@ -247,6 +250,18 @@ static Lasso withoutRests(const Lasso &source) {
   while (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()))
     run.prefix.steps.pop_back();
   return run;
+}
+
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget) {
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(question.formula, false, conjuncts);
+  for (const TemporalFormula &conjunct : conjuncts) {
+    std::optional<BuchiAutomaton> bad = buchiAutomaton(question.model, conjunct, budget, {true, &occurring}),
+                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
+    if (std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt; notices != false)
+      return notices;
+  }
+  return false;
 }
 
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
@@ -296,6 +311,9 @@ public:
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
+    if (const auto *aim = std::get_if<FormulaAim>(&task.aim);
+        aim && aim->violations && aim->question.choice == Choice::Weak)
+      return "weak fairness depends on steps that it leaves out";
     if (technique == Technique::Reduced && !options.reductions.partialOrder)
       return "partial order is off";
     return task.network->priority                          ? "the system has action priority"
@@ -315,10 +333,10 @@ public:
                       : technique == Technique::Reduced ? reducedProgress(network, *aim, how, budget)
                                                         : projectedProgress(network, *aim, task.maxStates, budget));
     const auto &aim = std::get<FormulaAim>(task.aim);
-    Expected<AcceptanceSearch> search =
-        aim.monitor                      ? badPrefix(network, aim, task, budget)
-        : technique == Technique::Direct ? searchViolation(network, *aim.violations, aim.question.choice, how, budget)
-                                         : searchConjuncts(network, aim.question, how, budget);
+    Expected<AcceptanceSearch> search = aim.monitor ? badPrefix(network, aim, task, budget)
+                                        : technique == Technique::Direct
+                                            ? searchViolation(network, *aim.violations, aim.question, how, budget)
+                                            : searchConjuncts(network, aim.question, how, budget);
     return search ? conclude(std::move(*search)) : search.takeError();
   }
 
@@ -371,7 +389,7 @@ private:
     };
     if (technique != Technique::Direct)
       return searchBadPrefix(std::move(network), *aim.monitor, search);
-    network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
     AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
     return result.reachesError ? searchObserverError(network, budget) : result; // The formula may fail later.
   }

@@ -30,7 +30,7 @@ struct StarvationSearch {
       if (formula.op == Op::Fluent)
         names.push_back(model.fluents[formula.fluent].name);
       for (LabelId label : formula.labels)
-        names.push_back(model.labels->text(label).str());
+        names.push_back(nameOfRule(model.labels->text(label)));
       return;
     }
     bool negatesLeft = formula.op == Op::Not || formula.op == Op::Implies;

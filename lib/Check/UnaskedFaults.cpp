@@ -31,7 +31,7 @@ static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, con
   return searchSafety(network, safety, budget);
 }
 
-static std::string traceNote(const Run &run) {
+std::string traceNote(const Run &run) {
   constexpr ptrdiff_t AtEachEnd = 25;
   std::vector<std::string> steps;
   for (const Run::Step &step : run.trace) {

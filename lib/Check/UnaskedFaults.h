@@ -15,6 +15,9 @@ void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering 
 bool warnOfUncheckedError(llvm::StringRef system, const Answer *checked, Lowering &lowering,
                           const CheckOptions &options);
 
+/// The trace of a run on one line, for a note of a warning.
+std::string traceNote(const Run &run);
+
 } // namespace tenon
 
 #endif // TENON_LIB_CHECK_UNASKEDFAULTS_H

@@ -64,7 +64,7 @@ private:
   }
 
   static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
-    network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
     WalkSearch search = searchByWalks(network, {.wantDeadlock = false}, how, budget);
     // The monitor can fail, even if no step of this system has the label for that.
     if (!search.error && search.limit == Budget::Limit::None)

@@ -83,7 +83,7 @@ static json::Value withPlace(json::Object object, const SourcePlace &place) {
 
 static void writeEnding(json::OStream &json, const Run &run) {
   static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
-  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle"};
+  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
   static constexpr const char *Failures[] = {"assertion", "range", "undefined"};
   if (run.ending != Run::Ending::Open)
     json.attribute("ending", Endings[static_cast<size_t>(run.ending)]);

@@ -320,6 +320,7 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
     return writeTerminalSets(result, printed, options, os);
   const Run &counterexample = *result.counterexample;
   std::string title = result.kind == CheckKind::Deadlock ? "trace to deadlock"
+                      : result.kind == CheckKind::Stuck  ? "trace to a stuck thread"
                       : result.kind == CheckKind::Safety || result.kind == CheckKind::Repair ||
                               result.kind == CheckKind::Interface ||
                               (result.kind == CheckKind::Ltl && counterexample.cycle.empty())
@@ -328,7 +329,8 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
   if (!counterexample.culprit.empty())
     title += " in " + counterexample.shown(counterexample.culprit);
   writeRun(counterexample, title, printed.find(counterexample, result),
-           result.kind == CheckKind::Deadlock || counterexample.rests(), options, os);
+           result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || counterexample.rests(), options,
+           os);
 }
 
 /// A chain of actions on one line, what branches below it.

@@ -118,6 +118,20 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
   return leaves;
 }
 
+void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
+  SMRange first;
+  for (const Run::Step &step : cycle)
+    for (const Run::Statement &statement : step.statements)
+      if (SMRange range = statement.source.range;
+          statement.component == leaf.name && (!first.isValid() || range.Start.getPointer() < first.Start.getPointer()))
+        first = range;
+  leaf.standing = Standing::Spins;
+  leaf.statement = first.isValid() ? quoteOf(first) : "";
+  leaf.source.range = first;
+  leaf.obstacle.clear();
+  leaf.offers.clear();
+}
+
 /// The element of a value that does not lie between the bounds, in words.
 static std::string describeExcess(const DataValue &value, const Rational &low, const Rational &high) {
   Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;

@@ -215,7 +215,10 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
   if (isNew)
     known->second = stepsFrom(system, now.place);
   std::string wanted = nameOfRule(system.labels->text(step.visibleLabel));
+  const auto &named = recorded.network->components[componentOf.front()].origin->moversOf;
   auto mayMove = [&](auto mover) {
+    if (auto movers = named.find(step.visibleLabel); movers != named.end())
+      return is_contained(movers->second, mover.first);
     return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
   };
   // In the programs, only one fails, and all others stay where they are.
@@ -322,6 +325,29 @@ Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef
   Run run = recorder.endedBy(endingOf(outcome));
   std::move(run.trace.begin() + std::ssize(trace), run.trace.end(), std::back_inserter(run.cycle));
   run.trace.resize(trace.size());
+  return run;
+}
+
+Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string> stuck) {
+  Run run = runOf(network, lasso.prefix.steps, lasso.cycle);
+  Recorder recorder(run.network);
+  for (const Step &step : lasso.prefix.steps)
+    recorder.add(step);
+  run.leaves.clear();
+  for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
+    bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
+    // The END of a component that has crashed stands at `or crash`, which is no way out.
+    bool isCrash = run.programs && any_of(run.programs->components, [&](const Program &program) {
+                     return !leaf.statement.empty() && !program.locations.empty() && program.locations.back().end &&
+                            program.locations.back().range.Start == leaf.source.range.Start;
+                   });
+    if (!is_contained(stuck, leaf.name) || (isCrash && !spins) ||
+        (spins && !run.leaves.empty() && run.leaves.back().name == leaf.name))
+      continue;
+    if (spins)
+      describeSpin(leaf, run.cycle);
+    run.leaves.push_back(std::move(leaf));
+  }
   return run;
 }
 

@@ -73,6 +73,9 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
 
+/// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
+void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
+
 /// Why a transition has gone to ERROR in this state, given the values that it has received.
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);

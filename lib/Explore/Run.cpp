@@ -71,6 +71,8 @@ static std::string describeFailure(const Run::Failure &failure) {
 
 static std::string describeLeaf(const Run::Leaf &leaf) {
   constexpr size_t MaxWidth = 60, FewOffers = 3;
+  if (leaf.standing == Run::Leaf::Standing::Spins)
+    return "spins" + atPlace(leaf.source) + " in " + (leaf.statement.empty() ? leaf.state : "`" + leaf.statement + "`");
   if (!leaf.statement.empty())
     return "waits" + atPlace(leaf.source) + " in `" + leaf.statement + "` for " + leaf.obstacle;
   std::string where = atPlace(leaf.source) +
@@ -90,12 +92,12 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
   if (failure)
     return {describeFailure(*failure)};
-  if (ending == Ending::Ended)
+  if (ending == Ending::Ended && leaves.empty())
     return {"the run has ended, and that is no deadlock"};
   if (leaves.empty())
     return {};
   std::vector<const Leaf *> stuck;
-  std::vector<std::string> lines{"in the deadlock:"}, ended, idle;
+  std::vector<std::string> lines{ending == Ending::Deadlock ? "in the deadlock:" : "stuck for ever:"}, ended, idle;
   for (const Leaf &leaf : leaves)
     if (leaf.standing == Leaf::Standing::Ended || leaf.standing == Leaf::Standing::Idle)
       (leaf.standing == Leaf::Standing::Ended ? ended : idle).push_back(shown(leaf.name));

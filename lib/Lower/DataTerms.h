@@ -5,7 +5,7 @@
 
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Program/Program.h"
-#include "tenon/Sema/DataExpr.h"
+#include "tenon/Sema/SystemModel.h"
 
 #include "llvm/ADT/DenseMap.h"
 
@@ -43,6 +43,9 @@ private:
   std::function<VariableId(const VariableRef &)> idOf;
   llvm::DenseMap<const DataExpr *, DefinedTerm> done;
 };
+
+/// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
+std::function<VariableId(const VariableRef &)> variablesOfLeaves(const SystemModel &system);
 
 /// What the source says at a place, on one line.
 std::string sourceText(llvm::SMRange range);

@@ -2,6 +2,7 @@
 
 #include "SystemChannels.h"
 
+#include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -239,6 +240,36 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
     }
   setLimit(budget.exceeded() != Budget::Limit::None ? budget.exceeded() : Budget::Limit::States);
   return std::nullopt;
+}
+
+bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
+  if (dataCache.contains(system.name) || largeSystems.contains(system.name))
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  limits.onProgress = [&](const SearchProgress &progress) {
+    if (progress.transitions > maxTransitions)
+      limits.cancel();
+  };
+  Budget::Limit before = limit();
+  bool isSmall = maxTransitions != 0 && lowerApart(system, limits);
+  setLimit(before);
+  if (!isSmall)
+    largeSystems.insert(system.name);
+  return isSmall;
+}
+
+std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, const GraphView &view) {
+  std::optional<ProgramSystem> programs = lowerSystem(system, *this);
+  if (!programs)
+    return nullptr;
+  auto result = std::make_shared<const SystemGraph>(lowerToGraph(
+      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, view, channelValues, budget));
+  if (result->limit == Budget::Limit::None)
+    return result;
+  setLimit(result->limit);
+  statesLimit = "'" + system.name + "' has too many states, or too many steps in one state";
+  return nullptr;
 }
 
 std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {

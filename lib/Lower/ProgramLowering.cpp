@@ -234,15 +234,18 @@ std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId la
 // Monitors
 //===----------------------------------------------------------------------===//
 
-Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
+std::function<VariableId(const VariableRef &)> tenon::variablesOfLeaves(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
   for (const SystemLeaf &leaf : system.leaves) {
     offsets.push_back(offset);
     offset += leaf.component ? static_cast<VariableId>(leaf.component->variables.size()) : 0;
   }
-  DataTerms expressions(*lowered.terms, lowered.variables,
-                        [&](const VariableRef &variable) { return offsets[variable.component] + variable.variable; });
+  return [offsets](const VariableRef &variable) { return offsets[variable.component] + variable.variable; };
+}
+
+Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
+  DataTerms expressions(*lowered.terms, lowered.variables, variablesOfLeaves(system));
   Monitor monitor;
   monitor.partial = !observer.isProperty;
   Program &program = monitor.program;

@@ -27,7 +27,8 @@ Alphabet Network::visibleAlphabet() const {
 std::string Network::hiddenName(LabelId rule) const {
   if (rule == LabelTable::Tau || visible(rule) != LabelTable::Tau)
     return {};
-  return seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
+  std::string name = seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
+  return name == table->text(LabelTable::Tau) ? "" : name;
 }
 
 RestRule Network::restRule() const {

@@ -251,6 +251,16 @@ bool PackedMachine::holds(PackedCode::Root condition) {
   return isExact ? result : slowly(condition.term).scalar().numerator != 0;
 }
 
+void PackedMachine::spell(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
+  isExact = value.term->sort().kind != SortKind::Array;
+  int64_t number = isExact ? valueOf(value.node) : 0;
+  bytes.push_back(isExact ? '=' : '~');
+  if (isExact)
+    bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
+  else
+    append_range(bytes, printValue(slowly(value.term)) + ";");
+}
+
 void PackedMachine::write(const BitField &field, int64_t value, uint64_t *after) {
   touched[field.word] |= field.mask;
   if (value < field.domain.low || value > field.domain.high)

@@ -90,6 +90,9 @@ public:
   bool holds(PackedCode::Root condition);
   /// Sets the variable in `after`, where it must still have its old value. It is false if the new one does not fit.
   bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
+  /// Appends bytes that are the same only for the same value.
+  void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
+  DataValue slowly(Term term);
   int64_t read(const BitField &field, const uint64_t *from) {
     touched[field.word] |= field.mask;
     return field.get(from);
@@ -111,7 +114,6 @@ private:
     isExact = false;
     return 0;
   }
-  DataValue slowly(Term term);
 
   const PackedLayout &layout;
   const PackedCode *code = nullptr;

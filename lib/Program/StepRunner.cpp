@@ -88,6 +88,8 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
     Result result = complete(step, state, &into.data[at + 1]);
     if (result == Result::Disabled)
       continue;
+    if (table.plan.namesSteps)
+      action = nameOf(step, state, &into.data[at + 1]);
     into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
     into.steps.push_back(&step);
   }
@@ -96,6 +98,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
 uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,
                              Found &into) {
   into.steps.clear();
+  isEager = eager != nullptr;
   if (eager) {
     machine.load(*eager->code, state, nullptr);
     if (!machine.holds(eager->isEager))
@@ -136,7 +139,7 @@ StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
     for (size_t w = 0; w < words; ++w)
       found.data[outcome * (words + 1) + 1 + w] ^= state[w];
   }
-  return {found.data.data(), static_cast<uint32_t>(found.steps.size()), actions};
+  return {found.data.data(), static_cast<uint32_t>(found.steps.size()), table.plan.namesSteps ? 0 : actions};
 }
 
 StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {

@@ -53,6 +53,7 @@ private:
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
+  Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
   void goOn(uint32_t component, size_t outcome);
   StepOutcomes finish(uint32_t actions, const uint64_t *state);
 
@@ -63,6 +64,8 @@ private:
   /// The nodes of a tree for each rule, whose root has its number. A path lists the locations that matter.
   std::vector<const std::vector<PackedStep> *> known;
   llvm::DenseMap<uint64_t, uint32_t> children;
+  llvm::StringMap<Action> names; ///< It spares the lock of the table.
+  bool isEager = false;
   std::vector<int64_t> sent;
   Found found, next;
   std::vector<Trail> trails;

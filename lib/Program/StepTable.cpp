@@ -155,6 +155,8 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   }
   if (guard != system.terms->boolean(true))
     step.guard = step.code.add(guard);
+  for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : std::nullopt)
+    step.message.push_back(step.code.add(value));
   step.inputCount = countValues(step.source.inputs);
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());
@@ -176,7 +178,8 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   for (uint32_t component = 0; component < system.components.size(); ++component) {
     if (from && !is_contained(make_first_range(step.source.movers), component))
       continue;
-    addWakes(step, component);
+    if (!plan.namesSteps)
+      addWakes(step, component);
     if (from)
       for (unsigned id : plan.components[component][(*from)[component]].live.set_bits())
         for (const BitField &field : isLive(target, id) ? std::nullopt : layout.cellsOf(id))

@@ -10,7 +10,9 @@
 
 #include "PackedCode.h"
 
-#include "tenon/Program/StepPlan.h"
+#include "tenon/Program/CompiledSteps.h"
+
+#include "llvm/ADT/StringMap.h"
 
 #include <atomic>
 #include <map>
@@ -30,6 +32,7 @@ struct PackedStep {
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
   llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
+  llvm::SmallVector<PackedCode::Root, 1> message; ///< It is compiled only if steps are named.
   uint64_t inputCount = 1;
   bool fails = false;
 };
@@ -80,6 +83,11 @@ public:
   /// Whether a step violates depends on the whole place, because some locations of components do not accept.
   bool asksWholePlace = false;
   std::atomic<bool> isIncomplete = false;
+  struct {
+    std::mutex lock;
+    llvm::StringMap<Action> actions;
+    std::deque<NamedStep> steps;
+  } named;
 
 private:
   Station &stationAt(uint32_t component, Location location) {

@@ -11,7 +11,7 @@
 #ifndef TENON_CERTIFY_CERTIFY_H
 #define TENON_CERTIFY_CERTIFY_H
 
-#include "tenon/Search/Liveness.h"
+#include "tenon/Search/ThreadSearch.h"
 #include "tenon/Sema/Model.h"
 
 #include <optional>
@@ -48,21 +48,29 @@ struct FormulaQuestion {
   Choice choice = Choice::Fair;
   /// Only finite prefixes are asked about, whether or not they go on.
   bool byPrefix = false;
+  const ThreadRoles *threads = nullptr; ///< Choice::Weak needs them.
 };
 
 /// Checks whether the formula holds. With fair choice it must hold with probability 1, where runs that end go on
-/// silently. Otherwise it must hold for every infinite run or, with `byPrefix`, every finite run must have a
+/// silently. With weak fairness it must hold for each run that is fair to all threads, where runs that end go on
+/// silently, too. Otherwise it must hold for every infinite run or, with `byPrefix`, every finite run must have a
 /// continuation that satisfies it. A run into ERROR must satisfy the formula whatever comes after. Returns nullopt if
 /// the network is too large or the budget ended.
 std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 
 /// Checks whether a run belongs to the network and shows that the formula does not hold. Without a cycle: no
 /// continuation whatsoever, with labels that the network has after hiding, satisfies the formula. With a cycle: it
-/// leads back to the configuration where it begins, or nothing is possible there (only with fair choice); the run does
-/// not satisfy the formula; and with fair choice the formula is satisfied with probability 0 after the prefix. Returns
-/// nullopt if too many configurations can follow, or the budget ended.
+/// leads back to the configuration where it begins, or nothing is possible there (not with arbitrary choice); with weak
+/// fairness no thread waits throughout it; the run does not satisfy the formula; and with fair choice the formula is
+/// satisfied with probability 0 after the prefix. Returns nullopt if too many configurations can follow, or the budget
+/// ended.
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget);
+
+/// Checks what searchStuck() has found: that no thread is stuck in any reachable configuration, or that the run leads
+/// to one in which the named threads are. Returns nullopt if the network is too large or the budget ended.
+std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
+                                 const Budget &budget);
 
 } // namespace tenon
 

@@ -11,6 +11,7 @@
 
 namespace tenon {
 
+struct LiveSystem;
 class Review;
 
 /// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
@@ -48,10 +49,6 @@ private:
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
-  /// `known` is the result of the search for deadlock and ERROR. If there is no network, `obstacle` says why.
-  void checkLiveness(const Question &question, const std::optional<Network> &network, const Finding &known,
-                     const std::string &obstacle);
-  void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
   void checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition);
   void checkRefines(const Question &question);
   CheckKind kindOf(const Question &question) const;
@@ -80,18 +77,33 @@ private:
   void addLimit(const Question &question);
 
   // LivenessChecks.cpp
-  /// Checks all `tests` on the network in one search. If there are none, it checks the default test.
-  void checkProgress(const Question &question, const Network &network, llvm::ArrayRef<const ProgressTest *> tests,
+  void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
+  /// The default checks of liveness. `known` is the result of the search for deadlock and ERROR. If there is no system,
+  /// `obstacle` says why.
+  void checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+                     const std::string &obstacle);
+  /// The same for a system with data, whose deadlock and safety stand first among the results.
+  void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition);
+  /// Checks all `tests` in one search. If there are none, it checks the default test.
+  void checkProgress(const Question &question, const LiveSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);
-  void checkFormula(const Question &question, const Network &network, const AssertionModel &assertion);
-  void explain(Answer &result, const Network &network, const FormulaQuestion &question, const Lasso &run) const;
+  /// `parts` gives the network of the components. It is not asked where a graph is needed or better.
+  void checkFormula(const Question &question, const AssertionModel &assertion,
+                    llvm::function_ref<std::optional<Network>()> parts);
+  void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
+  /// The task for a search of this system.
+  Task taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
   void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
   void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,
                           const Alphabet &occurring);
   void warnOfAbsentLabels(const ProgressTest &test, llvm::StringRef system, const Alphabet &occurring);
-  Answer progressResult(const Network &network, const ProgressRequirement &requirement, const ProgressSearch &search,
+  Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
                         size_t number) const;
+
+  // StuckChecks.cpp
+  void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
+  void warnOfStuckThreads(const SystemModel &data, const LiveSystem &system);
 
   Lowering &lowering;
   const CheckOptions options;

@@ -10,7 +10,7 @@
 #define TENON_EXPLORE_RUN_H
 
 #include "tenon/Program/TraceFormula.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Search/Liveness.h"
 
 #include <map>
 
@@ -81,9 +81,10 @@ struct Run {
     Ended     ///< Nothing can happen, and that is no deadlock.
   };
 
-  /// How a leaf stands in a deadlock. One that waits at several statements, as in a `select`, has an entry for each.
+  /// How a leaf stands in a deadlock, or where it is stuck. One that waits at several statements, as in a `select`, has
+  /// an entry for each.
   struct Leaf {
-    enum class Standing { Waits, Stopped, Ended, Idle };
+    enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
     std::string state = {};               ///< Its location, or the local process that it is in.
@@ -139,6 +140,9 @@ struct Run {
 /// that its targets stand for. That takes as long as listing the steps of each state on the way.
 Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
 Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
+
+/// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
+Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck);
 
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run);

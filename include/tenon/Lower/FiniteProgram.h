@@ -41,6 +41,8 @@ struct ComponentOrigin {
   std::optional<uint32_t> leaf; ///< There is none if the component is the whole system.
   VariableId firstVariable = 0;
   StateMeanings meaningOf;
+  /// If the component is the whole system, this may say which programs take part in a rule.
+  llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> moversOf{};
 };
 
 /// Builds the LTS of a program over its own variables, which are finite. Communications have open labels. ERROR is

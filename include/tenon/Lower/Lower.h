@@ -29,8 +29,10 @@
 namespace tenon {
 
 struct ControlTask;
+struct GraphView;
 struct LeafAction;
 struct ProgramOptions;
+struct SystemGraph;
 
 /// One operand of a composite, with the components of the network that it consists of.
 struct Operand {
@@ -62,6 +64,12 @@ public:
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
   LtsRef ltsNamed(llvm::StringRef name);
   std::optional<Network> networkNamed(llvm::StringRef name);
+
+  /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
+  /// each.
+  bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
+  /// Runs lowerToGraph() on a system with finite data.
+  std::shared_ptr<const SystemGraph> graph(const SystemModel &system, const GraphView &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.
@@ -217,6 +225,7 @@ private:
   llvm::StringSet<> tasksInProgress;
   std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
+  llvm::StringSet<> largeSystems;                              ///< hasSmallParts() has denied these.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   ChannelValues channelValues;                                 ///< The channel values of all networks so far.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.

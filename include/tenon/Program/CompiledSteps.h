@@ -13,9 +13,19 @@
 #include "tenon/Program/TraceFormula.h"
 #include "tenon/Search/NextState.h"
 
+#include <deque>
+
 namespace tenon {
 
 class StepTable;
+
+/// What the transitions with one action have in common, where the plan has StepPlan::namesSteps.
+struct NamedStep {
+  const SystemStep *step = nullptr; ///< It has no movers if it leads to an initial state.
+  std::vector<DataValue> message;
+  bool isEager = false;       ///< The steps of the other components were left out.
+  bool changesReader = false; ///< It gives a new value to a variable of its second mover.
+};
 
 /// The zero vector is no state of the system. Its successors are the initial states.
 ///
@@ -44,6 +54,14 @@ public:
   /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
   /// fault, it has the least, in the order 0, 1, 2, ..., -1, -2, .... There is none if the budget ends.
   std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
+
+  /// The actions count from 0, in an order that depends on the threads. No search may run meanwhile.
+  const std::deque<NamedStep> &namedSteps() const;
+  Location locationIn(const uint64_t *state, uint32_t component) const;
+  /// There is no value if the plan has forgotten the variable there.
+  std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
+  /// Compiles a condition on variables that are never forgotten. The function is for one thread.
+  std::function<bool(const uint64_t *)> testOf(Term condition) const;
 
 private:
   std::unique_ptr<StepTable> table;

@@ -43,6 +43,8 @@ struct StepPlan {
   std::vector<llvm::SmallVector<uint32_t, 2>> ends;
   /// Whether dropUnused, mergeLocal or orderBuffers has had an effect. If not, the search has the runs of the system.
   bool reduces = false;
+  /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
+  bool namesSteps = false;
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over

@@ -1,0 +1,76 @@
+//===- LiveSystem.cpp - A system as liveness sees it ----------------------===//
+
+#include "LiveSystem.h"
+
+#include "tenon/Lower/StateNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void LiveSystem::separate(const Model &model) {
+  written = network;
+  threads = separateThreads(network, [&](const Component &part) { return isDeclaredProperty(*part.lts, model); });
+}
+
+Run LiveSystem::runAlong(Lasso lasso, const BitVector &stuck) const {
+  for (Step &step : concat<Step>(lasso.prefix.steps, lasso.cycle))
+    if (graph && step.visibleLabel == graph->rest)
+      step = {};
+    else if (written && step.label == LabelTable::Tau && network.hiddenName(step.visibleLabel).empty())
+      step.visibleLabel = LabelTable::Tau;
+  std::vector<std::string> names;
+  for (unsigned thread : stuck.set_bits())
+    names.push_back(threads.names[thread]);
+  const Network &source = written ? *written : network;
+  return names.empty() ? runOf(source, lasso.prefix.steps, lasso.cycle) : stuckRunOf(source, lasso, names);
+}
+
+void LiveSystem::tidy(Run &run) const {
+  if (!graph)
+    return;
+  erase_if(run.trace, [](const Run::Step &step) { return step.text == InitialChoiceText || step.movers.empty(); });
+  if (!run.cycle.empty() && run.cycle.front().movers.empty())
+    run.cycle.resize(1);
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
+    step.action = nameOfRule(step.action);
+  if (run.programs)
+    run.network = nullptr;
+}
+
+bool asksForReduction(const Question &question) {
+  return question.method.engine && question.method.engine->name == "reduced";
+}
+
+bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options) {
+  constexpr uint64_t TransitionsOfState = 4;
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  return !data || (question.method.engine && !asksForReduction(question)) ||
+         lowering.hasSmallParts(*data, TransitionsOfState * options.engines->schedule().openingStates);
+}
+
+std::optional<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering,
+                                   const CheckOptions &options, function_ref<bool(const LiveSystem &)> isEnough) {
+  auto build = [&](StepPasses passes, uint64_t maxStates) {
+    GraphView own = view;
+    own.passes = passes;
+    own.maxStates = std::min(maxStates, view.maxStates);
+    own.jobs = options.jobs;
+    lowering.setLimit(Budget::Limit::None);
+    std::shared_ptr<const SystemGraph> graph = lowering.graph(*lowering.theModel().findSystem(question.system), own);
+    return graph ? std::optional<LiveSystem>(std::move(graph)) : std::nullopt;
+  };
+  if (options.certify || (question.method.engine && !asksForReduction(question)))
+    return build({}, UINT64_MAX);
+  if (!question.method.engine)
+    if (std::optional<LiveSystem> small = build({}, options.engines->schedule().openingStates);
+        small || lowering.limit() != Budget::Limit::States)
+      return small;
+  if (std::optional<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
+      !large || !large->isReduced() ||
+      (!large->network.components.front().lts->hasError() && (!isEnough || isEnough(*large))))
+    return large;
+  return build({}, UINT64_MAX);
+}
+
+} // namespace tenon

@@ -1,0 +1,62 @@
+//===- NamedSteps.cpp - Transitions that say what they do -----------------===//
+
+#include "StepRunner.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The step is loaded. All that its name depends on is touched, so the name can be remembered with the outcome.
+Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
+  bool changesReader = false;
+  for (VariableId id : make_first_range(step.updates))
+    if (step.source.movers.size() > 1 && table.system.variables[id].component == step.source.movers[1].first)
+      for (const BitField &field : table.layout.cellsOf(id))
+        changesReader |= field.get(state) != field.get(after);
+  auto address = reinterpret_cast<uintptr_t>(&step);
+  SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
+  key.append({isEager ? "e" : "-", changesReader ? "c" : "-"});
+  for (PackedCode::Root value : step.message)
+    machine.spell(value, key);
+  if (auto own = names.find(key); own != names.end())
+    return own->second;
+  std::lock_guard guard(table.named.lock);
+  auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
+  if (isNew) {
+    NamedStep &named = table.named.steps.emplace_back(NamedStep{&step.source, {}, isEager, changesReader});
+    for (Term value : step.source.message)
+      named.message.push_back(machine.slowly(value));
+  }
+  return names[key] = entry->second;
+}
+
+const std::deque<NamedStep> &CompiledSteps::namedSteps() const {
+  return table->named.steps;
+}
+
+Location CompiledSteps::locationIn(const uint64_t *state, uint32_t component) const {
+  return static_cast<Location>(table->layout.locations[component].get(state));
+}
+
+std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableId variable) const {
+  if (!table->isLive(table->layout.placeOf(state), variable))
+    return std::nullopt;
+  DataValue value{table->system.variables[variable].sort, {}};
+  for (const BitField &field : table->layout.cellsOf(variable))
+    value.elements.emplace_back(DynamicAPInt(field.get(state)));
+  return value;
+}
+
+std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) const {
+  PackedCode code(table->layout, std::nullopt);
+  PackedCode::Root root = code.add(condition);
+  return [code, root, machine = PackedMachine(table->layout)](const uint64_t *state) mutable {
+    machine.load(code, state, nullptr);
+    return machine.holds(root);
+  };
+}
+
+} // namespace tenon
