@@ -5,6 +5,7 @@
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
 
