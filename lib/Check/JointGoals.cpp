@@ -7,6 +7,8 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/JointMonitor.h"
 
+#include "llvm/ADT/SmallPtrSet.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -81,7 +83,13 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
     return {};
   if (hasEqualNetwork(question, system, model))
     task.lowerParts = [&](Work work) -> std::optional<Network> {
-      if (!lowering.hasPartsWithin(*model.findSystem(question.system), work))
+      constexpr Work WorkOfTransition = 1000;
+      // Copies of a component are lowered once.
+      const SystemModel &data = *model.findSystem(question.system);
+      SmallPtrSet<const ComponentModel *, 8> kinds;
+      for (const SystemLeaf &leaf : data.leaves)
+        kinds.insert(leaf.component);
+      if (!lowering.hasSmallParts(data, work / WorkOfTransition / kinds.size()))
         return std::nullopt;
       return system.monitor ? watchedNetwork(question, definition) : networkOf(definition);
     };

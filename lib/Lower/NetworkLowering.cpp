@@ -2,6 +2,7 @@
 
 #include "SystemChannels.h"
 
+#include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -241,22 +242,34 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
   return std::nullopt;
 }
 
-bool Lowering::hasPartsWithin(const SystemModel &system, Work work) {
-  // Progress is told after about a thousand states or transitions.
-  constexpr Work WorkBetweenReports = WorkPerMillisecond;
-  if (!dataCache.contains(system.name)) {
-    Budget limits;
-    limits.inherit(budget, 0.5);
-    Work spent = 0;
-    limits.onProgress = [&](const SearchProgress &) {
-      if ((spent += WorkBetweenReports) > work)
-        limits.cancel();
-    };
-    lowerApart(system, limits);
-    setLimit(Budget::Limit::None);
-  }
-  auto cached = dataCache.find(system.name);
-  return cached != dataCache.end() && cached->second.network.components.size() == system.leaves.size();
+bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
+  if (dataCache.contains(system.name) || largeSystems.lookup(system.name) >= maxTransitions)
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  limits.onProgress = [&](const SearchProgress &progress) {
+    if (progress.transitions > maxTransitions)
+      limits.cancel();
+  };
+  Budget::Limit before = limit();
+  bool isSmall = lowerApart(system, limits).has_value();
+  setLimit(before);
+  if (!isSmall)
+    largeSystems[system.name] = maxTransitions;
+  return isSmall;
+}
+
+std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, const GraphView &view) {
+  std::optional<ProgramSystem> programs = lowerSystem(system, *this);
+  if (!programs)
+    return nullptr;
+  auto result = std::make_shared<const SystemGraph>(lowerToGraph(
+      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, view, channelValues, budget));
+  if (result->limit == Budget::Limit::None)
+    return result;
+  setLimit(result->limit);
+  statesLimit = "'" + system.name + "' has too many states, or too many steps in one state";
+  return nullptr;
 }
 
 std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {

@@ -29,8 +29,10 @@
 namespace tenon {
 
 struct ControlTask;
+struct GraphView;
 struct LeafAction;
 struct ProgramOptions;
+struct SystemGraph;
 
 /// One operand of a composite, with the components of the network that it consists of.
 struct Operand {
@@ -50,9 +52,6 @@ public:
   /// A definition as a network to explore, with a component for each leaf (docs/processes.md, Compositions).
   /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
   std::optional<Network> network(const DefinitionRef &definition);
-  /// Whether network() of a system with finite data has a component for each leaf, and is at hand after at most about
-  /// so much work. It sets no limit().
-  bool hasPartsWithin(const SystemModel &system, Work work);
   /// The components of network(), grouped by the operands of the composite that they come from. Where that is a single
   /// one, they are grouped by their units. Components that compete for a channel stay together. The groups are finer
   /// where there would be only one.
@@ -65,6 +64,12 @@ public:
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
   LtsRef ltsNamed(llvm::StringRef name);
   std::optional<Network> networkNamed(llvm::StringRef name);
+
+  /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
+  /// each.
+  bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
+  /// Runs lowerToGraph() on a system with finite data.
+  std::shared_ptr<const SystemGraph> graph(const SystemModel &system, const GraphView &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.
@@ -220,6 +225,7 @@ private:
   llvm::StringSet<> tasksInProgress;
   std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
+  llvm::StringMap<uint64_t> largeSystems; ///< The greatest limit that hasSmallParts() has denied.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   ChannelValues channelValues;                                 ///< The channel values of all networks so far.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
