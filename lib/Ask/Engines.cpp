@@ -16,7 +16,7 @@ namespace tenon {
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
   table->add(directEngine(options.search));
-  table->add(saturationEngine(), Turn());
+  table->add(saturationEngine(checkMonitorConstraints), Turn());
   table->add(walkEngine(options.seed, checkMonitorConstraints), Turn{.onlyRefutes = true});
   table->add(reducedEngine(options.search), Turn());
   table->add(compositionalEngine(options.search), Turn());

@@ -224,6 +224,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     }
   } else {
     result = std::get<Answer>(finding.found);
+    if (finding.certificate)
+      setCertified(result, finding.certificate(lowering.theBudget()));
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   credit(result, finding);

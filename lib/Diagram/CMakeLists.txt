@@ -1,1 +1,1 @@
-tenon_add_library(Diagram OPTIMIZE 2 DEPENDS Support Lts Search Certify Check)
+tenon_add_library(Diagram OPTIMIZE 2 DEPENDS Support Lts Search Program Explore Certify Check)

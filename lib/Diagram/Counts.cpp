@@ -19,19 +19,22 @@ namespace {
 /// are visited for it.
 class Counter {
 public:
+  /// No state has more than 2^stepBits steps. The relations are of Relations::Mode::Distinct if `isDistinct`, and else each
+  /// path through them counts.
+  Counter(Saturator &space, Node set, double stepBits, bool isDistinct);
   Counter(StateSpace &space, Node set);
 
   APInt states() { return below(space.height(), set, Same); }
-  /// Steps with the same label, source and target count once. Returns those to states and those to ERROR.
-  std::pair<APInt, APInt> steps(function_ref<LabelId(const Event &)> labelOf);
+  APInt pairs(ArrayRef<RelationId> relations);
 
 private:
   APInt below(uint32_t level, Node node, RelationId relation);
-  APInt pairs(RelationId relation);
+  void findWays();
   bool spend(size_t operations) { return space.meter.spend(operations * (width <= 64 ? 20 : 45 + width / 32)); }
 
-  StateSpace &space;
+  Saturator &space;
   Node set;
+  bool isDistinct;
   unsigned width;
   std::vector<std::vector<Node>> layers;
   DenseMap<Node, APInt> ways; ///< The number of paths from the root to a node.
@@ -40,12 +43,8 @@ private:
 
 } // namespace
 
-/// No count exceeds the states times the steps that a state can have, or the square of the states for each event.
-static unsigned bitsFor(const StateSpace &space, Node set) {
-  double states = std::log2(std::max(space.forest.size(set), 1.0)), choices = 0;
-  if (space.forest.size(set) == std::numeric_limits<double>::max())
-    for (const Variable &variable : space.encoding->variables)
-      states += std::log2(variable.lts->stateCount());
+static double stepBitsOf(const StateSpace &space) {
+  double choices = 0;
   for (const Event &event : space.encoding->events) {
     double bits = 0;
     for (const Part &part : event.moves.value_or(Conjunction())) {
@@ -57,23 +56,32 @@ static unsigned bitsFor(const StateSpace &space, Node set) {
     }
     choices = std::max(choices, bits);
   }
-  return std::max(64u, static_cast<unsigned>(states + choices + std::log2(space.encoding->events.size() + 1)) + 4);
+  return choices + std::log2(space.encoding->events.size() + 1);
 }
 
-Counter::Counter(StateSpace &space, Node set) : space(space), set(set), width(bitsFor(space, set)) {}
+Counter::Counter(Saturator &space, Node set, double stepBits, bool isDistinct)
+    : space(space), set(set), isDistinct(isDistinct) {
+  double bits = std::log2(std::max(space.forest.size(set), 1.0));
+  if (space.forest.size(set) == std::numeric_limits<double>::max())
+    for (uint32_t level = 1; level <= space.height(); ++level)
+      bits += std::log2(space.valueCount(level));
+  width = std::max(64u, static_cast<unsigned>(bits + stepBits) + 4);
+}
+
+Counter::Counter(StateSpace &space, Node set) : Counter(space, set, stepBitsOf(space), /*isDistinct=*/true) {}
 
 APInt Counter::below(uint32_t level, Node node, RelationId relation) {
   if (relation == Never || node == Empty || level == 0 || !spend(1))
     return {width, relation != Never && node != Empty};
   if (auto count = known.find({node, relation}); count != known.end())
     return count->second;
-  const Rows *rows = space.relations.top(relation) == level ? &space.relations.rows(relation) : nullptr;
+  const Rows *rows = space.table.top(relation) == level ? &space.table.rows(relation) : nullptr;
   APInt sum(width, 0);
   for (Edge edge : space.forest.edges(node)) {
     RelationId skip = rows ? rows->skip : relation;
     for (const Move &move : rows ? rows->of(edge.value) : std::nullopt) {
       sum += below(level - 1, edge.child, move.next);
-      skip = move.to == edge.value ? Never : skip;
+      skip = isDistinct && move.to == edge.value ? Never : skip;
     }
     if (skip != Never)
       sum += below(level - 1, edge.child, skip);
@@ -82,19 +90,7 @@ APInt Counter::below(uint32_t level, Node node, RelationId relation) {
   return known[{node, relation}] = sum;
 }
 
-APInt Counter::pairs(RelationId relation) {
-  APInt sum(width, 0);
-  uint32_t level = space.relations.top(relation);
-  for (Node node : relation == Never ? std::nullopt : ArrayRef(layers[level]))
-    if (APInt count = below(level, node, relation); !count.isZero() && spend(1 + width / 256))
-      sum += count * ways[node];
-  return sum;
-}
-
-std::pair<APInt, APInt> Counter::steps(function_ref<LabelId(const Event &)> labelOf) {
-  std::pair total(APInt(width, 0), APInt(width, 0));
-  if (set == Empty)
-    return total;
+void Counter::findWays() {
   layers = space.forest.layers(set);
   ways = {{set, APInt(width, 1)}};
   for (const std::vector<Node> &layer : reverse(layers))
@@ -103,8 +99,30 @@ std::pair<APInt, APInt> Counter::steps(function_ref<LabelId(const Event &)> labe
       for (Edge edge : space.forest.edges(node))
         ways.try_emplace(edge.child, width, 0).first->second += here;
       if (!spend(2 + space.forest.edges(node).size()))
-        return total;
+        return;
     }
+}
+
+APInt Counter::pairs(ArrayRef<RelationId> relations) {
+  APInt sum(width, 0);
+  if (set == Empty)
+    return sum;
+  if (layers.empty())
+    findWays();
+  for (RelationId relation : relations) {
+    uint32_t level = space.table.top(relation);
+    for (Node node : relation == Never || space.meter.isStopped() ? std::nullopt : ArrayRef(layers[level]))
+      if (APInt count = below(level, node, relation); !count.isZero() && spend(1 + width / 256))
+        sum += count * ways[node];
+    if (known.size() > 16 * ways.size() + (1 << 16))
+      known.clear();
+  }
+  return sum;
+}
+
+/// The steps to states and those to ERROR. Steps with the same label, source and target count once.
+static std::pair<APInt, APInt> countSteps(StateSpace &space, Counter &counter,
+                                          function_ref<LabelId(const Event &)> labelOf) {
   // No state has both high and low steps, so they are counted apart.
   MapVector<std::pair<LabelId, unsigned>, std::array<std::vector<Relations::Choice>, 2>> kinds;
   for (const Event &event : space.encoding->events) {
@@ -114,13 +132,12 @@ std::pair<APInt, APInt> Counter::steps(function_ref<LabelId(const Event &)> labe
     for (const Conjunction &failure : event.failures)
       failures.push_back(space.relations.choiceOf(failure));
   }
+  std::vector<RelationId> moves, failures;
   for (const auto &[kind, choices] : kinds) {
-    total.first += pairs(space.relationOf(choices[0], kind.second, Relations::Mode::Distinct));
-    total.second += pairs(space.relationOf(choices[1], kind.second, Relations::Mode::Distinct));
-    if (known.size() > 16 * ways.size() + (1 << 16))
-      known.clear();
+    moves.push_back(space.relationOf(choices[0], kind.second, Relations::Mode::Distinct));
+    failures.push_back(space.relationOf(choices[1], kind.second, Relations::Mode::Distinct));
   }
-  return total;
+  return {counter.pairs(moves), counter.pairs(failures)};
 }
 
 APInt countStates(StateSpace &space, Node set) {
@@ -133,14 +150,25 @@ static void setCount(const APInt &count, uint64_t &small, std::string &large) {
     large = toString(count, 10, /*Signed=*/false);
 }
 
+static SearchStatistics statisticsWith(const Saturator &space, const APInt &states, const APInt &transitions) {
+  SearchStatistics statistics;
+  setCount(states, statistics.states, statistics.manyStates);
+  setCount(transitions, statistics.transitions, statistics.manyTransitions);
+  statistics.storageBytes = space.forest.bytes();
+  return statistics;
+}
+
 SearchStatistics statisticsOf(const Reachable &reachable) {
   Counter counter(*reachable.space, reachable.states);
-  SearchStatistics statistics;
-  setCount(counter.states(), statistics.states, statistics.manyStates);
-  auto [moves, failures] = counter.steps([](const Event &event) { return event.rule; });
-  setCount(moves + failures, statistics.transitions, statistics.manyTransitions);
-  statistics.storageBytes = reachable.space->forest.bytes();
-  return statistics;
+  APInt states = counter.states();
+  auto [moves, failures] = countSteps(*reachable.space, counter, [](const Event &event) { return event.rule; });
+  return statisticsWith(*reachable.space, states, moves + failures);
+}
+
+SearchStatistics statisticsOf(Saturator &space, Node states, ArrayRef<RelationId> conditions) {
+  Counter counter(space, states, std::log2(conditions.size() + 1), /*isDistinct=*/false);
+  APInt count = counter.states();
+  return statisticsWith(space, count, counter.pairs(conditions));
 }
 
 SearchStatistics statisticsOf(const Meter &meter) {
@@ -166,7 +194,7 @@ Expected<CompositionSize> countComposition(const Network &network, const Budget 
     Counter counter(space, reachable.states);
     size.states = counter.states();
     std::tie(size.transitions, size.errorTransitions) =
-        counter.steps([&](const Event &event) { return network.visible(event.rule); });
+        countSteps(space, counter, [&](const Event &event) { return network.visible(event.rule); });
     size.transitions += size.errorTransitions;
   }
   meter.settle();

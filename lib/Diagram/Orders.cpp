@@ -60,18 +60,10 @@ struct Clusters {
 //===----------------------------------------------------------------------===//
 
 /// Variables that change together depend on each other far more than one that is only read.
-static std::vector<Link> linksOfEvents(const Encoding &encoding, Meter &meter) {
+static std::vector<Link> linksOfEvents(ArrayRef<EventVariables> events, Meter &meter) {
   constexpr double ReadWeight = 0.125;
   std::map<std::vector<uint32_t>, std::pair<double, double>> counts;
-  for (const Event &event : encoding.events) {
-    if (!event.changesState)
-      continue;
-    std::vector<uint32_t> touched, changed;
-    for (const Part &part : *event.moves) {
-      touched.push_back(part.variable);
-      if (any_of(*part.effect, [](auto move) { return move.first != move.second; }))
-        changed.push_back(part.variable);
-    }
+  for (const auto &[touched, changed] : events) {
     meter.spend(400 + 40 * touched.size());
     ++counts[touched].first;
     ++counts[changed].second;
@@ -328,9 +320,8 @@ Order OrderSearch::sifted(Order order, double topWeight) const {
   return order;
 }
 
-Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter) {
-  std::vector<Link> links = linksOfEvents(encoding, meter);
-  size_t count = encoding.variables.size();
+Order orderOf(ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Meter &meter) {
+  std::vector<Link> links = linksOfEvents(all, meter);
   OrderSearch events(links, count, meter),
       search(recipe.measure == OrderRecipe::Ties ? tiesOf(links, count, meter) : links, count, meter);
   Order order(count);
@@ -349,6 +340,21 @@ Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter) {
   // At the bottom, a variable that has nothing to do with others costs one node, and no event passes it.
   std::stable_partition(order.begin(), order.end(), [&](uint32_t variable) { return events.isAlone(variable); });
   return order;
+}
+
+Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter) {
+  std::vector<EventVariables> events;
+  for (const Event &event : encoding.events) {
+    if (!event.changesState)
+      continue;
+    auto &[touched, changed] = events.emplace_back();
+    for (const Part &part : *event.moves) {
+      touched.push_back(part.variable);
+      if (any_of(*part.effect, [](auto move) { return move.first != move.second; }))
+        changed.push_back(part.variable);
+    }
+  }
+  return orderOf(events, encoding.variables.size(), recipe, meter);
 }
 
 } // namespace tenon::diagram

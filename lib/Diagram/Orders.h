@@ -32,7 +32,13 @@ struct OrderRecipe {
   bool isUpsideDown = false;
 };
 
-/// It takes about the time of sorting the parts of all events, some hundred times.
+/// The sorted variables that an event depends on or changes, and those that it changes.
+struct EventVariables {
+  std::vector<uint32_t> touched, changed;
+};
+
+/// It takes about the time of sorting the variables of all events, some hundred times.
+Order orderOf(llvm::ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Meter &meter);
 Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter);
 
 } // namespace tenon::diagram

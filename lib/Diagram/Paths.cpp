@@ -14,14 +14,14 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-struct StateSpace::History {
+struct Saturator::History {
   Point point;                 ///< It goes back step by step.
   std::vector<Change> changes; ///< The last step comes first.
   std::map<std::tuple<Node, RelationId, Node>, std::vector<Firing>> logs = {};
 };
 
 /// Takes a point that the request adds to its base back into its node. Returns what the relation itself changes.
-StateSpace::Change StateSpace::undo(uint32_t level, const Request &request, History &history) {
+Saturator::Change Saturator::undo(uint32_t level, const Request &request, History &history) {
   if (level == 0 || request.relation == Same)
     return {};
   auto [known, isNew] = history.logs.try_emplace({request.node, request.relation, request.base});
@@ -53,6 +53,28 @@ StateSpace::Change StateSpace::undo(uint32_t level, const Request &request, Hist
   return {};
 }
 
+std::vector<Saturator::Change> Saturator::changesTo(Point &point, Node from) {
+  size_t keptBefore = kept.size();
+  kept.push_back(from);
+  History history{std::move(point), {}};
+  undo(height(), {from, Never}, history);
+  kept.resize(keptBefore);
+  point = std::move(history.point);
+  std::reverse(history.changes.begin(), history.changes.end());
+  return std::move(history.changes);
+}
+
+Point Saturator::pick(Node set) {
+  Point point(height());
+  for (uint32_t &value : reverse(point)) {
+    Edge edge = forest.edges(set)[random() % forest.edges(set).size()];
+    value = edge.value;
+    set = edge.child;
+  }
+  forest.spend(point.size());
+  return point;
+}
+
 static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, uint32_t value) {
   ArrayRef all(effect);
   return ArrayRef(lower_bound(all, std::pair(value, 0u)), all.end()).take_while([&](auto move) {
@@ -61,11 +83,7 @@ static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, u
 }
 
 std::vector<Step> StateSpace::path(const Point &from, Point to) {
-  size_t keptBefore = kept.size();
-  kept.push_back(forest.singleton(from));
-  History history{std::move(to), {}};
-  undo(height(), {kept.back(), Never}, history);
-  kept.resize(keptBefore);
+  std::vector<Change> changes = changesTo(to, forest.singleton(from));
 
   // A step that a high and a low event could both make is the high one's.
   std::vector<std::vector<const Event *>> eventsAt(frames.size());
@@ -76,7 +94,7 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
           eventsAt[levelOf[part.variable]].push_back(&event);
   std::vector<Step> steps;
   Point before = from, after = from;
-  for (const Change &change : reverse(history.changes)) {
+  for (const Change &change : changes) {
     if (meter.isStopped())
       break;
     for (auto [level, value] : change)
@@ -96,17 +114,6 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
       before[level - 1] = value;
   }
   return steps;
-}
-
-Point StateSpace::pick(Node set) {
-  Point point(height());
-  for (uint32_t &value : reverse(point)) {
-    Edge edge = forest.edges(set)[random() % forest.edges(set).size()];
-    value = edge.value;
-    set = edge.child;
-  }
-  forest.spend(point.size());
-  return point;
 }
 
 std::vector<StateId> StateSpace::configuration(const Point &point) const {

@@ -6,6 +6,8 @@
 
 #include "llvm/ADT/STLExtras.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::diagram {
@@ -21,43 +23,28 @@ namespace {
 /// round two more join, and the one that has found most states gets most of the work.
 class OrderRace {
 public:
-  OrderRace(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter)
-      : network(network), stopsAtError(stopsAtError), options(options), meter(meter), possible(network, meter) {}
+  OrderRace(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter)
+      : make(make), stopsAtError(stopsAtError), options(options), meter(meter) {}
 
-  Reachable run();
+  ReachableIn<Saturator> run();
 
 private:
   struct Runner {
-    std::unique_ptr<StateSpace> space;
+    std::unique_ptr<Saturator> space;
     Work credit = 0;
   };
-  std::shared_ptr<const Encoding> encoding(bool isMerged);
   bool admit();
   Node advance(Runner &runner, Work share);
 
-  const Network &network;
+  SpaceMaker make;
   bool stopsAtError;
   const SaturationOptions &options;
   Meter &meter;
-  Possible possible;
-  std::shared_ptr<const Encoding> grouped, merged;
   size_t entered = 0;
   std::vector<Runner> runners;
 };
 
 } // namespace
-
-std::shared_ptr<const Encoding> OrderRace::encoding(bool isMerged) {
-  if (!grouped)
-    grouped = std::make_shared<const Encoding>(network, possible, groupedVariables(network, possible, meter), meter);
-  if (isMerged && !merged) {
-    std::vector<Variable> variables = mergedVariables(grouped->variables, possible, meter);
-    merged = variables.size() == grouped->variables.size()
-                 ? grouped
-                 : std::make_shared<const Encoding>(network, possible, std::move(variables), meter);
-  }
-  return isMerged ? merged : grouped;
-}
 
 /// Adds the next order that is not there yet, if there is one.
 bool OrderRace::admit() {
@@ -71,12 +58,10 @@ bool OrderRace::admit() {
       {{Forced, Spans, true}, false},   {{Clustered, Spans}, false},      {{Clustered, Tops}, true}};
   while (entered < std::size(Entries) && !meter.isStopped()) {
     auto [recipe, isMerged] = Entries[(options.firstOrder + entered++) % std::size(Entries)];
-    std::shared_ptr<const Encoding> chosen = encoding(isMerged);
-    Order order = orderOf(*chosen, recipe, meter);
-    auto isSame = [&](const Runner &other) { return other.space->encoding == chosen && other.space->order == order; };
-    if (meter.isStopped() || any_of(runners, isSame))
+    std::unique_ptr<Saturator> space = make(recipe, isMerged);
+    if (!space)
       continue;
-    runners.push_back({std::make_unique<StateSpace>(chosen, std::move(order), meter, options.firstCollection)});
+    runners.push_back({std::move(space)});
     if (stopsAtError)
       runners.back().space->watchForError();
     return true;
@@ -90,13 +75,13 @@ Node OrderRace::advance(Runner &runner, Work share) {
   if ((runner.credit += share) < options.firstTurn / 4)
     return Empty;
   meter.allow(std::exchange(runner.credit, 0));
-  Node states = runner.space->reach(runner.space->initial());
+  Node states = runner.space->reachAll();
   bool isDone = !meter.isStopped();
   meter.allow(Meter::Endless);
   return isDone ? states : Empty;
 }
 
-Reachable OrderRace::run() {
+ReachableIn<Saturator> OrderRace::run() {
   // Where an order takes long to make, it gets about as long to run.
   Work before = meter.spent();
   admit();
@@ -120,30 +105,59 @@ Reachable OrderRace::run() {
   return {};
 }
 
-Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
-  return OrderRace(network, stopsAtError, options, meter).run();
+ReachableIn<Saturator> raceOrders(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
+  return OrderRace(make, stopsAtError, options, meter).run();
 }
 
-StateDiagram diagramOf(const Reachable &reachable) {
-  StateSpace &space = *reachable.space;
-  std::vector<std::vector<Node>> layers = space.forest.layers(reachable.states);
+Reachable explore(const Network &network, bool stopsAtError, const SaturationOptions &options, Meter &meter) {
+  Possible possible(network, meter);
+  std::shared_ptr<const Encoding> grouped, merged;
+  std::set<std::pair<bool, Order>> made;
+  auto make = [&](OrderRecipe recipe, bool isMerged) -> std::unique_ptr<Saturator> {
+    if (!grouped)
+      grouped = std::make_shared<const Encoding>(network, possible, groupedVariables(network, possible, meter), meter);
+    if (isMerged && !merged) {
+      std::vector<Variable> variables = mergedVariables(grouped->variables, possible, meter);
+      merged = variables.size() == grouped->variables.size()
+                   ? grouped
+                   : std::make_shared<const Encoding>(network, possible, std::move(variables), meter);
+    }
+    std::shared_ptr<const Encoding> chosen = isMerged ? merged : grouped;
+    Order order = orderOf(*chosen, recipe, meter);
+    if (meter.isStopped() || !made.emplace(chosen == grouped, order).second)
+      return nullptr;
+    return std::make_unique<StateSpace>(chosen, std::move(order), meter, options.firstCollection);
+  };
+  return explore<StateSpace>(make, stopsAtError, options, meter);
+}
+
+StateDiagram diagramOf(Saturator &space, Node states) {
+  std::vector<std::vector<Node>> layers = space.forest.layers(states);
   DenseMap<Node, uint32_t> positions;
   for (const std::vector<Node> &layer : layers)
     for (auto [position, node] : enumerate(layer))
       positions[node] = position;
   StateDiagram diagram;
   for (uint32_t level = space.height(); level != 0; --level) {
-    const Variable &variable = space.variableAt(level);
-    StateDiagram::Level &copy =
-        diagram.levels.emplace_back(StateDiagram::Level{variable.components, variable.tuples, {}});
-    for (StateId state = 0; variable.tuples.empty() && state < variable.lts->stateCount(); ++state)
-      copy.values.push_back({state});
+    StateDiagram::Level &copy = diagram.levels.emplace_back();
     for (Node node : layers[level]) {
       copy.nodes.emplace_back();
       for (Edge edge : space.forest.edges(node))
         copy.nodes.back().emplace_back(edge.value, positions[edge.child]);
       space.forest.spend(4 + 2 * copy.nodes.back().size());
     }
+  }
+  return diagram;
+}
+
+StateDiagram diagramOf(const Reachable &reachable) {
+  StateDiagram diagram = diagramOf(*reachable.space, reachable.states);
+  for (auto [depth, level] : enumerate(diagram.levels)) {
+    const Variable &variable = reachable.space->variableAt(diagram.levels.size() - depth);
+    level.components = variable.components;
+    level.values = variable.tuples;
+    for (StateId state = 0; variable.tuples.empty() && state < variable.lts->stateCount(); ++state)
+      level.values.push_back({state});
   }
   return diagram;
 }

@@ -64,8 +64,10 @@ RelationId Relations::relation(Choice choice, Choice unless, Mode mode) {
   if (choice == Same && unless == Never)
     return Same;
   auto [known, isNew] = headNumbers.try_emplace({choice, unless, static_cast<uint8_t>(mode)}, heads.size());
-  if (isNew)
-    heads.push_back({std::max(terms[choice].level, terms[unless].level), choice, unless, mode});
+  if (isNew) {
+    addRelation(std::max(terms[choice].level, terms[unless].level));
+    heads.push_back({choice, unless, mode});
+  }
   meter.spend(isNew ? 120 : 30);
   return known->second;
 }
@@ -96,14 +98,14 @@ std::vector<Relations::Choice> Relations::guardsBelow(Choice unless, uint32_t le
   return guards;
 }
 
-const Rows &Relations::expand(RelationId id) {
+void Relations::expand(RelationId id, Rows &rows) {
   Head head = heads[id];
-  Rows &rows = expanded.emplace_back();
+  uint32_t level = top(id);
   Choice rest = head.choice;
-  std::vector<Move> moves = split(rest, head.level);
+  std::vector<Move> moves = split(rest, level);
   std::vector<Choice> guards;
-  if (terms[head.unless].level == head.level)
-    guards = guardsBelow(head.unless, head.level);
+  if (terms[head.unless].level == level)
+    guards = guardsBelow(head.unless, level);
   else
     rows.skip = relation(rest, head.unless, head.mode);
   auto add = [&](uint32_t from, uint32_t to, Choice next) {
@@ -132,15 +134,13 @@ const Rows &Relations::expand(RelationId id) {
       add(value, value, rest);
 
   sort(rows.moves);
-  if (sizes[head.level] <= 64 + 8 * rows.moves.size()) {
-    rows.starts.resize(sizes[head.level] + 1);
+  if (sizes[level] <= 64 + 8 * rows.moves.size()) {
+    rows.starts.resize(sizes[level] + 1);
     for (const Move &move : rows.moves)
       ++rows.starts[move.from + 1];
     std::partial_sum(rows.starts.begin(), rows.starts.end(), rows.starts.begin());
   }
   meter.spend(300 + 40 * rows.moves.size() + 2 * rows.starts.size());
-  heads[id].rows = &rows;
-  return rows;
 }
 
 } // namespace tenon::diagram

@@ -14,6 +14,7 @@
 #include "Encoding.h"
 
 #include <deque>
+#include <functional>
 
 namespace tenon::diagram {
 
@@ -32,17 +33,57 @@ struct Rows {
   RelationId skip = Never; ///< This applies below each value, which stays.
   std::vector<Move> moves;
   std::vector<uint32_t> starts; ///< Of the moves of each value; empty if only few values have moves.
+  /// If it is set, it gives the moves of a value, which stay where they are.
+  std::function<llvm::ArrayRef<Move>(uint32_t value)> learn;
 
   llvm::ArrayRef<Move> of(uint32_t value) const {
     const Move *first = moves.data(), *last = first + moves.size();
     if (!starts.empty())
       return {first + starts[value], first + starts[value + 1]};
+    if (learn)
+      return learn(value);
     first = std::partition_point(first, last, [&](const Move &move) { return move.from < value; });
     return {first, std::find_if(first, last, [&](const Move &move) { return move.from != value; })};
   }
 };
 
-class Relations {
+/// All that saturation has to know of relations.
+class RelationTable {
+public:
+  virtual ~RelationTable() = default;
+
+  uint32_t top(RelationId id) const { return tops[id].level; }
+  /// What it does at its top level. The reference stays valid.
+  const Rows &rows(RelationId id) {
+    if (!tops[id].rows) {
+      Rows &fresh = expanded.emplace_back();
+      expand(id, fresh);
+      tops[id].rows = &fresh;
+    }
+    return *tops[id].rows;
+  }
+  /// It hears of each value before a node with that value meets a relation.
+  virtual void noteValue(uint32_t /*level*/, uint32_t /*value*/) {}
+
+protected:
+  RelationId addRelation(uint32_t level) {
+    tops.push_back({level});
+    return tops.size() - 1;
+  }
+
+private:
+  struct Top {
+    uint32_t level = 0;
+    const Rows *rows = nullptr;
+  };
+  virtual void expand(RelationId id, Rows &rows) = 0;
+
+  std::vector<Top> tops = std::vector<Top>(2);
+  std::deque<Rows> expanded;
+};
+
+/// The relations of a network.
+class Relations final : public RelationTable {
 public:
   enum class Mode : uint8_t {
     Forward,
@@ -63,10 +104,7 @@ public:
 
   /// The steps of `choice` from those states in which the condition `unless` does not hold.
   RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
-  uint32_t top(RelationId id) const { return heads[id].level; }
-  /// What it does at its top level. The reference stays valid.
-  const Rows &rows(RelationId id) { return heads[id].rows ? *heads[id].rows : expand(id); }
-
+  
 private:
   /// `effect` at `level` and `next` below it, or else `other`. The terms of a choice are sorted, the highest first.
   struct Term {
@@ -76,21 +114,18 @@ private:
     bool hasSame = false;
   };
   struct Head {
-    uint32_t level = 0;
     Choice choice = Never, unless = Never;
     Mode mode = Mode::Forward;
-    const Rows *rows = nullptr;
   };
   Choice intern(Term term);
   std::vector<Move> split(Choice &choice, uint32_t level) const;
   std::vector<Choice> guardsBelow(Choice unless, uint32_t level);
-  const Rows &expand(RelationId id);
+  void expand(RelationId id, Rows &rows) override;
 
   std::vector<uint32_t> levels, sizes;
   Meter &meter;
   std::vector<Term> terms;
   std::vector<Head> heads;
-  std::deque<Rows> expanded;
   llvm::DenseMap<std::tuple<uint32_t, uint32_t, Choice, Choice>, Choice> termNumbers;
   llvm::DenseMap<std::tuple<Choice, Choice, uint8_t>, RelationId> headNumbers;
 };

@@ -2,9 +2,14 @@
 
 #include "tenon/Diagram/SaturationEngine.h"
 
+#include "Reachable.h"
+
 #include "tenon/Check/SearchEngines.h"
 #include "tenon/Diagram/Saturation.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Certify/CertifyCommands.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Program/FiniteValues.h"
 
 using namespace llvm;
 
@@ -17,13 +22,16 @@ template <typename Check> static auto checkedOnce(Check check) {
   };
 }
 
+/// Whoever names this method wants its counts, while the schedule wants only the verdict.
+static Work countingWorkOf(const Task &task) {
+  return task.method.engine ? 1000 * WorkPerMillisecond : 0;
+}
+
 static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, const Task &task,
                                   const Budget &budget) {
-  // Whoever names this method wants its counts, while the schedule wants only the verdict.
-  Work countingWork = task.method.engine ? 1000 * WorkPerMillisecond : 0;
   StateDiagram set;
   SafetySearch search = saturateSafety(network, {aim.wantError, aim.wantDeadlock, aim.stopAtFirst}, budget,
-                                       {task.maxStates, task.certify ? &set : nullptr, countingWork});
+                                       {task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)});
   std::vector<ReplayOutcome> absent;
   if (aim.wantError && !search.error)
     absent.push_back(ReplayOutcome::Error);
@@ -54,13 +62,74 @@ static Finding progressBySaturation(ProgressAim aim, const Task &task, const Bud
   return finding;
 }
 
+static std::string whyNoCommands(const Task &task) {
+  const ProgramSystem &system = *task.programs;
+  auto count = static_cast<VariableId>(system.variables.size());
+  if (system.components.size() + RowLayout(system.variables).offset(count) >= MaxSaturatedComponents)
+    return "the system has " + std::to_string(MaxSaturatedComponents) + " components and numbers or more";
+  return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
+}
+
+static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const Budget &budget) {
+  constexpr Work Trial = 2000 * WorkPerMillisecond;
+  const ProgramSystem &system = *task.programs;
+  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
+  bool isUnlimited = isNamed && task.question && !task.question->aim;
+  StateDiagram set;
+  SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
+  // Without ranges there may be no end, and then the other engines must get their chance.
+  const auto *wide = find_if_not(ArrayRef(system.variables), smallDomainOf);
+  bool isOnTrial = isNamed && wide != ArrayRef(system.variables).end() && options.maxStates == 0;
+  Meter meter(budget, isOnTrial ? Trial : mostWork(options));
+  auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !isNamed}, !isDeadlock,
+                                                  [&](Work work) { return meter.spend(work); });
+  CommandSearch search = commands->isOpen ? CommandSearch{.hasOverflowed = true}
+                                          : saturateCommands(*commands, isDeadlock, meter, options);
+  if (!search.run && (search.hasOverflowed || (isOnTrial && search.limit == Budget::Limit::States)))
+    return problem(whyNoNetwork(task));
+  Answer result;
+  result.method = "saturation";
+  result.statistics = search.statistics;
+  result.searched = search.statistics.states != 0;
+  Finding finding{.found = {}, .limit = search.limit};
+  if (search.run) {
+    const ReplayedRun &replay = search.run->replay;
+    if (replay.problem || !(isDeadlock || replay.isViolation))
+      return problem("its trace is no run of the system, which is a fault in Tenon");
+    result.verdict = Verdict::Violated;
+    result.counterexample = runOf(system, *search.run);
+    if (task.certify)
+      result.certified = true;
+  } else if (search.limit != Budget::Limit::None) {
+    result.reason = budget.describe(search.limit);
+  } else {
+    result.verdict = Verdict::Holds;
+    if (isDeadlock)
+      result.reachesError = search.reachesError;
+    result.reason = search.reachesError ? EndsInError : "";
+    if (task.certify)
+      finding.certificate = [commands, set = std::move(set), isDeadlock](const Budget &limits) {
+        return certifyCommands(*commands, set, isDeadlock, limits);
+      };
+  }
+  finding.found = std::move(result);
+  return finding;
+}
+
 namespace {
 
 class SaturationEngine : public Engine {
 public:
-  SaturationEngine() : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network) {}
+  explicit SaturationEngine(ConstraintCheck check)
+      : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network),
+        checkConstraints(std::move(check)) {}
+
+  bool alsoReadsPrograms() const override { return true; }
 
   std::string obstacle(const Task &task) const override {
+    if (task.programs && !task.network)
+      return whyNoCommands(task);
     if (!task.network)
       return whyNoNetwork(task);
     if (task.network->components.size() >= MaxSaturatedComponents)
@@ -70,6 +139,13 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!task.network) {
+      bool isNamed = task.method.engine == this;
+      if (isNamed && checkConstraints && task.question && task.lowering->theModel().findObserver(task.question->property) &&
+          !checkConstraints(*task.programs, task.lowering->theDiagnostics(), budget))
+        return Finding();
+      return faultOfPrograms(task, isNamed, budget);
+    }
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
       return safetyBySaturation(*task.network, *aim, task, budget);
     if (const auto *aim = std::get_if<ProgressAim>(&task.aim))
@@ -87,12 +163,15 @@ public:
     // The set says nothing of whether the monitor is the formula's.
     return Finding{.found = std::move(*search), .limit = finding.limit, .isRough = true};
   }
+
+private:
+  ConstraintCheck checkConstraints;
 };
 
 } // namespace
 
-std::unique_ptr<Engine> saturationEngine() {
-  return std::make_unique<SaturationEngine>();
+std::unique_ptr<Engine> saturationEngine(ConstraintCheck checkConstraints) {
+  return std::make_unique<SaturationEngine>(std::move(checkConstraints));
 }
 
 } // namespace tenon

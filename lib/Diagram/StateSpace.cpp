@@ -1,14 +1,4 @@
-//===- StateSpace.cpp - Sets of states under one order of variables -------===//
-//
-// A node is saturated if no event that lies wholly at or below its level leads out of its set. Each node is saturated
-// as it is built, before anybody sees it. Backward, saturation stays within a second node, as in Zhao and Ciardo,
-// "Symbolic CTL Model Checking of Asynchronous Systems Using Constrained Saturation", 2009.
-//
-// The published algorithm saturates an image by itself and then unites it with what is known. Here an image is added to
-// the known set on the way down, so that only values with new states are fired from again, and the nodes in between are
-// close to the final ones.
-//
-//===----------------------------------------------------------------------===//
+//===- StateSpace.cpp - A network under one order of variables ------------===//
 
 #include "StateSpace.h"
 
@@ -18,15 +8,6 @@ using namespace llvm;
 
 namespace tenon::diagram {
 
-enum StateSpaceTag : uint32_t { WithoutTag = Forest::FirstFreeTag, MeetsTag };
-
-static std::vector<uint32_t> levelsOf(const Order &order) {
-  std::vector<uint32_t> levels(order.size());
-  for (auto [position, variable] : enumerate(order))
-    levels[variable] = position + 1;
-  return levels;
-}
-
 static std::vector<uint32_t> sizesOf(const Encoding &encoding, const Order &order) {
   std::vector<uint32_t> sizes{0};
   for (uint32_t variable : order)
@@ -35,8 +16,8 @@ static std::vector<uint32_t> sizesOf(const Encoding &encoding, const Order &orde
 }
 
 StateSpace::StateSpace(std::shared_ptr<const Encoding> source, Order given, Meter &meter, size_t firstCollection)
-    : encoding(std::move(source)), order(std::move(given)), meter(meter), forest(meter, firstCollection),
-      relations(levelsOf(order), sizesOf(*encoding, order), meter), levelOf(levelsOf(order)), frames(height() + 1) {
+    : Saturator(std::move(given), relations, meter, firstCollection), encoding(std::move(source)),
+      relations(levelOf, sizesOf(*encoding, order), meter) {
   for (uint32_t level = 1; level <= height(); ++level) {
     frames[level].slots.resize(variableAt(level).lts->stateCount());
     meter.spend(500 + 4 * frames[level].slots.size());
@@ -80,180 +61,12 @@ void StateSpace::addEvents(Relations::Mode mode) {
   }
 }
 
-//===----------------------------------------------------------------------===//
-// Saturation
-//===----------------------------------------------------------------------===//
-
-inline Node StateSpace::fire(uint32_t level, Request request) {
-  if (level == 0)
-    return Unit;
-  if (request.relation == Same && request.within == Empty)
-    return forest.unite(request.node, request.base);
-  if (request.relation <= Same && (request.node == request.base || request.node == request.within))
-    return request.node;
-  ImageEntry entry = request.key();
-  if (!forest.spend(1))
-    return Empty;
-  if (forest.lookUp(entry))
-    return entry.result;
-  if (auto known = unfinished.find(entry.key()); known != unfinished.end()) {
-    hasSeenError = true;
-    return known->second;
-  }
-  Node result = build(level, request);
-  return hasSeenError ? unfinished[entry.key()] = result : forest.store(entry, result);
-}
-
-inline void StateSpace::apply(uint32_t level, const Move &move, Node source, Node within, bool isOwn) {
-  Frame &frame = frames[level];
-  Frame::Slot &slot = frame.slots[move.to];
-  if (hasSeenError || (within != Empty && ((within = forest.child(within, move.to)) == Empty || within == slot.child)))
-    return;
-  Node grown = fire(level - 1, {source, move.next, slot.child, within});
-  if (grown == slot.child || grown == Empty)
-    return;
-  if (frame.log)
-    frame.log->push_back({move, source, slot.child, grown, isOwn});
-  if (slot.child == Empty)
-    frame.used.push_back(move.to);
-  else
-    frame.former.push_back(slot.child);
-  slot.child = grown;
-  if (!std::exchange(slot.isQueued, true))
-    frame.queue.push_back(move.to);
-}
-
-void StateSpace::saturate(uint32_t level, Node within) {
-  Frame &frame = frames[level];
-  for (size_t next = 0; next < frame.queue.size() && !hasSeenError && !meter.isStopped(); ++next) {
-    uint32_t value = frame.queue[next];
-    Frame::Slot &slot = frame.slots[value];
-    slot.isQueued = false;
-    for (RelationId failing : isWatching ? ArrayRef(frame.failing) : std::nullopt)
-      for (const Move &move : relations.rows(failing).of(value))
-        hasSeenError = hasSeenError || meets(level - 1, slot.child, move.next);
-    for (RelationId relation : within == Empty ? frame.forward : frame.backward) {
-      ArrayRef<Move> moves = relations.rows(relation).of(value);
-      for (const Move &move : moves)
-        apply(level, move, slot.child, within, true);
-      meter.spend(10 + 5 * moves.size());
-    }
-  }
-}
-
-Node StateSpace::build(uint32_t level, const Request &request) {
-  if (forest.isCollectionDue())
-    collect();
-  Frame &frame = frames[level];
-  for (Edge edge : forest.edges(request.base)) {
-    frame.slots[edge.value].child = edge.child;
-    frame.used.push_back(edge.value);
-  }
-  const Rows *rows = relations.top(request.relation) == level ? &relations.rows(request.relation) : nullptr;
-  size_t count = forest.edges(request.node).size();
-  for (size_t i = 0; i < count; ++i) {
-    Edge edge = forest.edges(request.node)[i]; // A collection moves the edges.
-    if (!rows || rows->skip != Never)
-      apply(level, {edge.value, edge.value, rows ? rows->skip : request.relation}, edge.child, request.within, false);
-    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt)
-      apply(level, move, edge.child, request.within, false);
-  }
-  saturate(level, request.within);
-
-  bool hasGrown = !frame.queue.empty();
-  if (hasGrown && !is_sorted(frame.used))
-    sort(frame.used);
-  size_t start = forest.begin();
-  for (uint32_t value : frame.used)
-    if (Node child = std::exchange(frame.slots[value], {}).child; hasGrown)
-      forest.push(value, child);
-  forest.spend(4);
-  meter.spend(30 + 6 * count + 8 * frame.used.size());
-  frame.used.clear();
-  frame.queue.clear();
-  frame.former.clear();
-  Node result = hasGrown ? forest.finish(start) : request.base;
-  // Each node is a part of the reachable states, whichever the direction.
-  meter.reachable = std::max(meter.reachable, forest.greatestSize());
-  return result;
-}
-
-/// The operands of the calls that are under way are parts of those of the first call, or of the frames.
-void StateSpace::collect() {
-  std::vector<Node> roots = kept;
-  for (const Frame &frame : frames) {
-    append_range(roots, frame.former);
-    for (uint32_t value : frame.used)
-      roots.push_back(frame.slots[value].child);
-  }
-  for (const auto &[key, result] : unfinished)
-    roots.insert(roots.end(), {std::get<0>(key), std::get<2>(key), result});
-  forest.collect(roots);
-}
-
-Node StateSpace::reach(const Point &from) {
-  hasSeenError = false;
-  unfinished.clear();
-  kept.push_back(forest.singleton(from));
-  Node states = fire(height(), {kept.back(), Never});
-  kept.pop_back();
-  return states;
-}
-
 Node StateSpace::reachBack(Node targets, Node within) {
   if (targets == Empty || within == Empty)
     return Empty;
   if (!std::exchange(hasBackward, true))
     addEvents(Relations::Mode::Backward);
-  kept.insert(kept.end(), {targets, within});
-  Node states = fire(height(), {targets, Never, Empty, within});
-  kept.resize(kept.size() - 2);
-  return states;
-}
-
-//===----------------------------------------------------------------------===//
-// Conditions
-//===----------------------------------------------------------------------===//
-
-bool StateSpace::meets(uint32_t level, Node node, RelationId relation) {
-  if (relation <= Same)
-    return relation == Same;
-  CacheEntry key{node, relation, MeetsTag};
-  if (!forest.spend(1))
-    return false;
-  if (forest.recall(key))
-    return key.result == Unit;
-  const Rows *rows = relations.top(relation) == level ? &relations.rows(relation) : nullptr;
-  bool isMet = any_of(forest.edges(node), [&](Edge edge) {
-    meter.spend(6);
-    return meets(level - 1, edge.child, rows ? rows->skip : relation) ||
-           (rows &&
-            any_of(rows->of(edge.value), [&](const Move &move) { return meets(level - 1, edge.child, move.next); }));
-  });
-  forest.spend(2);
-  return forest.remember(key, isMet ? Unit : Empty) == Unit;
-}
-
-/// The events that lie lowest come first, because they often leave nothing for the others to look at.
-Node StateSpace::without(uint32_t level, Node node, RelationId relation) {
-  if (relation == Never || node == Empty)
-    return node;
-  CacheEntry key{node, relation, WithoutTag};
-  if (relation == Same || !forest.spend(1))
-    return Empty;
-  if (forest.recall(key))
-    return key.result;
-  const Rows *rows = relations.top(relation) == level ? &relations.rows(relation) : nullptr;
-  size_t start = forest.begin();
-  for (Edge edge : forest.edges(node)) {
-    Node rest = without(level - 1, edge.child, rows ? rows->skip : relation);
-    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt)
-      rest = without(level - 1, rest, move.next);
-    forest.push(edge.value, rest);
-    meter.spend(10);
-  }
-  forest.spend(2);
-  return forest.remember(key, forest.finish(start));
+  return closure(targets, within);
 }
 
 Node StateSpace::withoutSteps(Node set, function_ref<bool(const Event &)> isMeant) {
@@ -264,7 +77,7 @@ Node StateSpace::withoutSteps(Node set, function_ref<bool(const Event &)> isMean
     if (meter.spend(20) && isMeant(event))
       enabled[event.isLow && isGuarded].push_back(relations.choiceOf(event.enabled));
   for (bool isLow : {false, true})
-    set = without(height(), set, relationOf(enabled[isLow], isLow));
+    set = lacking(height(), set, relationOf(enabled[isLow], isLow));
   return set;
 }
 
@@ -274,7 +87,7 @@ Node StateSpace::withoutFailures(Node set) {
     for (const Conjunction &failure : event.failures)
       failures[event.isLow].push_back(relations.choiceOf(failure));
   for (bool isLow : {false, true})
-    set = without(height(), set, relationOf(failures[isLow], isLow));
+    set = lacking(height(), set, relationOf(failures[isLow], isLow));
   return set;
 }
 
@@ -282,7 +95,7 @@ Node StateSpace::without(Node set, ArrayRef<Conjunction> conditions) {
   std::vector<Relations::Choice> singles;
   for (const Conjunction &condition : conditions)
     singles.push_back(relations.choiceOf(condition));
-  return without(height(), set, relationOf(singles, false));
+  return lacking(height(), set, relationOf(singles, false));
 }
 
 } // namespace tenon::diagram

@@ -1,6 +1,6 @@
 //===- tenon/Diagram/Saturation.h - Searches on decision diagrams ---------===//
 //
-// These searches hold all reachable states in one decision diagram, with a level for each component. They compute it by
+// These searches hold all reachable states in one decision diagram, with a level for each component of a network or each cell of a system with data. They compute it by
 // saturation (Ciardo, Lüttgen and Siminiceanu, "Saturation: An Efficient Iteration Strategy for Symbolic State-Space
 // Generation", 2001). Time and memory depend on the size of the diagram and not on the number of states. That size
 // depends on the order of the levels, so several orders take turns until one is done.
@@ -15,6 +15,7 @@
 
 #include "tenon/Certify/CertifyDiagram.h"
 #include "tenon/Diagram/Forest.h"
+#include "tenon/Program/Commands.h"
 
 #include "llvm/ADT/APInt.h"
 
@@ -42,6 +43,20 @@ struct SaturationOptions {
 /// Of `aim`, only what is wanted and `stopAtFirst` are read.
 SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, const Budget &budget,
                             const SaturationOptions &options = {});
+
+/// What saturation has found out about commands.
+struct CommandSearch {
+  std::optional<ProgramRun> run; ///< It leads to the fault, if there is one.
+  SearchStatistics statistics;
+  Budget::Limit limit = Budget::Limit::None;
+  bool hasOverflowed = false; ///< The limit is that a cell took over 65,536 values, or one of more than 32 bits.
+  bool reachesError = false;  ///< It is set only if there is no deadlock.
+};
+
+/// The same for the commands of a system, which looks for a deadlock or else for a violation. The states are those of
+/// the cells, of which there may be at most MaxSaturatedComponents. Each enabled command counts as a transition.
+CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, diagram::Meter &meter,
+                               const SaturationOptions &options = {});
 
 /// Finds one terminal set for each requirement that is violated, by closures within the reachable states. A set with
 /// more than INT64_MAX states is listed as not counted.

@@ -3,12 +3,13 @@
 #ifndef TENON_DIAGRAM_SATURATIONENGINE_H
 #define TENON_DIAGRAM_SATURATIONENGINE_H
 
-#include "tenon/Check/Engine.h"
+#include "tenon/Check/WalkEngine.h"
 
 namespace tenon {
 
 /// Decides deadlock, safety, progress and formulas about prefixes by the searches of Saturation.h, also under priority.
-std::unique_ptr<Engine> saturationEngine();
+/// It also decides deadlock and safety of programs with finite data.
+std::unique_ptr<Engine> saturationEngine(ConstraintCheck checkConstraints = {});
 
 } // namespace tenon
 

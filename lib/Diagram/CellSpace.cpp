@@ -1,0 +1,225 @@
+//===- CellSpace.cpp - ERROR and deadlocks of a system with data ----------===//
+
+#include "CellRelations.h"
+#include "Reachable.h"
+
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+using namespace diagram;
+
+namespace {
+
+/// The sets of states of commands, with a level for each cell.
+class CellSpace final : public Saturator {
+public:
+  CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollection);
+
+  Node reachAll() override;
+  /// The states of a set that violate, or have a step to ERROR.
+  Node failingAmong(Node set) { return forest.subtract(set, lacking(height(), set, relations.unite(failures))); }
+  Node deadAmong(Node set);
+  /// A run to one of these reachable states. There is none if the meter stops.
+  std::optional<ProgramRun> runTo(Node targets, bool fails);
+  SearchStatistics statistics(Node set);
+  StateDiagram evidence(Node set);
+
+private:
+  Node initial();
+
+  CommandSystem &system;
+  CellRelations relations;
+  std::vector<CellRelations::Residue> failures;
+};
+
+} // namespace
+
+CellSpace::CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollection)
+    : Saturator(std::move(given), relations, meter, firstCollection), system(system),
+      relations(system, levelOf, hasOverflowed, meter), failures{relations.residueOf({system.violation}, false)} {
+  std::vector<std::vector<CellRelations::Residue>> moving(frames.size()), failing(frames.size());
+  for (const Command &command : system.commands) {
+    if (!meter.spend(100))
+      return;
+    if (command.fails)
+      failures.push_back(relations.residueOf(command, false));
+    if (command.writes.empty())
+      continue;
+    CellRelations::Residue residue = relations.residueOf(command, true);
+    moving[relations.topOfResidue(residue)].push_back(residue);
+  }
+  for (CellRelations::Residue failure : failures)
+    failing[relations.topOfResidue(failure)].push_back(failure);
+  for (uint32_t level = 1; level <= height(); ++level) {
+    if (!moving[level].empty())
+      frames[level].forward.push_back(relations.unite(moving[level]));
+    if (!failing[level].empty())
+      frames[level].failing.push_back(relations.unite(failing[level]));
+    meter.spend(1000);
+  }
+}
+
+Node CellSpace::initial() {
+  Node node = Unit;
+  for (uint32_t level = 1; level <= height(); ++level) {
+    size_t start = forest.begin();
+    for (Term value : system.cells[order[level - 1]].initial)
+      forest.push(relations.numberOf(level, value), node);
+    node = forest.finish(start);
+  }
+  return node;
+}
+
+/// Where ERROR ends saturation, a path is found by doing the same again, which needs the same moves.
+Node CellSpace::reachAll() {
+  for (;;) {
+    size_t known = relations.notedCount;
+    Node states = closure(initial());
+    if (!hasSeenError || relations.notedCount == known || meter.isStopped())
+      return states;
+  }
+}
+
+Node CellSpace::deadAmong(Node set) {
+  std::vector<CellRelations::Residue> excuses{relations.residueOf({system.rest}, false)};
+  for (const Command &command : system.commands)
+    excuses.push_back(relations.residueOf(command, false));
+  return lacking(height(), set, relations.unite(std::move(excuses)));
+}
+
+std::optional<ProgramRun> CellSpace::runTo(Node targets, bool fails) {
+  // The values that were found first are the nearest to the initial ones.
+  Point point(height());
+  for (uint32_t &value : reverse(point)) {
+    value = forest.edges(targets).front().value;
+    targets = forest.edges(targets).front().child;
+  }
+  Node from = initial();
+  std::vector<Change> changes = meter.isStopped() ? std::vector<Change>() : changesTo(point, from);
+  if (meter.isStopped())
+    return std::nullopt;
+  std::vector<Term> start;
+  start.reserve(height());
+  for (uint32_t level : levelOf)
+    start.push_back(relations.constantAt(level, point[level - 1]));
+  std::vector<CellWrites> writes(changes.size());
+  for (auto [change, written] : zip(changes, writes))
+    for (auto [level, value] : change)
+      written.emplace_back(order[level - 1], relations.constantAt(level, value));
+  return system.runAlong(std::move(start), writes, fails, [&](Work work) { return meter.spend(work); });
+}
+
+SearchStatistics CellSpace::statistics(Node set) {
+  std::vector<RelationId> conditions;
+  conditions.reserve(system.commands.size());
+  for (const Command &command : system.commands)
+    conditions.push_back(relations.unite({relations.residueOf(command, false)}));
+  return statisticsOf(*this, set, conditions);
+}
+
+StateDiagram CellSpace::evidence(Node set) {
+  StateDiagram diagram = diagramOf(*this, set);
+  for (auto [depth, copy] : enumerate(diagram.levels)) {
+    uint32_t level = height() - depth;
+    copy.components = {order[level - 1]};
+    for (uint32_t value = 0; value < valueCount(level); ++value) {
+      const Integer &number = relations.constantAt(level, value)->constant().numerator;
+      copy.values.push_back({number < INT32_MIN || number > INT32_MAX ? 0 : static_cast<StateId>(static_cast<int64_t>(number))});
+    }
+  }
+  return diagram;
+}
+
+/// What ties the cells together, or else the components. A value is tied to those that it is computed from.
+static std::vector<EventVariables> eventsOf(const CommandSystem &system, bool ofComponents, Meter &meter) {
+  std::vector<EventVariables> events;
+  auto add = [&](EventVariables event) {
+    for (std::vector<uint32_t> *cells : {&event.touched, &event.changed}) {
+      for (uint32_t &cell : *cells)
+        cell = ofComponents ? system.cells[cell].component : cell;
+      sort(*cells);
+      cells->erase(unique(*cells), cells->end());
+    }
+    meter.spend(500 + 300 * event.touched.size());
+    events.push_back(std::move(event));
+  };
+  for (const Command &command : system.commands) {
+    if (command.writes.empty() || meter.isStopped())
+      continue;
+    EventVariables event{variablesOf(command.guard), {}};
+    for (auto [cell, value] : command.writes) {
+      std::vector<uint32_t> flow = variablesOf(value);
+      flow.push_back(cell);
+      append_range(event.touched, flow);
+      event.changed.push_back(cell);
+      add({flow, flow});
+    }
+    add(std::move(event));
+  }
+  return events;
+}
+
+static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtError, bool &hasOverflowed,
+                                           const SaturationOptions &options, Meter &meter) {
+  std::vector<EventVariables> events[2];
+  std::set<Order> made;
+  auto make = [&](OrderRecipe recipe, bool isMerged) -> std::unique_ptr<Saturator> {
+    if (getenv("FLIP")) isMerged = !isMerged;
+    if (events[isMerged].empty())
+      events[isMerged] = eventsOf(system, isMerged, meter);
+    size_t count = isMerged ? system.cells.back().component + 1 : system.cells.size();
+    Order order = orderOf(events[isMerged], count, recipe, meter);
+    if (isMerged) {
+      // A location lies above the variables of its component, because it says which of them matter.
+      std::vector<Order> rows(count);
+      for (const Cell &cell : reverse(system.cells))
+        rows[cell.component].push_back(cell.name->variable());
+      for (uint32_t component : std::exchange(order, {}))
+        append_range(order, rows[component]);
+    }
+    if (meter.isStopped() || !made.insert(order).second)
+      return nullptr;
+    return std::make_unique<CellSpace>(system, std::move(order), hasOverflowed, meter, options.firstCollection);
+  };
+  return explore<CellSpace>(make, stopsAtError, options, meter);
+}
+
+CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, Meter &meter, const SaturationOptions &options) {
+  CommandSearch search;
+  auto [space, states] = exploreCells(system, !wantsDeadlock, search.hasOverflowed, options, meter);
+  Node faults = !space ? Empty : wantsDeadlock ? space->deadAmong(states) : space->failingAmong(states);
+  if (faults != Empty && !meter.isStopped()) {
+    meter.news = "a fault is reachable, but the long trace there is not complete";
+    search.run = space->runTo(faults, !wantsDeadlock);
+    meter.news = search.run ? nullptr : meter.news;
+  } else if (!meter.isStopped()) {
+    search.reachesError = wantsDeadlock && space->failingAmong(states) != Empty;
+    if (options.evidence)
+      *options.evidence = space->evidence(states);
+  }
+  if (!meter.isStopped())
+    search.statistics = space->statistics(states);
+  meter.settle();
+  if (meter.isStopped()) {
+    search.statistics = statisticsOf(meter);
+    search.limit = search.run ? Budget::Limit::None : meter.limit();
+  } else if (search.run && !wantsDeadlock && options.countingWork != 0) {
+    space.reset();
+    Meter counter(meter.budget, options.countingWork);
+    ReachableIn<CellSpace> whole = exploreCells(system, /*stopsAtError=*/false, search.hasOverflowed, options, counter);
+    if (!counter.isStopped())
+      search.statistics = whole.space->statistics(whole.states);
+    if (counter.isStopped())
+      search.statistics = {};
+  }
+  return search;
+}
+
+} // namespace tenon
