@@ -31,6 +31,9 @@ public:
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
   ProgramRun runAlong(const Path &path);
+  /// A path through the same states. There is none if it takes more work, or the initial values do not fit into a
+  /// choice.
+  std::optional<Path> pathOf(const ProgramRun &run, Work most);
 
 private:
   static constexpr uint32_t Start = 0;
@@ -215,6 +218,57 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
   return runOf(system, steps, formula, values);
 }
 
+std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work most) {
+  if (states.initialCount() > RandomChoice)
+    return std::nullopt;
+  Path path{{Start, 0}};
+  for (VariableId id = system.variables.size(); id-- > 0;)
+    if (SmallDomain domain = states.domain(id); !system.variables[id].initial && states.isLive(now.place, id))
+      for (const Rational &number : reverse(run.initialValues[id].elements))
+        path[0].choice = path[0].choice * domain.size() + (static_cast<int64_t>(number.numerator) - domain.low);
+  RowLayout layout(system.variables);
+  auto arrives = [&](Move move, const ConcreteState &wanted) {
+    if (!take(move))
+      return false;
+    count(100 * owners.size());
+    bool isThere = next.place == wanted.place;
+    for (VariableId id = 0; isThere && !hasFailed() && id < system.variables.size(); ++id)
+      isThere = !states.isLive(next.place, id) || layout.valueOf(id, next.row).elements == wanted.values[id].elements;
+    isThere ? path.push_back(move) : undo();
+    return isThere;
+  };
+  if (!take(path.front()))
+    return std::nullopt;
+  for (auto [move, step] : zip(run.moves, run.replay.steps)) {
+    update();
+    size_t length = path.size();
+    for (uint32_t rule : std::vector(offered))
+      if (path.size() == length && is_contained(partsOf(rule), move.movers.front().first))
+        for (uint64_t choice = 0; choice < choices(rule) && work() < most && goesOn(); ++choice)
+          if (arrives({rule, choice}, step.after))
+            break;
+    if (path.size() == length)
+      return std::nullopt;
+    if (hasFailed())
+      break;
+  }
+  return path;
+}
+
+/// A step with data costs as much as many of a network.
+static constexpr Work RunShorteningWork = 3 * ShorteningWork;
+
+ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget) {
+  WalkedPrograms walked(system, isDeadlock, budget);
+  std::optional<Walkable::Path> path = walked.pathOf(run, RunShorteningWork);
+  if (path)
+    path = shortenPath(walked, *path, RunShorteningWork);
+  bool isShorter = path && path->size() <= run.moves.size(); // Its first move only chooses the initial values.
+  size_t components = system.components.size();
+  walked.count(isShorter ? path->size() * components * (2000 + 20 * components) : 0);
+  return walked.report() == Budget::Limit::None && isShorter ? walked.runAlong(*path) : std::move(run);
+}
+
 struct ProgramWalks::Walks {
   WalkedPrograms system;
   Walker walker;
@@ -228,13 +282,11 @@ ProgramWalks::ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint
 ProgramWalks::~ProgramWalks() = default;
 
 std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire) {
-  // A step with data costs as much as many of a network.
-  constexpr Work Shortening = 3 * ShorteningWork;
   if (!walks->walker.run(until, mayTire)) {
     walks->system.report();
     return std::nullopt;
   }
-  return walks->system.runAlong(shortenPath(walks->system, walks->walker.path(), Shortening));
+  return walks->system.runAlong(shortenPath(walks->system, walks->walker.path(), RunShorteningWork));
 }
 
 const WalkCounts &ProgramWalks::counts() const {

@@ -11,10 +11,12 @@ using namespace llvm;
 namespace tenon::diagram {
 
 CellRelations::CellRelations(CommandSystem &system, ArrayRef<uint32_t> levelOf, bool &hasOverflowed, Meter &meter)
-    : terms(system.terms), truth(terms.boolean(true)), falsity(terms.boolean(false)), levelOf(levelOf), hasOverflowed(hasOverflowed), meter(meter),
-      levels(levelOf.size() + 1), residues(2), unions(2) {
-  for (auto [cell, level] : zip(system.cells, levelOf))
+    : terms(system.terms), truth(terms.boolean(true)), falsity(terms.boolean(false)), levelOf(levelOf),
+      hasOverflowed(hasOverflowed), meter(meter), levels(levelOf.size() + 1), residues(2), unions(2) {
+  for (auto [cell, level] : zip(system.cells, levelOf)) {
     levels[level].name = cell.name;
+    levels[level].isWide = cell.isWide;
+  }
 }
 
 uint32_t CellRelations::numberOf(uint32_t level, Term constant) {
@@ -35,7 +37,7 @@ void CellRelations::noteValue(uint32_t level, uint32_t value) {
   at.isNoted[value] = true;
   ++notedCount;
   const Integer &number = at.noted.emplace_back(at.constants[value])->constant().numerator;
-  if (at.noted.size() > MostValues || number < INT32_MIN || number > INT32_MAX) {
+  if (at.isWide && (at.noted.size() > MostWideValues || number < INT32_MIN || number > INT32_MAX)) {
     hasOverflowed = true;
     meter.stop(Budget::Limit::States);
   }
@@ -93,7 +95,7 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) 
     visitUpward(root, isDone, [&](Term term) {
       SmallVector<Term, 8> operands(map_range(term->operands(), resultOf));
       bool isSame = ArrayRef(operands) == term->operands();
-      meter.spend(isSame ? 30 + 15 * operands.size() : 100 + 80 * operands.size());
+      meter.spend(isSame ? 30 + 15 * operands.size() : 150 + 100 * operands.size());
       factsOf(term).result = isSame ? term : terms.make(term->op(), operands, term->sort());
       factsOf(term).epoch = epoch;
     });
@@ -111,8 +113,8 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) 
 /// The cell or the condition to guess first for the value of a term. Tests for constants are not guessed one by one,
 /// because most combinations of them would contradict each other.
 Term CellRelations::pivotOf(Term term) {
-  while (term->op() != TermOp::Variable && (term->sort().kind != SortKind::Bool ||
-                                            (term->op() == TermOp::Equal && any_of(term->operands(), isConstant))))
+  while (term->op() != TermOp::Variable &&
+         (term->sort().kind != SortKind::Bool || (term->op() == TermOp::Equal && any_of(term->operands(), isConstant))))
     term = term->op() == TermOp::IfThenElse
                ? term->operand(0)
                : *max_element(term->operands(), [&](Term a, Term b) { return topOf(a) < topOf(b); });
@@ -176,7 +178,8 @@ void CellRelations::expand(RelationId id, Rows &rows) {
   for (Residue member : whole.members) {
     Term guard = residues[member].guard, wanted = nullptr;
     for (Term test : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard))
-      if (meter.spend(10); test->op() == TermOp::Equal && test->operand(0) == levels[top(id)].name && isConstant(test->operand(1)))
+      if (meter.spend(10);
+          test->op() == TermOp::Equal && test->operand(0) == levels[top(id)].name && isConstant(test->operand(1)))
         wanted = test->operand(1);
     whole.byValue[wanted].push_back(member);
   }
@@ -214,7 +217,7 @@ void CellRelations::addMoves(Term guard, Needs needs, Lesson &lesson) {
 
 ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
   Union &whole = unions[id];
-  if (auto known = whole.moves.find(value); meter.spend(15) && known != whole.moves.end())
+  if (auto known = whole.moves.find(value); meter.spend(30) && known != whole.moves.end())
     return known->second;
   const Level &level = levels[top(id)];
   Lesson lesson{id, value};
@@ -238,7 +241,7 @@ ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
       nexts.push_back(left.front().next);
     moves.push_back({value, first.to, unite(std::move(nexts))});
   }
-  meter.spend(300);
+  meter.spend(500);
   return whole.moves[value] = ArrayRef(moves).copy(memory);
 }
 

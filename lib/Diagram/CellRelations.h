@@ -1,9 +1,9 @@
 //===- CellRelations.h - Relations that are learned from commands ---------===//
 //
 // The moves of a value are found when saturation first asks for them. The value is put into the terms of the commands,
-// and what is left of those is the relation for the levels below. Equal residues are one relation, so a condition on all
-// components, or the shift of a queue, costs in proportion to its cells. A table of whole short vectors, as in LTSmin
-// (Kant et al., 2015), would grow with the product of their values.
+// and what is left of those is the relation for the levels below. Equal residues are one relation, so a condition on
+// all components, or the shift of a queue, costs in proportion to its cells. A table of whole short vectors, as in
+// LTSmin (Kant et al., 2015), would grow with the product of their values.
 //
 // Where a written value or an index depends on a lower level, there is a move for each value that this level has had so
 // far, with the condition that the guess is right. Later values only add moves that older nodes cannot take, so the
@@ -24,8 +24,9 @@ namespace tenon::diagram {
 
 class CellRelations final : public RelationTable {
 public:
-  /// The meter is stopped with Limit::States when a level has more values, or one that needs more than 32 bits.
-  static constexpr size_t MostValues = size_t(1) << 16;
+  /// A wide cell with more values is taken to be unbounded, and so is one that needs more than 32 bits. The meter is
+  /// then stopped with Limit::States.
+  static constexpr size_t MostWideValues = 1024;
   /// What is left to do of a command. Never and Same are two of them.
   using Residue = uint32_t;
 
@@ -42,8 +43,7 @@ public:
   Term constantAt(uint32_t level, uint32_t value) const { return levels[level].constants[value]; }
   void noteValue(uint32_t level, uint32_t value) override;
 
-  size_t notedCount = 0;       ///< So many values have been in nodes.
-  
+  size_t notedCount = 0; ///< So many values have been in nodes.
 
 private:
   /// A term whose value must be known at a level. It is written there, or else it is an index of cells from there down.
@@ -66,12 +66,14 @@ private:
   struct Union {
     llvm::ArrayRef<Residue> members = {};
     RelationId lower = Never;
-    /// Most members begin with a test for one value, such as a location. They are filed under it, and the others under null.
+    /// Most members begin with a test for one value, such as a location. They are filed under it, and the others under
+    /// null.
     llvm::SmallDenseMap<Term, llvm::SmallVector<Residue, 2>, 2> byValue{};
     llvm::DenseMap<uint32_t, llvm::ArrayRef<Move>> moves{};
   };
   struct Level {
     Term name = nullptr;
+    bool isWide = false;
     std::vector<Term> constants, noted;
     std::vector<bool> isNoted;
     llvm::DenseMap<Term, uint32_t> numbers;

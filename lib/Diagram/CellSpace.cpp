@@ -131,7 +131,8 @@ StateDiagram CellSpace::evidence(Node set) {
     copy.components = {order[level - 1]};
     for (uint32_t value = 0; value < valueCount(level); ++value) {
       const Integer &number = relations.constantAt(level, value)->constant().numerator;
-      copy.values.push_back({number < INT32_MIN || number > INT32_MAX ? 0 : static_cast<StateId>(static_cast<int64_t>(number))});
+      copy.values.push_back(
+          {number < INT32_MIN || number > INT32_MAX ? 0 : static_cast<StateId>(static_cast<int64_t>(number))});
     }
   }
   return diagram;
@@ -171,7 +172,6 @@ static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtEr
   std::vector<EventVariables> events[2];
   std::set<Order> made;
   auto make = [&](OrderRecipe recipe, bool isMerged) -> std::unique_ptr<Saturator> {
-    if (getenv("FLIP")) isMerged = !isMerged;
     if (events[isMerged].empty())
       events[isMerged] = eventsOf(system, isMerged, meter);
     size_t count = isMerged ? system.cells.back().component + 1 : system.cells.size();
@@ -191,7 +191,8 @@ static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtEr
   return explore<CellSpace>(make, stopsAtError, options, meter);
 }
 
-CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, Meter &meter, const SaturationOptions &options) {
+CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, Meter &meter,
+                               const SaturationOptions &options) {
   CommandSearch search;
   auto [space, states] = exploreCells(system, !wantsDeadlock, search.hasOverflowed, options, meter);
   Node faults = !space ? Empty : wantsDeadlock ? space->deadAmong(states) : space->failingAmong(states);

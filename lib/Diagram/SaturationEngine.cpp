@@ -4,12 +4,13 @@
 
 #include "Reachable.h"
 
+#include "tenon/Certify/CertifyCommands.h"
+#include "tenon/Check/ProgramWalks.h"
 #include "tenon/Check/SearchEngines.h"
 #include "tenon/Diagram/Saturation.h"
-#include "tenon/Support/Problem.h"
-#include "tenon/Certify/CertifyCommands.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Program/FiniteValues.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
@@ -71,7 +72,7 @@ static std::string whyNoCommands(const Task &task) {
 }
 
 static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const Budget &budget) {
-  constexpr Work Trial = 2000 * WorkPerMillisecond;
+  constexpr Work Trial = 1000 * WorkPerMillisecond;
   const ProgramSystem &system = *task.programs;
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
@@ -79,13 +80,12 @@ static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const B
   StateDiagram set;
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
   // Without ranges there may be no end, and then the other engines must get their chance.
-  const auto *wide = find_if_not(ArrayRef(system.variables), smallDomainOf);
-  bool isOnTrial = isNamed && wide != ArrayRef(system.variables).end() && options.maxStates == 0;
+  bool isOnTrial = isNamed && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   Meter meter(budget, isOnTrial ? Trial : mostWork(options));
   auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !isNamed}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
-  CommandSearch search = commands->isOpen ? CommandSearch{.hasOverflowed = true}
-                                          : saturateCommands(*commands, isDeadlock, meter, options);
+  CommandSearch search =
+      commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
   if (!search.run && (search.hasOverflowed || (isOnTrial && search.limit == Budget::Limit::States)))
     return problem(whyNoNetwork(task));
   Answer result;
@@ -94,6 +94,7 @@ static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const B
   result.searched = search.statistics.states != 0;
   Finding finding{.found = {}, .limit = search.limit};
   if (search.run) {
+    search.run = shortenRun(system, isDeadlock, std::move(*search.run), budget);
     const ReplayedRun &replay = search.run->replay;
     if (replay.problem || !(isDeadlock || replay.isViolation))
       return problem("its trace is no run of the system, which is a fault in Tenon");
@@ -141,7 +142,8 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!task.network) {
       bool isNamed = task.method.engine == this;
-      if (isNamed && checkConstraints && task.question && task.lowering->theModel().findObserver(task.question->property) &&
+      if (isNamed && checkConstraints && task.question &&
+          task.lowering->theModel().findObserver(task.question->property) &&
           !checkConstraints(*task.programs, task.lowering->theDiagnostics(), budget))
         return Finding();
       return faultOfPrograms(task, isNamed, budget);

@@ -92,31 +92,33 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::constantsOf(const DataVa
 }
 
 void CommandSystem::Builder::addCells() {
-  auto add = [&](uint32_t component, std::vector<Term> initial) {
+  auto add = [&](uint32_t component, bool isWide, std::vector<Term> initial) {
     spend(200 + 150 * initial.size());
     Term name = terms.variable(out.cells.size(), initial.front()->sort());
-    out.cells.push_back({name, component, std::move(initial)});
+    out.cells.push_back({name, component, isWide, std::move(initial)});
   };
   Place start = initialPlace(system);
   out.firstCells.resize(system.variables.size());
   for (auto [component, location] : enumerate(start)) {
     out.locationCells.push_back(out.cells.size());
-    add(component, {locationTerm(location)});
+    add(component, /*isWide=*/false, {locationTerm(location)});
     for (auto [id, variable] : enumerate(system.variables)) {
       if (variable.component != component)
         continue;
       out.firstCells[id] = out.cells.size();
       bool isLive = table.isLive(start, id);
-      for (Term value : constantsOf(isLive && variable.initial ? evaluate(variable.initial, {}) : leastValue(variable))) {
+      std::optional<SmallDomain> domain = smallDomainOf(variable);
+      for (Term value :
+           constantsOf(isLive && variable.initial ? evaluate(variable.initial, {}) : leastValue(variable))) {
         std::vector<Term> initial{value};
         if (isLive && !variable.initial) {
-          std::optional<SmallDomain> domain = smallDomainOf(variable);
+
           out.isOpen |= !domain;
           for (int64_t number = domain ? domain->low : 0; domain && number <= domain->high; ++number)
             if (Term other = terms.number(value->sort(), Rational(Integer(number))); other != value)
               initial.push_back(other);
         }
-        add(component, std::move(initial));
+        add(component, !domain, std::move(initial));
       }
     }
   }
@@ -223,7 +225,7 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translate(Term term, Com
     size_t size = 1;
     for (Term operand : node->operands())
       size += operands.emplace_back(known.lookup(operand))->size();
-    if (!spend(100 + 120 * size))
+    if (!spend(150 + 150 * size))
       return Numbers(std::max<uint64_t>(term->sort().length, 1), terms.boolean(false));
     result = translateNode(node, operands, command);
     known[node] = &result;
@@ -293,7 +295,7 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
       branch(monitor, ErrorLocation);
     return;
   }
-  spend(3000 + 60 * place.size());
+  spend(4000 + 80 * place.size());
   for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader)) {
     Origin &origin = out.origins.emplace_back();
     for (uint32_t component : involved)
@@ -333,10 +335,12 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
                                                   Spend spend) const {
   auto valueOf = [&](Term term) {
     spend(300);
-    return evaluate(term, [&](VariableId cell) {
-             spend(500);
-             return DataValue{state[cell]->sort(), {state[cell]->constant()}};
-           }).scalar();
+    return evaluate(term,
+                    [&](VariableId cell) {
+                      spend(500);
+                      return DataValue{state[cell]->sort(), {state[cell]->constant()}};
+                    })
+        .scalar();
   };
   Place place = initialPlace(system);
   auto isEnabled = [&](const Command &command) {
@@ -353,7 +357,8 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
     run.moves.push_back(moveOf(system, origin.step, command.inputs));
   };
   for (auto [variable, first] : zip(system.variables, firstCells)) {
-    DataValue &value = run.initialValues.emplace_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
+    DataValue &value =
+        run.initialValues.emplace_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
     for (size_t i = 0; !variable.initial && i < value.elements.size(); ++i)
       value.elements[i] = state[first + i]->constant();
   }

@@ -26,6 +26,10 @@ private:
   std::unique_ptr<Walks> walks;
 };
 
+/// Shortens a run to a deadlock, or else to a violation, as that of a walk is. It takes some tenths of a second at
+/// most.
+ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget);
+
 } // namespace tenon
 
 #endif // TENON_CHECK_PROGRAMWALKS_H

@@ -1,9 +1,10 @@
 //===- tenon/Diagram/Saturation.h - Searches on decision diagrams ---------===//
 //
-// These searches hold all reachable states in one decision diagram, with a level for each component of a network or each cell of a system with data. They compute it by
-// saturation (Ciardo, Lüttgen and Siminiceanu, "Saturation: An Efficient Iteration Strategy for Symbolic State-Space
-// Generation", 2001). Time and memory depend on the size of the diagram and not on the number of states. That size
-// depends on the order of the levels, so several orders take turns until one is done.
+// These searches hold all reachable states in one decision diagram, with a level for each component of a network or
+// each cell of a system with data. They compute it by saturation (Ciardo, Lüttgen and Siminiceanu, "Saturation: An
+// Efficient Iteration Strategy for Symbolic State-Space Generation", 2001). Time and memory depend on the size of the
+// diagram and not on the number of states. That size depends on the order of the levels, so several orders take turns
+// until one is done.
 //
 // Each node counts as a state for the budget's limit on states. The budget hears how many states are known to be
 // reachable. Traces need not be shortest.
@@ -49,7 +50,7 @@ struct CommandSearch {
   std::optional<ProgramRun> run; ///< It leads to the fault, if there is one.
   SearchStatistics statistics;
   Budget::Limit limit = Budget::Limit::None;
-  bool hasOverflowed = false; ///< The limit is that a cell took over 65,536 values, or one of more than 32 bits.
+  bool hasOverflowed = false; ///< The limit is that a wide cell took over 1,024 values, or one of more than 32 bits.
   bool reachesError = false;  ///< It is set only if there is no deadlock.
 };
 

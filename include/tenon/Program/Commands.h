@@ -1,7 +1,7 @@
 //===- tenon/Program/Commands.h - Finite data as guarded commands ---------===//
 //
-// A system as a list of guarded assignments over cells, without components, communication and arrays. It is the form for
-// a search of sets of states, which looks at one cell at a time. No component is enumerated for it.
+// A system as a list of guarded assignments over cells, without components, communication and arrays. It is the form
+// for a search of sets of states, which looks at one cell at a time. No component is enumerated for it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,6 +18,7 @@ namespace tenon {
 struct Cell {
   Term name; ///< The variable whose id is the position of the cell.
   uint32_t component;
+  bool isWide;               ///< It has no smallDomainOf().
   std::vector<Term> initial; ///< It begins with any of these constants, whatever the other cells do.
 };
 
@@ -41,12 +42,12 @@ public:
   /// It counts work, and says whether that may go on.
   using Spend = llvm::function_ref<bool(Work)>;
 
-  /// Whether FiniteStates::canEnumerate(), the steps are few enough to be listed, and no component begins in ERROR. Each
-  /// combination of the transitions of its partners makes a step of its own. It takes O(size of the system).
+  /// Whether FiniteStates::canEnumerate(), the steps are few enough to be listed, and no component begins in ERROR.
+  /// Each combination of the transitions of its partners makes a step of its own. It takes O(size of the system).
   static bool canList(const ProgramSystem &system);
 
-  /// canList() must hold. The result is incomplete if `spend` says no. The system must outlive it, and it makes terms of
-  /// the system here only.
+  /// canList() must hold. The result is incomplete if `spend` says no. The system must outlive it, and it makes terms
+  /// of the system here only.
   CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, Spend spend);
 
   /// The replayed run from a value of each cell through these changes, each of which some command makes. With `fails`,
