@@ -18,6 +18,9 @@ struct TermBounds {
   std::optional<Rational> low, high;
 };
 
+/// The bounds that interval arithmetic gives a number, from the ranges of the variables.
+TermBounds boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
+
 /// Folds the comparisons in `term` that interval arithmetic decides. The result equals `term` within the ranges.
 Term simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
