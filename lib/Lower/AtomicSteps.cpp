@@ -238,6 +238,8 @@ private:
     switch (action.kind) {
     case DataAction::Kind::Atomic:
       return run(*action.body, std::move(way));
+    case DataAction::Kind::Sequence:
+      llvm_unreachable("it is several steps");
     case DataAction::Kind::Label: {
       Ways ways;
       for (LabelId label : action.labels)
@@ -398,6 +400,12 @@ private:
     case Kind::Accept:
     case Kind::Idle:
       llvm_unreachable("Sema refuses marks within a step");
+    case Kind::Assume:
+    case Kind::Test:
+    case Kind::All:
+    case Kind::Any:
+    case Kind::Not:
+      llvm_unreachable("these are several steps");
     }
     return {std::move(way)};
   }

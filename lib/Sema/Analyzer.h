@@ -24,6 +24,7 @@
 namespace tenon {
 
 class DataTyper;
+struct IndexDomain;
 
 /// A formula, progress test or fluent with quantifiers or sets may be expanded to this many instances.
 inline constexpr size_t MaxInstances = size_t(1) << 20;
@@ -37,6 +38,7 @@ inline bool isReserved(llvm::StringRef name) {
 class Analyzer {
   friend class AutomatonElaborator;
   friend class ComponentElaborator;
+  friend class ConstantNames;
   friend class ObserverElaborator;
   friend class SystemFlattener;
 
@@ -152,6 +154,8 @@ private:
   std::optional<DataType> resolveType(const ast::TypeName &type, DataTyper &typer);
   std::optional<DataType> resolveRange(const ast::TypeName &type, DataTyper &typer);
   std::optional<DataType> resolveNamedType(const ast::TypeName &type);
+  /// As DataNames::domain().
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
   /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);

@@ -537,7 +537,7 @@ bool ComponentElaborator::assign(const ast::Action &action, DataAction &result) 
 
 bool ComponentElaborator::isData(const ast::Expr &e) {
   const auto *name = dyn_cast<ast::NameExpr>(&e);
-  return name && findSymbol(name->name) ? true : isDataOnly(e);
+  return (name && (findSymbol(name->name) || typer.findQuantified(name->name))) || isDataOnly(e);
 }
 
 void ComponentElaborator::takeStates() {

@@ -28,6 +28,7 @@ public:
   const DataType &declaredType(const VariableRef &variable) const override {
     return component.variable(variable.variable).type;
   }
+  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
   std::optional<llvm::StringRef> member(llvm::StringRef name) override {
     return findSymbol(name) ? std::nullopt : analyzer.memberNamed(name);
   }

@@ -412,6 +412,7 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
   std::optional<DataType> result = analyzer.resolveType(function->result, typer);
   if (!good || !result || !enter(*function, call.callee))
     return nullptr;
+  SaveAndRestore unseen(typer.quantified, {});
   std::vector<Symbol> outer = symbols;
   symbols.resize(std::min(symbols.size(), visibleIn(*function)));
   for (const Symbol &formal : formals)

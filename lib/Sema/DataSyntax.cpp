@@ -35,6 +35,9 @@ bool anyPart(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isSought)
            anyPart(*conditional.whenFalse, isSought);
   }
   case ast::Expr::Kind::Quantifier:
+    for (const ast::IndexSpec &index : cast<ast::QuantifierExpr>(e).indices)
+      if ((index.low && anyPart(*index.low, isSought)) || (index.high && anyPart(*index.high, isSought)))
+        return true;
     return anyPart(*cast<ast::QuantifierExpr>(e).operand, isSought);
   case ast::Expr::Kind::Integer:
   case ast::Expr::Kind::Name:

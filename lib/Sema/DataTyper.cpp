@@ -386,18 +386,24 @@ bool DataTyper::lacksType(const ast::Expr &e) {
     return lacksType(*paren->inner);
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
     return lacksType(*choice->whenTrue) && lacksType(*choice->whenFalse);
-  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
-    return name->name != "true" && name->name != "false" && names.member(name->name);
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
+    const IndexValue *value = findQuantified(name->name);
+    return value ? !value->constant : name->name != "true" && name->name != "false" && names.member(name->name);
+  }
   return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
 }
 
-/// Each of two that belong together is expected to have the type of the other.
+/// Each of two that belong together is expected to have the type of the other. If something `chooses`, only one of them
+/// is evaluated.
 std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, const ast::Expr &second,
-                                                        const DataType *expected) {
+                                                        const DataType *expected, DataExprRef *chooses) {
+  auto typed = [&](const ast::Expr &e, const DataType *wanted) {
+    return chooses ? names.onlyIf(*chooses, &e == &first, [&] { return type(e, wanted); }) : type(e, wanted);
+  };
   bool isReversed = !expected && lacksType(first) && !lacksType(second);
   const ast::Expr &later = isReversed ? first : second;
-  DataExprRef one = type(isReversed ? second : first, expected);
-  DataExprRef other = one ? type(later, &one->type) : lacksType(later) ? nullptr : type(later);
+  DataExprRef one = typed(isReversed ? second : first, expected);
+  DataExprRef other = one ? typed(later, &one->type) : lacksType(later) ? nullptr : type(later);
   return isReversed ? std::pair(other, one) : std::pair(one, other);
 }
 
@@ -409,14 +415,8 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     return decimal(cast<ast::DecimalExpr>(expr));
   case ast::Expr::Kind::Paren:
     return type(*cast<ast::ParenExpr>(expr).inner, expected);
-  case ast::Expr::Kind::Name: {
-    StringRef name = cast<ast::NameExpr>(expr).name;
-    if (std::optional<StringRef> label = expected && expected->kind == Kind::Enum ? names.member(name) : std::nullopt)
-      return member(*label, expr.range, expected);
-    if (name == "true" || name == "false")
-      return constantBool(name == "true", expr.range);
-    return names.name({name, expr.range});
-  }
+  case ast::Expr::Kind::Name:
+    return named(cast<ast::NameExpr>(expr), expected);
   case ast::Expr::Kind::Path:
     return names.path(cast<ast::PathExpr>(expr), *this);
   case ast::Expr::Kind::Call: {
@@ -429,15 +429,15 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     return unary(cast<ast::UnaryExpr>(expr));
   case ast::Expr::Kind::Binary: {
     const auto &e = cast<ast::BinaryExpr>(expr);
+    if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
+      return junction(e);
     auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, nullptr);
     return lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
   }
-  case ast::Expr::Kind::Conditional: {
-    const auto &e = cast<ast::ConditionalExpr>(expr);
-    DataExprRef condition = this->condition(*e.condition, "what stands before '?'");
-    auto [whenTrue, whenFalse] = typeBoth(*e.whenTrue, *e.whenFalse, expected);
-    return conditional(condition, whenTrue, whenFalse, expr.range);
-  }
+  case ast::Expr::Kind::Conditional:
+    return choice(cast<ast::ConditionalExpr>(expr), expected);
+  case ast::Expr::Kind::Quantifier:
+    return quantifier(cast<ast::QuantifierExpr>(expr));
   case ast::Expr::Kind::List:
     return list(cast<ast::ListExpr>(expr), expected);
   case ast::Expr::Kind::LabelConstant: {
@@ -448,11 +448,50 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     if (const ast::LabelSet &set = *cast<ast::SetSizeExpr>(expr).set; set.kind == ast::LabelSet::Kind::Named)
       return names.name({"#" + set.name.name.str(), expr.range});
     [[fallthrough]];
-  case ast::Expr::Kind::Quantifier:
   case ast::Expr::Kind::SetElement:
     return reject(expr.range, "labels and sets are not data: they can stand in indices and guards only");
   }
   llvm_unreachable("all kinds of expression are covered");
+}
+
+DataExprRef DataTyper::named(const ast::NameExpr &e, const DataType *expected) {
+  if (const IndexValue *value = findQuantified(e.name)) {
+    if (!value->constant)
+      return member(value->label, e.range, expected);
+    auto placed = std::make_shared<DataExpr>(*value->constant);
+    placed->range = e.range;
+    return placed;
+  }
+  if (std::optional<StringRef> label = expected && expected->kind == Kind::Enum ? names.member(e.name) : std::nullopt)
+    return member(*label, e.range, expected);
+  if (e.name == "true" || e.name == "false")
+    return constantBool(e.name == "true", e.range);
+  return names.name({e.name, e.range});
+}
+
+/// Within a quantifier, an operand that a constant rules out is not read, so `i == N-1 || a[i] < a[i+1]` is legal.
+DataExprRef DataTyper::junction(const ast::BinaryExpr &e) {
+  bool goesOnIf = e.op == ast::BinaryOperator::And;
+  DataExprRef lhs = type(*e.lhs);
+  bool isCondition = lhs && lhs->type == typeOf(Kind::Bool);
+  if (isCondition && outermost && lhs->isConstant() && (lhs->constant.numerator != 0) != goesOnIf)
+    return constantBool(!goesOnIf, e.range);
+  DataExprRef rhs = isCondition         ? names.onlyIf(lhs, goesOnIf, [&] { return type(*e.rhs); })
+                    : lhs               ? type(*e.rhs, &lhs->type)
+                    : lacksType(*e.rhs) ? nullptr
+                                        : type(*e.rhs);
+  return lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
+}
+
+DataExprRef DataTyper::choice(const ast::ConditionalExpr &e, const DataType *expected) {
+  DataExprRef chooses = condition(*e.condition, "what stands before '?'");
+  if (chooses && outermost && chooses->isConstant()) {
+    const ast::Expr &chosen = chooses->constant.numerator != 0 ? *e.whenTrue : *e.whenFalse;
+    if (expected || !lacksType(chosen))
+      return type(chosen, expected);
+  }
+  auto [whenTrue, whenFalse] = typeBoth(*e.whenTrue, *e.whenFalse, expected, chooses ? &chooses : nullptr);
+  return conditional(chooses, whenTrue, whenFalse, e.range);
 }
 
 DataExprRef DataTyper::unary(const ast::UnaryExpr &e) {

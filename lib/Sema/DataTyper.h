@@ -13,6 +13,17 @@ namespace tenon {
 
 class DataTyper;
 
+/// A value that the variable of a quantifier takes: a constant, a label, or both for the member of an enumeration.
+struct IndexValue {
+  DataExprRef constant;
+  llvm::StringRef label = {};
+};
+/// What a quantifier ranges over: the numbers from `low` to `high`, or else what is `listed`.
+struct IndexDomain {
+  llvm::DynamicAPInt low = llvm::DynamicAPInt(0), high = llvm::DynamicAPInt(-1);
+  std::vector<IndexValue> listed = {};
+};
+
 /// What the names of an expression mean where it stands. A function that answers null has reported why.
 class DataNames {
 public:
@@ -23,6 +34,11 @@ public:
   /// A name with steps behind it.
   virtual DataExprRef path(const ast::PathExpr &path, DataTyper &typer) = 0;
   virtual DataExprRef call(const ast::CallExpr &call, DataTyper &typer) = 0;
+  /// The values of a named range or of a set.
+  virtual std::optional<IndexDomain> domain(const ast::IndexSpec &index) = 0;
+  /// Types an operand that is evaluated only where `condition` has the value `when`. If that takes steps, `condition`
+  /// becomes the value that it had before them.
+  virtual DataExprRef onlyIf(DataExprRef &, bool, llvm::function_ref<DataExprRef()> operand) { return operand(); }
   /// The declared type of a variable: a range bounds it.
   virtual const DataType &declaredType(const VariableRef &variable) const = 0;
 };
@@ -55,6 +71,15 @@ public:
   /// `lhs op rhs` of typed operands, as an operator of the source at `opRange`.
   DataExprRef binary(ast::BinaryOperator op, llvm::SMRange opRange, DataExprRef lhs, DataExprRef rhs);
 
+  /// Calls `visit` with the variables bound to each combination of their values, until it returns false. Returns false
+  /// after an error in the indices, or if the outermost quantifier has too many instances.
+  bool forEachInstance(const ast::QuantifierExpr &e, llvm::function_ref<bool()> visit);
+  /// The variables of the quantifiers at work, the innermost last. They hide all other names.
+  std::vector<std::pair<llvm::StringRef, IndexValue>> quantified;
+  const IndexValue *findQuantified(llvm::StringRef name) const;
+  /// The label that an index stands for, if it is no number.
+  std::optional<llvm::StringRef> labelOf(const ast::Expr &index);
+
   // Nodes.
   static DataExprRef constantInt(llvm::DynamicAPInt value, llvm::SMRange range);
   static DataExprRef constantBool(bool value, llvm::SMRange range);
@@ -70,7 +95,7 @@ public:
 private:
   bool lacksType(const ast::Expr &e);
   std::pair<DataExprRef, DataExprRef> typeBoth(const ast::Expr &first, const ast::Expr &second,
-                                               const DataType *expected);
+                                               const DataType *expected, DataExprRef *chooses = nullptr);
   DataExprRef member(llvm::StringRef name, llvm::SMRange range, const DataType *expected);
   DataExprRef list(const ast::ListExpr &e, const DataType *expected);
   static bool isNumber(const DataExpr &e);
@@ -80,6 +105,12 @@ private:
   DataExprRef integer(const ast::IntegerExpr &e);
   DataExprRef decimal(const ast::DecimalExpr &e);
   DataExprRef unary(const ast::UnaryExpr &e);
+  DataExprRef named(const ast::NameExpr &e, const DataType *expected);
+  DataExprRef junction(const ast::BinaryExpr &e);
+  DataExprRef choice(const ast::ConditionalExpr &e, const DataType *expected);
+  DataExprRef quantifier(const ast::QuantifierExpr &e);
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  bool bindFrom(llvm::ArrayRef<ast::IndexSpec> indices, llvm::function_ref<bool()> visit);
   DataExprRef conversion(const ast::CallExpr &e);
   DataExprRef arithmetic(DataOp op, llvm::SMRange opRange, DataExprRef lhs, DataExprRef rhs);
   DataExprRef comparison(DataOp op, llvm::SMRange opRange, DataExprRef lhs, DataExprRef rhs);
@@ -99,7 +130,12 @@ private:
 
   DataNames &names;
   DiagnosticEngine &diagnostics;
+  size_t instances = 0;                           ///< Of the outermost quantifier at work,
+  const ast::QuantifierExpr *outermost = nullptr; ///< which is this one.
 };
+
+/// Whether the values of an index are those of a named range or a set, for which DataNames::domain() is asked.
+bool hasNamedDomain(const ast::IndexSpec &index);
 
 /// The number that a literal of any length (decimal, octal, hexadecimal) denotes.
 llvm::DynamicAPInt parseLiteral(llvm::StringRef spelling);

@@ -62,15 +62,34 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
 UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
   UnboundConstraint constraint;
   constraint.expression = &e;
+  std::vector<std::pair<StringRef, SMRange>> bound; // The variables of quantifiers, and where they count.
+  DenseSet<const ast::Expr *> domainNames;
+  auto noteIndices = [&](const ast::QuantifierExpr &quantifier) {
+    for (const ast::IndexSpec &index : quantifier.indices) {
+      if (index.variable)
+        bound.emplace_back(index.variable->name, SMRange(index.range.End, quantifier.range.End));
+      if (!hasNamedDomain(index))
+        continue;
+      domainNames.insert(index.low);
+      constraint.domains[&index] = domainOf(index).value_or(IndexDomain());
+    }
+  };
   anyPart(e, [&](const ast::Expr &part) {
+    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&part))
+      noteIndices(*quantifier);
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     const auto *size = dyn_cast<ast::SetSizeExpr>(&part);
-    if ((!name && !size) || isDataOnly(part))
+    auto binds = [&, at = part.range.Start.getPointer()](const auto &variable) {
+      return variable.first == name->name && variable.second.Start.getPointer() <= at &&
+             at < variable.second.End.getPointer();
+    };
+    if ((!name && !size) || isDataOnly(part) || domainNames.contains(&part) || (name && any_of(bound, binds)))
       return false;
     LabelId label = LabelTable::Tau;
     if (std::optional<StringRef> member = name ? memberNamed(name->name) : std::nullopt;
-        member && model->labels->lookup(*member, label) &&
-        any_of(sets, [&](const auto &set) { return set.second.type && is_contained(set.second.labels, label); })) {
+        member && (*member != name->name ||
+                   (model->labels->lookup(*member, label) &&
+                    any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); })))) {
       constraint.members[name->name] = *member;
       return false;
     }
@@ -115,6 +134,7 @@ public:
   std::optional<StringRef> member(StringRef name) override {
     return constraint->members.contains(name) ? std::optional(constraint->members.lookup(name)) : std::nullopt;
   }
+  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return constraint->domains.lookup(&index); }
   DataExprRef path(const ast::PathExpr &path, DataTyper &typer) override;
   DataExprRef call(const ast::CallExpr &call, DataTyper &) override {
     diagnostics.error(call.callee.range, "functions belong to components and cannot be called here");
@@ -183,6 +203,10 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
       }
       key += ".";
       key += step.name.name;
+      continue;
+    }
+    if (std::optional<StringRef> label = typer.labelOf(*step.index)) {
+      key.append({".", *label});
       continue;
     }
     std::optional<DynamicAPInt> index = typer.constant(*step.index, "the index of a component");

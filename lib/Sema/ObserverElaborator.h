@@ -4,14 +4,16 @@
 #define TENON_LIB_SEMA_OBSERVERELABORATOR_H
 
 #include "AutomatonElaborator.h"
+#include "DataTyper.h"
 
 namespace tenon {
 
 /// A constraint before its qualified names are bound to a system, and what its other names stand for.
 struct UnboundConstraint {
   const ast::Expr *expression = nullptr;
-  std::vector<std::pair<std::string, int32_t>> values; ///< Of constants, parameters and index variables.
-  llvm::StringMap<llvm::StringRef> members;            ///< As DataNames::member() has them.
+  std::vector<std::pair<std::string, int32_t>> values;         ///< Of constants, parameters and index variables.
+  llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
+  llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
 };
 
 struct UnboundObserver {

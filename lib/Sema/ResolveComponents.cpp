@@ -130,6 +130,47 @@ std::optional<uint32_t> Analyzer::arraySize(const ast::Expr &size, DataTyper &ty
   return static_cast<uint32_t>(int64fromDynamicAPInt(*value));
 }
 
+static bool isMemberName(StringRef label) {
+  return !label.contains('.') && label != "undefined" && (isLower(label[0]) || label[0] == '_');
+}
+
+std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
+  IndexDomain domain;
+  std::vector<LabelId> labels;
+  std::optional<DataType> enumeration;
+  ast::TypeName type;
+  type.name = {index.set ? StringRef() : cast<ast::NameExpr>(index.low)->name, index.range};
+  if (index.set) {
+    unsigned errors = diagnostics.errorCount();
+    const SetPattern *set = resolve(*index.set);
+    environment.resize(std::max<size_t>(environment.size(), scope.slotCount()));
+    if (diagnostics.errorCount() != errors || !evaluator.expandSet(*set, environment, labels))
+      return std::nullopt;
+  } else if (const Entry *range = lookup(ranges, type.name.name)) {
+    return IndexDomain{DynamicAPInt(range->low), DynamicAPInt(range->high)};
+  } else if (const Entry *set = lookup(sets, type.name.name)) {
+    labels = set->labels;
+    if (!labels.empty() && all_of(labels, [&](LabelId label) { return isMemberName(model->labels->text(label)); }))
+      enumeration = resolveNamedType(type);
+  } else if (Slot slot; lookup(constants, type.name.name) || scope.find(type.name.name, slot)) {
+    diagnostics.error(index.low->range, "'" + type.name.name + "' is one value, not a range or a set")
+        .note("a range is written `0.." + type.name.name + "-1`");
+    return std::nullopt;
+  } else {
+    reportUndefinedUpper(type.name.name, index.low->range, UpperUse::Values);
+    return std::nullopt;
+  }
+  for (auto [position, label] : enumerate(labels))
+    if (Value value = Value::ofLabel(label, *model->labels); value.isNumber())
+      domain.listed.push_back({DataTyper::constantInt(DynamicAPInt(value.number()), {})});
+    else
+      domain.listed.push_back(
+          {enumeration ? DataTyper::retyped(DataTyper::constantInt(DynamicAPInt(int64_t(position)), {}), *enumeration)
+                       : nullptr,
+           model->labels->text(label)});
+  return domain;
+}
+
 std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
   DataType result;
   StringRef name = type.name.name;
@@ -151,9 +192,7 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
     NamedType enumeration{name.str(), {}, {}};
     for (LabelId label : set->labels)
       enumeration.members.push_back(model->labels->text(label).str());
-    if (set->labels.empty() || any_of(enumeration.members, [](StringRef m) {
-          return m.contains('.') || m == "undefined" || !(isLower(m[0]) || m[0] == '_');
-        })) {
+    if (set->labels.empty() || !all_of(enumeration.members, isMemberName)) {
       diagnostics
           .error(
               type.range,
@@ -247,38 +286,34 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
   return element;
 }
 
-namespace {
 /// Constants are all that a channel's type can mention.
 class ConstantNames final : public DataNames {
 public:
-  ConstantNames(std::function<DataExprRef(const ast::Identifier &)> find, DiagnosticEngine &diagnostics)
-      : find(std::move(find)), diagnostics(diagnostics) {}
-  DataExprRef name(const ast::Identifier &name) override { return find(name); }
+  explicit ConstantNames(Analyzer &analyzer) : analyzer(analyzer) {}
+  DataExprRef name(const ast::Identifier &name) override {
+    bool found = false;
+    DataExprRef value = analyzer.constantNamed(name, found);
+    if (!found)
+      analyzer.diagnostics.error(name.range, "no constant named '" + name.name + "'");
+    return value;
+  }
   DataExprRef path(const ast::PathExpr &path, DataTyper &) override { return refuse(path); }
   DataExprRef call(const ast::CallExpr &call, DataTyper &) override { return refuse(call); }
+  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  std::optional<StringRef> member(StringRef name) override { return analyzer.memberNamed(name); }
   const DataType &declaredType(const VariableRef &) const override { return type; }
 
 private:
   DataExprRef refuse(const ast::Expr &e) {
-    diagnostics.error(e.range, "only numbers and constants can be used here");
+    analyzer.diagnostics.error(e.range, "only numbers and constants can be used here");
     return nullptr;
   }
-  std::function<DataExprRef(const ast::Identifier &)> find;
-  DiagnosticEngine &diagnostics;
+  Analyzer &analyzer;
   DataType type;
 };
-} // namespace
 
 void Analyzer::withConstants(function_ref<void(DataTyper &)> use) {
-  ConstantNames names(
-      [&](const ast::Identifier &name) {
-        bool found = false;
-        DataExprRef value = constantNamed(name, found);
-        if (!found)
-          diagnostics.error(name.range, "no constant named '" + name.name + "'");
-        return value;
-      },
-      diagnostics);
+  ConstantNames names(*this);
   DataTyper typer(names, diagnostics);
   use(typer);
 }

@@ -30,6 +30,9 @@ struct ProgramVariable {
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   std::shared_ptr<const NamedType> enumeration; ///< Its values have names.
+  /// It is declared `shared`. A component by itself has these behind its own; in a system only their providers do.
+  bool isShared = false;
+  bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
@@ -114,6 +117,8 @@ struct ProgramAction {
 
   bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
   bool isOperation() const { return message && message->isOperation; }
+  /// Whether it is one side of a step that uses shared variables.
+  bool isAccess() const { return message && message->isAccess; }
   /// All terms that are not null.
   llvm::SmallVector<Term, 4> terms() const;
   /// The variables that these mention, without the inputs.
@@ -164,6 +169,7 @@ struct Program {
   bool isLibrary = false;        ///< It is a component of the built-in library.
   bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< If it was made of an LTS, this is the name of that.
+  bool isShared = false;         ///< It provides shared variables. It has one idle location, and never moves by itself.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;

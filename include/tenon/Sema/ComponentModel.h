@@ -62,7 +62,11 @@ struct VariableModel {
   /// assignment each time.
   bool isLocal = false;
   std::optional<DataType> declared; ///< The declared type, kept in the first variable that a declaration makes.
+  bool isScratch = false;           ///< It holds a value between the steps of one expression.
 };
+
+/// Variables from this number on are ComponentModel::shared.
+constexpr uint32_t FirstShared = uint32_t(1) << 27;
 
 /// Variables from this number on are ComponentModel::temporaries.
 constexpr uint32_t FirstTemporary = uint32_t(1) << 28;
@@ -87,6 +91,7 @@ struct DataAction {
     Call,   ///< `target = channel(value)`, where the value is an Aggregate of the arguments. The target may be unused.
     Reply,  ///< The `value` that an operation returns. It has begun with a Read of its parameters.
     Atomic, ///< All of `body` is one step.
+    Sequence, ///< The action of an automaton takes the steps of `body`.
   };
   Kind kind = Kind::Label;
   llvm::SMRange range; ///< The action as it stands in the source.
@@ -143,10 +148,16 @@ struct Statement {
     Call,     ///< children[0]: the body of a function, inlined; `callee` is its name. If it ends a Block that has a
               ///< `callee`, assignments there pass arguments without a step, and an Idle covers the whole call.
     Return,   ///< Leaves the innermost Call; outside of a call, the component ends as at END.
+    Assume,   ///< Waits for `test`. If it has a child, that makes the whole test in one step, wherever it waits.
+    // The parts of a condition that takes several steps.
+    Test, ///< The steps `before`, and then one that does `action` and tests `condition`.
+    All,  ///< children, as far as they hold.
+    Any,  ///< children, until one holds.
+    Not,  ///< children[0]
   };
   Kind kind = Kind::Block;
   llvm::SMRange range;   ///< The statement; for If and Loop: its head, `while (x < 3)`.
-  DataAction action;     ///< If, Loop: if it has a body, the call whose result the condition tests in the same step.
+  DataAction action;     ///< If, Loop: if it has a body, that is done in the same step, before the test.
   DataExprRef condition; ///< Of type Bool. Loop: null where it is always true, which is no step then.
   std::vector<StatementRef> children;
   /// Loop: children[0] is the body. With `step`, children[1] is done after the body and after `continue` (the third
@@ -154,6 +165,9 @@ struct Statement {
   bool hasStep = false;
   bool testFirst = true;
   std::string callee;
+  /// If, Loop, Assume: a condition that takes several steps. Then `condition` is only the last part of it.
+  StatementRef test;
+  StatementRef before; ///< Test; may be null.
 };
 
 //===----------------------------------------------------------------------===//
@@ -194,11 +208,17 @@ struct ComponentModel {
   std::vector<CallSite> calls;
   std::optional<DataAction> crash; ///< `or crash`
   bool isBuffer = false;
+  /// The shared variables that it uses. Only atomic actions mention them.
+  std::vector<VariableModel> shared;
+  std::vector<std::pair<uint32_t, uint32_t>> sharedTogether; ///< Positions of those that one step may use.
+  bool isShared = false;                                     ///< It only provides its `variables`, which are shared.
   /// Where it first uses more than the paper's programs have, if it does: guards, operations, records and so on.
   llvm::SMRange extended;
 
   const VariableModel &variable(uint32_t number) const {
-    return number < FirstTemporary ? variables[number] : temporaries[number - FirstTemporary];
+    return number < FirstShared      ? variables[number]
+           : number < FirstTemporary ? shared[number - FirstShared]
+                                     : temporaries[number - FirstTemporary];
   }
 };
 
