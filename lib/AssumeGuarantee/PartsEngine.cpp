@@ -6,6 +6,7 @@
 #include "PartsRules.h"
 #include "RuleReport.h"
 
+#include "tenon/Check/SearchEngines.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -208,9 +209,11 @@ class PartsEngine : public Engine {
 public:
   PartsEngine() : Engine("parts", "prove safety by few components, or by a rule", Input::Network) {}
 
+  bool needsParts() const override { return true; }
+
   std::string obstacle(const Task &task) const override {
     if (!task.network)
-      return task.engines ? task.engines->direct().obstacle(task) : "the question is not about transition systems";
+      return whyNoNetwork(task);
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
     if (!aim || task.network->observer)
       return "it is for safety and deadlock";

@@ -153,7 +153,7 @@ void Tournament::enter(const Turn &turn, Task own) {
   bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
   if (ignoresMonitor)
     aim->wantError = false;
-  if (parts && turn.engine->input == Engine::Input::Network && !turn.engine->alsoReadsPrograms()) {
+  if (parts && turn.engine->needsParts()) {
     own.network = parts.get();
     own.programs = nullptr;
   }
@@ -186,7 +186,7 @@ void Tournament::lowerParts() {
     return;
   parts = std::make_shared<const Network>(std::move(*network));
   for (const Turn &turn : turns)
-    if (!turn.engine->alsoReadsPrograms() && turn.engine->input == Engine::Input::Network)
+    if (turn.engine->needsParts())
       enter(turn, task);
 }
 

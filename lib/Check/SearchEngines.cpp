@@ -2,6 +2,8 @@
 
 #include "tenon/Check/SearchEngines.h"
 
+#include "ProgramGoals.h"
+
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Search/Compositional.h"
@@ -293,6 +295,8 @@ std::string whyNoNetwork(const Task &task) {
   std::string why = data ? whyNotExplicit(*data) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
+  if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
+    return "a component by itself is larger than the whole system";
   return why.empty() ? "the question is not about transition systems" : why;
 }
 
@@ -305,6 +309,7 @@ public:
   SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
+  bool needsParts() const override { return technique == Technique::Compositional; }
   bool alsoReadsPrograms() const override {
     return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
   }

@@ -63,7 +63,7 @@ struct OrderWriter {
   }
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
-        action.isOperation());
+        action.isOperation(), action.isAccess());
     for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
       putTerm(term);
     put(action.sent.size());
@@ -82,7 +82,7 @@ struct OrderWriter {
     }
   }
   void putProgram(const Program &program, TermContext &context) {
-    put(program.initial, program.isLibrary, program.isBuffer);
+    put(program.initial, program.isLibrary, program.isBuffer, program.isShared);
     putList(program.name);
     putList(program.channels);
     putList(program.events);
@@ -100,7 +100,7 @@ struct OrderWriter {
     const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers] = system;
     put(variables.size());
     for (auto [id, variable] : llvm::enumerate(variables)) {
-      put(variable.component);
+      put(variable.component, variable.isShared, variable.isScratch);
       putTerm(context->variable(id, variable.sort));
       putTerm(variable.initial);
       putBounds(variable.low, variable.high, *context);
@@ -169,8 +169,9 @@ struct OrderReader {
     action.label = get();
     for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.isChoosy})
       *flag = getFlag();
-    if (getFlag())
-      action.message = std::make_shared<const MessageType>(true, std::vector<DataType>(), std::nullopt);
+    auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
+    message->isAccess = getFlag();
+    action.message = message;
     for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
       *term = getTerm();
     action.sent.resize(get());
@@ -187,8 +188,8 @@ struct OrderReader {
   }
   void getProgram(Program &program) {
     program.initial = get();
-    program.isLibrary = getFlag();
-    program.isBuffer = getFlag();
+    for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared})
+      *flag = getFlag();
     program.name = getList<std::string>();
     program.channels = getList();
     program.events = getList();
@@ -214,6 +215,8 @@ struct OrderReader {
     system.variables.resize(get());
     for (ProgramVariable &variable : system.variables) {
       variable.component = get();
+      variable.isShared = getFlag();
+      variable.isScratch = getFlag();
       variable.sort = getTerm()->sort();
       variable.initial = getTerm();
       getBounds(variable.low, variable.high);

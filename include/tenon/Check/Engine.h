@@ -58,8 +58,8 @@ struct Task {
   const EngineTable *engines = nullptr;
   /// Only a proof is of use, so a violation of programs may come without its run.
   bool wantsOnlyProof = false;
-  /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that read only
-  /// networks then have their turns on it. No engine is running during the call.
+  /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
+  /// parts then have their turns on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
 };
 
@@ -117,6 +117,8 @@ public:
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
+  /// Whether it is of use only where each component is a transition system of its own.
+  virtual bool needsParts() const { return false; }
   /// Whether its course depends on a clock. No other engine runs beside such a one.
   virtual bool isTimed() const { return false; }
   /// What reports call it.
