@@ -93,11 +93,10 @@ void WalkedPrograms::update() {
   if (!offered.empty())
     return offers.clear();
   count(50 + 2 * owners.size() + 50 * Work(states.offers(now, offers)));
-  count(6 * std::exchange(states.evaluator().operations, 0));
   for (const FiniteStates::Offer &offer : offers) {
     auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
     if (isNew) {
-      rules.push_back({offer.action->label, to_vector<2>(offer.movers)});
+      rules.push_back({offer.action->label, to_vector<2>(make_first_range(offer.movers))});
       count(20'000); // The step was compiled.
     }
     offered.push_back(known->second);

@@ -63,7 +63,7 @@ struct OrderWriter {
   }
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
-        action.isOperation(), action.isAccess());
+        action.message != nullptr, action.isOperation(), action.isAccess());
     for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
       putTerm(term);
     put(action.sent.size());
@@ -169,9 +169,10 @@ struct OrderReader {
     action.label = get();
     for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.isChoosy})
       *flag = getFlag();
+    bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
     message->isAccess = getFlag();
-    action.message = message;
+    action.message = hasMessage ? message : nullptr;
     for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
       *term = getTerm();
     action.sent.resize(get());

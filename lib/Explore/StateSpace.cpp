@@ -191,15 +191,16 @@ private:
     for (size_t i = 0; i < row.size(); ++i)
       if (row[i] != firstRow[i])
         hasVaried.set(i);
+    if (isSampled)
+      return;
     uint64_t unlimited = UINT64_MAX;
     packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
       SmallVector<DataValue, 4> message;
       for (Term value : next.message)
         message.push_back(packed->evaluator().evaluate(value, row));
-      isSampled |= packed->hasOverflowed();
-      if (!isSampled)
-        found.push_back(edgeOf(next.action, message, numbered(next.state)));
+      found.push_back(edgeOf(next.action, message, numbered(next.state)));
     });
+    isSampled |= packed->hasOverflowed();
   }
 
   /// Some rows of values of these types: all combinations of the samples while those are few.

@@ -157,8 +157,6 @@ std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t
 //===----------------------------------------------------------------------===//
 
 DataValue RowEvaluator::slowly(Term term, ValueRow row) {
-  constexpr uint64_t TypicalCost = 200;
-  operations += TypicalCost;
   return tenon::evaluate(
       term, [&](VariableId id) { return id < FirstInput ? layout.valueOf(id, row) : inputs[id - FirstInput]; });
 }
@@ -238,7 +236,6 @@ bool RowEvaluator::compileNode(Term node, const llvm::DenseMap<Term, uint32_t> &
 
 std::optional<int64_t> RowEvaluator::run(const Compiled &compiled, ValueRow row) {
   registers.clear();
-  operations += compiled.instructions.size();
   for (const Instruction &instruction : compiled.instructions) {
     std::optional<int64_t> result = step(instruction, row);
     if (!result)

@@ -66,8 +66,18 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
 }
 
 StepRunner::Result StepRunner::take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after) {
-  machine.load(step.code, state, choose(step, choice));
-  return machine.holds(step.guard) ? complete(step, state, after) : Result::Disabled;
+  return takeWith(step, choose(step, choice), state, after);
+}
+
+StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
+                                        uint64_t *after) {
+  return holds(step, step.guard, inputs, state) ? complete(step, state, after) : Result::Disabled;
+}
+
+bool StepRunner::holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs,
+                       const uint64_t *state) {
+  machine.load(step.code, state, inputs);
+  return machine.holds(condition);
 }
 
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {

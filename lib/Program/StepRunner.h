@@ -39,6 +39,11 @@ public:
   enum class Result { Disabled, Taken, Failed };
   /// Takes a step with the inputs of this number. They are counted in the order of CompiledSteps::runAlong().
   Result take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after);
+  Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
+  /// Whether a condition of a step holds.
+  bool holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs, const uint64_t *state);
+  /// There are none unless the partners of the rule are ready.
+  llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
   /// The numbers that the environment sends with this choice. They are good until the next call.
   const int64_t *choose(const PackedStep &step, uint64_t choice);
 
@@ -49,7 +54,6 @@ private:
     std::vector<const PackedStep *> steps;
   };
 
-  llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);

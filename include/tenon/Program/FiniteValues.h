@@ -71,7 +71,6 @@ public:
   bool holds(Term condition, ValueRow row);
 
   llvm::ArrayRef<DataValue> inputs; ///< The inputs of the step being evaluated. They fit into 32 bits.
-  uint64_t operations = 0;          ///< How many it has carried out, as a measure of work.
 
 private:
   struct Instruction {
