@@ -34,7 +34,7 @@ os.makedirs(folder, exist_ok=True)
 for seed in range(max(30, int(os.environ.get("TENON_RUNS") or 0))):
     arguments.append(pathlib.Path(folder, f"{seed}.fsp"))
     arguments[-1].write_text(random_system(random.Random(seed)))
-direct, _ = answer("tenon", "check", "--method=direct")
+direct, _ = answer("tenon", "check", *{"--method=direct"} - set(arguments))
 shared, log = answer("mpirun", "--oversubscribe", "-n", ranks, "tenon-mpi", "check")
 for wanted, found in zip(direct, shared, strict=True):
     assert wanted == found, f"\n{wanted}\n{found}"

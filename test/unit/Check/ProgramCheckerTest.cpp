@@ -76,6 +76,10 @@ TEST(ProgramCheckerTest, StatesAgreeWithTryingAllValues) {
   compareRandomSystems(onlyWith(ProgramEngine::States), 300, 200'000);
 }
 
+TEST(ProgramCheckerTest, CountedTurnsAgreeWithTryingAllValues) {
+  compareRandomSystems({.countsWork = true}, 60, 600'000);
+}
+
 /// The canonical run is one, whoever finds it.
 TEST(ProgramCheckerTest, StatesAndSearchFindTheSameRun) {
   unsigned violated = 0, deadlocked = 0;

@@ -22,7 +22,8 @@ Schedule eagerSchedule(uint64_t seed = 2) {
           .openingWork = 0,
           .firstRound = Work(2000) << (seed % 3 * 4),
           .evenWork = Work(1) << 50,
-          .greatestLead = 1U << (seed % 5 * 4)};
+          .greatestLead = 1U << (seed % 5 * 4),
+          .modestShare = 1 << 16};
 }
 
 /// The direct search, which says that it has much to do before it begins.
@@ -42,15 +43,26 @@ private:
   std::unique_ptr<Engine> direct = directEngine();
 };
 
-/// An engine of the product in another table.
+/// An engine of the product in another table. One that lags says that it has much to do before it begins.
 class Borrowed : public Engine {
 public:
-  explicit Borrowed(const Engine &engine) : Engine(engine.name, engine.summary, engine.input), own(engine) {}
+  explicit Borrowed(const Engine &engine, bool isLagging = false)
+      : Engine(engine.name, engine.summary, engine.input), own(engine), lags(isLagging) {}
   std::string obstacle(const Task &task) const override { return own.obstacle(task); }
-  llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override { return own.run(task, budget); }
+  llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (lags) {
+      budget.progress({2, 1, 1});
+      budget.spend(20'000);
+    }
+    return own.run(task, budget);
+  }
+  bool needsParts() const override { return own.needsParts(); }
+  bool isTimed() const override { return own.isTimed(); }
+  llvm::StringRef title() const override { return own.title(); }
 
 private:
   const Engine &own;
+  bool lags;
 };
 
 /// The turns of the product, beginning with another one for each seed.
@@ -62,6 +74,7 @@ CheckOptions eagerTurns(uint64_t seed) {
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
+  table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
   table->add(std::make_unique<Borrowed>(*standard->findMethod("symbolic")->engine));
   return {.engines = table, .review = false};
 }
@@ -98,7 +111,7 @@ std::vector<Answer> ask(LoweredText &text, const CheckOptions &options, llvm::St
 }
 
 TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
-  std::set<std::string> winners;
+  std::set<std::string> winners, winnersOnPrograms;
   CheckOptions plain = optionsFor("direct");
   plain.review = false;
   forRandomModels(150, [&](LoweredText &text, uint64_t seed) {
@@ -111,14 +124,16 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
         EXPECT_EQ(results.at(i).verdict, wanted[i].verdict) << property << results[i].reason;
         EXPECT_NE(results[i].certified, false) << property;
         if (results[i].answeredBy)
-          winners.insert(results[i].answeredBy->name.str());
+          (results[i].isAboutPrograms ? winnersOnPrograms : winners).insert(results[i].answeredBy->title().str());
       }
     }
   });
   std::shared_ptr<const EngineTable> standard = standardEngines();
   for (const Turn &turn : standard->schedule().turns)
-    EXPECT_TRUE(winners.contains(turn.engine->name.str())) << turn.engine->name.str();
+    EXPECT_TRUE(turn.suits || winners.contains(turn.engine->name.str())) << turn.engine->name.str();
   EXPECT_TRUE(winners.contains("direct"));
+  for (const char *name : {"states", "saturation", "walk"})
+    EXPECT_TRUE(winnersOnPrograms.contains(name)) << name;
 }
 
 TEST(Schedule, NothingDependsOnTheJobs) {
@@ -128,7 +143,7 @@ TEST(Schedule, NothingDependsOnTheJobs) {
     for (const char *property : {"", "P", "Live"}) {
       options.jobs = 1;
       Answer alone = ask(text, options, property).at(0);
-      if (alone.answeredBy && alone.answeredBy->input != Engine::Input::Network)
+      if (alone.answeredBy && alone.answeredBy->isTimed())
         continue;
       violated += alone.verdict == Verdict::Violated;
       for (unsigned jobs : {2, 5}) {

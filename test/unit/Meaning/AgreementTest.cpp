@@ -69,7 +69,7 @@ private:
       Answer result = Checker(*text.lowering, options).ask(question).at(0);
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified == true);
       // Simulation leaves a system that has ERROR of its own to the others.
-      EXPECT_TRUE(input == Engine::Input::Network || result.answeredBy == engine ||
+      EXPECT_TRUE(input != Engine::Input::Source || result.answeredBy == engine ||
                   (name == "simulation" &&
                    llvm::any_of(network->components, [](const Component &c) { return c.lts->hasError(); })));
       first = first.value_or(result.verdict);
