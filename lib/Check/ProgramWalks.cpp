@@ -269,21 +269,29 @@ ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun r
 }
 
 struct ProgramWalks::Walks {
+  Budget own;
   WalkedPrograms system;
   Walker walker;
 
   Walks(const ProgramSystem &programs, bool wantsDeadlock, uint64_t seed, const Budget &budget)
-      : system(programs, wantsDeadlock, budget), walker(system, seed) {}
+      : system(programs, wantsDeadlock, own), walker(system, seed) {
+    own.inherit(budget);
+    own.onProgress = budget.onProgress;
+  }
 };
 
 ProgramWalks::ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget)
     : walks(std::make_unique<Walks>(system, wantsDeadlock, seed, budget)) {}
 ProgramWalks::~ProgramWalks() = default;
 
-std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire) {
+std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire, const Budget *shortening) {
   if (!walks->walker.run(until, mayTire)) {
     walks->system.report();
     return std::nullopt;
+  }
+  if (shortening) {
+    walks->system.report();
+    walks->own.inherit(*shortening);
   }
   return walks->system.runAlong(shortenPath(walks->system, walks->walker.path(), RunShorteningWork));
 }

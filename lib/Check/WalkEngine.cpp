@@ -3,6 +3,7 @@
 #include "tenon/Check/WalkEngine.h"
 
 #include "tenon/Check/ProgramWalks.h"
+#include "tenon/Lower/Lower.h"
 #include "tenon/Program/FiniteStates.h"
 
 using namespace llvm;
@@ -79,7 +80,10 @@ private:
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ProgramWalks walks(system, isDeadlock, seed, budget);
-    std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire);
+    // Who has found a fault has won, so shortening its run is no part of a turn.
+    bool takesTurns = task.lowering && task.method.engine != this;
+    std::optional<ProgramRun> found =
+        walks.run(how.maxWork, how.mayTire, takesTurns ? &task.lowering->theBudget() : nullptr);
     Answer result;
     result.method = name;
     result.statistics = walks.counts().statistics();

@@ -8,6 +8,7 @@
 #include "tenon/Check/ProgramWalks.h"
 #include "tenon/Check/SearchEngines.h"
 #include "tenon/Diagram/Saturation.h"
+#include "tenon/Lower/Lower.h"
 #include "tenon/Program/FiniteValues.h"
 #include "tenon/Support/Problem.h"
 
@@ -93,7 +94,10 @@ static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const B
   result.searched = search.statistics.states != 0;
   Finding finding{.found = {}, .limit = search.limit};
   if (search.run) {
-    search.run = shortenRun(system, isDeadlock, std::move(*search.run), budget);
+    // Who has found a fault has won, so shortening its run is no part of a turn.
+    Budget shortening;
+    shortening.inherit(task.lowering && !isNamed ? task.lowering->theBudget() : budget);
+    search.run = shortenRun(system, isDeadlock, std::move(*search.run), shortening);
     const ReplayedRun &replay = search.run->replay;
     if (replay.problem || !(isDeadlock || replay.isViolation))
       return problem("its trace is no run of the system, which is a fault in Tenon");

@@ -17,8 +17,9 @@ public:
   ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget);
   ~ProgramWalks();
 
-  /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one.
-  std::optional<ProgramRun> run(Work until, bool mayTire = false);
+  /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one. If there is a
+  /// budget for `shortening`, that takes the place of the first one from then on.
+  std::optional<ProgramRun> run(Work until, bool mayTire = false, const Budget *shortening = nullptr);
   const WalkCounts &counts() const;
 
 private:
