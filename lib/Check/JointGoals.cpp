@@ -18,8 +18,11 @@ namespace {
 /// What long searches have proved about one system. A small one is searched for each goal, which then has its own
 /// counts and its own invariant.
 struct SystemProofs {
-  std::optional<Finding> noError, noDeadlock;
-  StringMap<Finding> properties;
+  /// They are of no use to a question for other engines.
+  std::shared_ptr<const EngineTable> engines;
+  const Engine *method = nullptr;
+  std::optional<Finding> noError = {}, noDeadlock = {};
+  StringMap<Finding> properties{};
   bool hasTriedAll = false;
 
   void keep(Finding finding, bool isDeadlock, ArrayRef<std::string> watching) {
@@ -97,6 +100,8 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
   SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system];
+  if (proofs.engines != options.engines || proofs.method != task.method.engine)
+    proofs = {options.engines, task.method.engine};
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   if (asksAboutProperty(question) && proofs.properties.contains(question.property))
     return proofs.properties.at(question.property);

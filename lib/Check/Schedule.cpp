@@ -178,7 +178,7 @@ void Tournament::enter(const Turn &turn, Task own) {
 /// Lowering changes the table of labels, so it takes place between rounds. It gets about a third of their work.
 void Tournament::lowerParts() {
   constexpr unsigned Growth = 4;
-  if (!task.lowerParts || parts || clock < 2 * loweringWork || loweringWork > schedule.hopelessWork)
+  if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.hopelessWork)
     return;
   std::optional<Network> network = task.lowerParts(loweringWork);
   clock += std::exchange(loweringWork, Growth * loweringWork);

@@ -74,8 +74,10 @@ public:
     return total;
   }
 
-  /// Pays for what the present level has cost beyond its estimate. That depends on the threads, if there are several.
-  void payForExcess() { pay(states.states().size(), transitionCount(), transitionCount()); }
+  /// If levels are not paid in advance, this pays for what has been done. That depends on the threads, if there are
+  /// several.
+  void payAfterwards() { pay(states.states().size(), transitionCount(), transitionCount()); }
+  bool paysInAdvance = true;
 
   /// Calls `body(worker, s)` for every state of a level, from several threads if the level is large.
   template <typename Body> void forEachOfLevel(size_t level, Body body);
@@ -316,7 +318,7 @@ typename Explorer<Store>::Phase Explorer<Store>::supervise(Visitor &visitor) {
       return Phase::Done;
     }
     beginLevel();
-    if (!payForLevel())
+    if (paysInAdvance && !payForLevel())
       return Phase::Done;
     if (jobs() == 1 || levelTotal >= LevelForMany)
       return Phase::Level;

@@ -337,9 +337,10 @@ template <typename Store> struct PortionedSearch {
     using Status = StateSearch::Status;
     for (Share &share : shares)
       share.left = static_cast<int64_t>(std::min<uint64_t>(transitions / shares.size(), INT64_MAX));
+    explorer.paysInAdvance = shares.size() > 1 || transitions == UINT64_MAX;
     Budget::Limit limit = explorer.run(*this);
-    if (shares.size() == 1 && shares.front().left < 0 && !hasFound())
-      explorer.payForExcess();
+    if (!explorer.paysInAdvance && shares.front().left < 0 && !hasFound())
+      explorer.payAfterwards();
     return hasFound()                                                                ? Status::Found
            : limit != Budget::Limit::None                                            ? Status::OutOfBudget
            : llvm::any_of(shares, [](const Share &share) { return share.left < 0; }) ? Status::Paused

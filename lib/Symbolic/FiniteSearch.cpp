@@ -87,7 +87,7 @@ FiniteSearch::Status FiniteSearch::advance() {
   return status == Status::Running && !budget.allows(counts.storageBytes) ? Status::GivenUp : status;
 }
 
-/// Threads pay for a level in advance. With many inputs it can cost thousands of times as much as the one before, so
+/// Threads pay for a level in advance. With many inputs that estimate can be wrong a thousandfold, so
 /// then one thread searches, and pays as it goes.
 FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
   constexpr uint64_t FewInputs = 256;
