@@ -71,7 +71,8 @@ CheckOptions eagerTurns(uint64_t seed) {
   auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
   table->add(std::make_unique<Laggard>());
   std::vector<Turn> turns = standard->schedule().turns;
-  std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
+  // The solver stays last.
+  std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % (turns.size() - 1)), turns.end() - 1);
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
@@ -139,14 +140,14 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
 TEST(Schedule, NothingDependsOnTheJobs) {
   unsigned violated = 0;
   forRandomModels(100, [&](LoweredText &text, uint64_t seed) {
-    CheckOptions options = eagerTurns(seed);
     for (const char *property : {"", "P", "Live"}) {
-      options.jobs = 1;
+      CheckOptions options = eagerTurns(seed);
       Answer alone = ask(text, options, property).at(0);
       if (alone.answeredBy && alone.answeredBy->isTimed())
         continue;
       violated += alone.verdict == Verdict::Violated;
       for (unsigned jobs : {2, 5}) {
+        options = eagerTurns(seed); // Other engines do not recall what these have proved.
         options.jobs = jobs;
         Answer together = ask(text, options, property).at(0);
         EXPECT_EQ(std::tie(together.verdict, together.method, together.statistics.states, together.work),
