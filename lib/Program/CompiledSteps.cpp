@@ -3,6 +3,7 @@
 #include "tenon/Program/CompiledSteps.h"
 
 #include "StepMemo.h"
+#include "StepReducers.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -21,12 +22,19 @@ namespace {
 /// Words is the length of a state, or 0 if it is known only at run time. One that records remembers nothing.
 template <unsigned Words, bool Records = false> class StepGenerator final : public NextState::Generator {
 public:
-  explicit StepGenerator(StepTable &steps)
-      : table(steps), runner(steps, Records), memos(steps.stations.size()), eagerMemos(steps.stations.size()) {}
+  StepGenerator(StepTable &steps, const StepReducers &shared)
+      : table(steps), reducers(shared), runner(steps, Records), memos(steps.stations.size()),
+        eagerMemos(steps.stations.size()), scratch(3 * words()) {
+    if (reducers.facts) {
+      persistent.emplace(table, *reducers.facts);
+      ruleMemos.resize(table.rules.size());
+    }
+  }
 
   void expand(const uint64_t *state, SuccessorBuffer &out) override;
 
   std::vector<StepRunner::Trail> trails; ///< If it records, these are the steps to each successor of the last state.
+  std::vector<std::vector<uint32_t>> symmetries; ///< These were applied after them.
 
 private:
   using Memo = StepMemo<Words>;
@@ -43,14 +51,18 @@ private:
   StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
   void split(std::vector<Memo> &parts);
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
+  bool expandPersistent(const uint64_t *state, SuccessorBuffer &out);
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
   void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out);
   bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
 
   StepTable &table;
+  const StepReducers &reducers;
   StepRunner runner;
   std::vector<std::vector<Memo>> memos; ///< By station.
-  std::vector<std::unique_ptr<Memo>> eagerMemos;
+  std::vector<std::unique_ptr<Memo>> eagerMemos, ruleMemos;
+  std::optional<PersistentSteps> persistent;
+  std::vector<uint64_t> scratch;
   size_t bytes = 0;
   bool maySplit = false;
   std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors in which components may be eager.
@@ -131,6 +143,25 @@ bool StepGenerator<Words, Records>::expandEager(const uint64_t *state, Successor
 }
 
 template <unsigned Words, bool Records>
+bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, SuccessorBuffer &out) {
+  ArrayRef<uint32_t> rules = persistent->choose(state);
+  uint32_t action = 0;
+  for (uint32_t rule : rules) {
+    std::unique_ptr<Memo> &memo = ruleMemos[rule];
+    if (!memo) [[unlikely]] {
+      const StepTable::Rule &source = table.rules[rule];
+      ArrayRef<uint32_t> all = table.stations[table.stationNumber(source.component, source.transition->from)].rules;
+      memo = std::make_unique<Memo>(*find(all, rule), words());
+      bytes += memo->bytes();
+    }
+    StepOutcomes outcomes = outcomesOf(*memo, nullptr, state);
+    emit(outcomes, action, state, out);
+    action += outcomes.actions;
+  }
+  return !rules.empty();
+}
+
+template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBuffer &out) {
   uint32_t action = 0;
   for (uint32_t component : table.leaders) {
@@ -177,27 +208,38 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
   if constexpr (Records)
     trails.clear();
   awake.clear();
+  bool postpones = false;
   if (table.layout.hasBegun.get(state) == 0) [[unlikely]]
     emit(runner.start(state), 0, state, out);
-  else if (!expandEager(state, out))
+  else if (expandEager(state, out) || (persistent && expandPersistent(state, out)))
+    postpones = true;
+  else
     expandAll(state, out);
   for (auto [successor, wakes] : awake)
     if (!out.isError(successor) && !goOn(out.vector(successor), wakes, successor - first))
       out.markError(successor);
+  if constexpr (Records)
+    symmetries.assign(out.size() - first, {});
+  if (reducers.representatives && (!postpones || reducers.representsAll))
+    for (size_t i = first; i < out.size(); ++i)
+      if (!out.isError(i))
+        reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
+                                                Records ? &symmetries[i - first] : nullptr);
 }
 
 CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation)
-    : table(std::make_unique<StepTable>(system, std::move(plan), stopsAtViolation)) {}
+    : table(std::make_unique<StepTable>(system, std::move(plan), stopsAtViolation)),
+      reducers(std::make_unique<StepReducers>(*table)) {}
 CompiledSteps::~CompiledSteps() = default;
 
 std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
   switch (table->layout.words()) {
   case 1:
-    return std::make_unique<StepGenerator<1>>(*table);
+    return std::make_unique<StepGenerator<1>>(*table, *reducers);
   case 2:
-    return std::make_unique<StepGenerator<2>>(*table);
+    return std::make_unique<StepGenerator<2>>(*table, *reducers);
   default:
-    return std::make_unique<StepGenerator<0>>(*table);
+    return std::make_unique<StepGenerator<0>>(*table, *reducers);
   }
 }
 
@@ -210,7 +252,16 @@ bool CompiledSteps::mayRest(const uint64_t *state) const {
 }
 
 Work CompiledSteps::workOfState() const {
-  return 60 + (10 + 2 * table->layout.words()) * (table->leaders.size() + 3 * table->eagerComponents.size());
+  Work work = 60 + (10 + 2 * table->layout.words()) * (table->leaders.size() + 3 * table->eagerComponents.size());
+  if (reducers->facts)
+    work += 10 * reducers->facts->steps.size();
+  if (reducers->representatives)
+    work += reducers->representatives->work() * table->leaders.size();
+  return work;
+}
+
+bool CompiledSteps::reduces() const {
+  return table->plan.reduces || reducers->facts;
 }
 
 bool CompiledSteps::isIncomplete() const {
@@ -225,7 +276,8 @@ uint64_t CompiledSteps::initialCount() const {
 // Runs
 //===----------------------------------------------------------------------===//
 
-static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer) {
+static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
+                                    RealSteps real) {
   StepRunner::Trail steps;
   for (auto [depth, action] : enumerate(path.actions)) {
     buffer.clear();
@@ -235,7 +287,7 @@ static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true
     while (buffer.action(i) != action || buffer.isError(i) != !target ||
            (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
       ++i;
-    append_range(steps, generator.trails[i]);
+    real.append(generator.trails[i], generator.symmetries[i], steps);
   }
   return steps;
 }
@@ -272,9 +324,9 @@ leastChoices(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t word
 std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
   const ProgramSystem &system = table->system;
   size_t words = table->layout.words();
-  StepGenerator<0, true> recorder(*table);
+  StepGenerator<0, true> recorder(*table, *reducers);
   SuccessorBuffer buffer(words);
-  StepRunner::Trail trail = stepsAlong(path, recorder, buffer);
+  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table));
   auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
     if (path.states.size() == path.actions.size())
       return result == StepRunner::Result::Failed;

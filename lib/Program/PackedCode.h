@@ -32,6 +32,10 @@ struct PackedLayout {
   llvm::ArrayRef<BitField> cellsOf(VariableId id) const {
     return llvm::ArrayRef(cells).slice(rows.offset(id), rows.size(id));
   }
+  /// By the numbers of StepSlots.
+  const BitField &fieldOf(size_t slot) const {
+    return slot < locations.size() ? locations[slot] : cells[slot - locations.size()];
+  }
   Place placeOf(const uint64_t *state) const;
 
   llvm::ArrayRef<ProgramVariable> variables;

@@ -27,18 +27,17 @@ StepSlots::StepSlots(const ProgramSystem &source)
 // Bounds
 //===----------------------------------------------------------------------===//
 
-/// Whether the variable never changes, or is only set to constants and counted up or down at several locations.
+/// Whether the variable never changes, or is only set to constants and computed from itself, at several locations.
 static bool isConstantOrCounter(const Program &program, Term variable) {
   bool isSet = false, isCounted = false;
   for (const ProgramTransition &transition : program.transitions)
     for (const ProgramAction::Store &store : transition.action.stores) {
       if (store.variable != variable->variable())
         continue;
-      ArrayRef<Term> operands = store.value->operands();
-      if (isConstant(store.value))
+      std::vector<Term> used = variableTermsOf(store.value);
+      if (used.empty())
         isSet = true;
-      else if (store.value->op() == TermOp::Add && operands.size() == 2 && is_contained(operands, variable) &&
-               any_of(operands, isConstant))
+      else if (used == std::vector{variable})
         isCounted = true;
       else
         return false;
@@ -60,6 +59,8 @@ void StepSlots::findBounds(VariableId id) {
   std::vector<BitVector> values(program.locations.size(), BitVector(domain->size()));
   std::vector<std::pair<Location, Term>> pending;
   auto reach = [&](Location location, Term value) {
+    if (!isConstant(value)) // It picks from an array of constants.
+      value = constantOf(terms, evaluate(value, [](VariableId) { return DataValue(); }));
     if (location == ErrorLocation || !domain->contains(value->constant()))
       return;
     auto bit = values[location][static_cast<int64_t>(value->constant().numerator) - domain->low];
@@ -208,7 +209,8 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
     }
     if (rest != 0)
       return;
-    for (SystemStep &step : stepsLedBy(system, place, choices.front().component, transition, reader)) {
+    std::vector<SystemStep> steps = stepsLedBy(system, place, choices.front().component, transition, reader);
+    for (auto [variant, step] : enumerate(steps)) {
       if (!bounds.empty() && !isConstant(step.guard)) {
         narrow(bounds, true);
         step.guard = simplifiedByRanges(step.guard, narrowed, *system.terms);
@@ -217,6 +219,7 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
       if (step.guard == system.terms->boolean(false))
         continue;
       StaticStep &added = list.emplace_back(StaticStep{std::move(step), {}, reader, bounds, {}});
+      added.variant = variant;
       added.access = accessOf(added.step, bounds);
       added.fails = is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
       for (const Choice &choice : choices) {

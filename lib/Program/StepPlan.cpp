@@ -2,6 +2,9 @@
 
 #include "tenon/Program/StepPlan.h"
 
+#include "PrivateCalls.h"
+#include "StepReductions.h"
+
 #include "tenon/Program/Clean.h"
 #include "tenon/Program/FiniteValues.h"
 
@@ -95,9 +98,10 @@ private:
   struct SafeStep {
     uint32_t component, position;
     std::optional<uint32_t> buffer = {};
-    Term condition = nullptr;                                   ///< The buffer has an item, or room.
+    Term condition = nullptr; ///< The buffer has an item or room, or the call is private.
     SmallVector<std::pair<VariableId, int>, 2> directions = {}; ///< 1 if it must grow, -1 if it must fall, or else 0.
     bool mayRecur = true;                                       ///< It may be on a cycle of safe steps.
+    size_t cycle = 0; ///< Then this is the number of its strongly connected component.
   };
 
   void keepVariables(uint32_t component);
@@ -110,6 +114,8 @@ private:
   bool excludeMonotonic();
   bool cutCycles();
   void addConditions(uint32_t component);
+  void findEager();
+  void reduce();
   const ProgramTransition &transitionOf(const SafeStep &step) const {
     return system.components[step.component].transitions[step.position];
   }
@@ -119,7 +125,9 @@ private:
   TermContext &terms = *system.terms;
   BitVector watched;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
-  std::vector<std::vector<SafeStep>> safe; ///< By component.
+  std::vector<std::vector<SafeStep>> safe;    ///< By component.
+  std::shared_ptr<StepReductions> reductions; ///< It is null if the steps are not listed.
+  PrivateCalls calls;
   StepPlan plan;
 };
 
@@ -155,10 +163,9 @@ void Planner::keepVariables(uint32_t component) {
 
 /// A monitor's verdict counts only where all components accept, so it would see each of their steps.
 bool Planner::mayReorder() const {
-  return (passes.mergeLocal || passes.orderBuffers) &&
-         (!system.monitor || all_of(system.components, [](const Program &program) {
-           return all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-         }));
+  return !system.monitor || all_of(system.components, [](const Program &program) {
+    return all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+  });
 }
 
 bool Planner::isSeen(LabelId label) const {
@@ -218,6 +225,12 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
     if (isSeen(action.label))
       return std::nullopt;
   }
+  if (auto call = calls.find({component, position}); call != calls.end()) {
+    step.condition = call->second.condition;
+    for (VariableId id : call->second.changed)
+      step.directions.emplace_back(id, 0);
+    return step;
+  }
   bool isSafe = others.empty()
                     ? passes.mergeLocal
                     : passes.orderBuffers && others.size() == 1 && action.communicates() &&
@@ -244,31 +257,39 @@ void Planner::excludeAcyclic() {
     for (auto members = scc_begin(&root); !members.isAtEnd(); ++members, ++cycles)
       for (FlowNode *node : *members)
         node->cycle = cycles;
-    for (SafeStep &step : steps)
-      step.mayRecur = step.mayRecur && nodes[transitionOf(step).from].cycle == nodes[transitionOf(step).to].cycle;
+    for (SafeStep &step : steps) {
+      step.cycle = nodes[transitionOf(step).from].cycle;
+      step.mayRecur = step.mayRecur && step.cycle == nodes[transitionOf(step).to].cycle;
+    }
   }
 }
 
-/// Nor can it recur if it moves a bounded number in a direction from which no recurring step brings it back.
+/// Nor can it recur if it moves a bounded number in a direction from which no recurring step brings it back. An
+/// endless run stays in one loop of each component, so the other loops do not count. Others change only the variables
+/// of buffers and providers, which have one location.
 bool Planner::excludeMonotonic() {
-  DenseMap<VariableId, int> common;
+  DenseMap<std::pair<VariableId, size_t>, int> common;
+  auto keyOf = [&](const SafeStep &step, VariableId id) {
+    return std::pair(id, system.components[system.variables[id].component].locations.size() > 1 ? step.cycle : 0);
+  };
   for (const std::vector<SafeStep> &steps : safe)
     for (const SafeStep &step : make_filter_range(steps, std::mem_fn(&SafeStep::mayRecur)))
       for (auto [id, direction] : step.directions)
-        if (int &known = common.try_emplace(id, direction).first->second; known != direction)
+        if (int &known = common.try_emplace(keyOf(step, id), direction).first->second; known != direction)
           known = 0;
   bool changed = false;
   for (std::vector<SafeStep> &steps : safe)
     for (SafeStep &step : steps)
-      if (step.mayRecur && any_of(make_first_range(step.directions), [&](VariableId id) { return common[id] != 0; })) {
+      if (step.mayRecur &&
+          any_of(make_first_range(step.directions), [&](VariableId id) { return common[keyOf(step, id)] != 0; })) {
         step.mayRecur = false;
         changed = true;
       }
   return changed;
 }
 
-/// Gives up some steps of one component that may recur, and says whether there were any. Sending is given up first,
-/// because the reader then cannot go on for ever either. Otherwise every cycle has a step backwards.
+/// Gives up some steps of one component that may recur, and says whether there were any. Calls are given up first,
+/// and then sending, because the reader then cannot go on for ever either. Otherwise every cycle has a step backwards.
 bool Planner::cutCycles() {
   auto sends = [&](const SafeStep &step) {
     return step.mayRecur && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
@@ -276,8 +297,12 @@ bool Planner::cutCycles() {
   auto goesBack = [&](const SafeStep &step) {
     return step.mayRecur && transitionOf(step).to <= transitionOf(step).from;
   };
-  return any_of(safe, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, sends) != 0; }) ||
-         any_of(safe, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, goesBack) != 0; });
+  auto isCall = [&](const SafeStep &step) { return step.mayRecur && calls.contains({step.component, step.position}); };
+  auto spins = [&](const SafeStep &step) { return isCall(step) && goesBack(step); };
+  auto cut = [&](auto isCut) {
+    return any_of(safe, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, isCut) != 0; });
+  };
+  return cut(spins) || cut(isCall) || cut(sends) || cut(goesBack);
 }
 
 /// The other transitions of a location must be disabled by their own guards, which nobody else can change.
@@ -295,16 +320,18 @@ void Planner::addConditions(uint32_t component) {
               ? terms.boolean(false)
               : terms.andOf({action.defined ? action.defined : terms.boolean(true), terms.notOf(action.guard)});
       if (rest.empty() || &transitionOf(rest.front()) != &transition) {
+        if (auto call = calls.find({component, &transition - program.transitions.data()}); call != calls.end())
+          waits = terms.orOf({waits, terms.andOf({call->second.condition, terms.notOf(call->second.enabled)})});
         conditions.push_back(waits);
         continue;
       }
       const SafeStep &step = rest.front();
       rest = rest.drop_front();
       at.safe.push_back(step.position);
-      if (step.buffer) {
+      if (step.condition)
         conditions.push_back(terms.orOf({waits, step.condition}));
+      if (step.buffer)
         buffers.push_back(*step.buffer);
-      }
     }
     at.condition = simplifiedByRanges(terms.andOf(conditions), system.variables, terms);
     if (at.condition == terms.boolean(false)) {
@@ -319,12 +346,9 @@ void Planner::addConditions(uint32_t component) {
   }
 }
 
-StepPlan Planner::run() {
-  auto count = static_cast<uint32_t>(system.components.size());
-  for (uint32_t component = 0; component < count; ++component)
-    keepVariables(component);
-  if (!mayReorder())
-    return std::move(plan);
+void Planner::findEager() {
+  if (reductions && passes.mergeLocal && passes.mergePrivate)
+    calls = findPrivateCalls(system, *reductions->slots, reductions->steps);
   for (auto [component, program] : enumerate(system.components))
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       users[label].push_back(component);
@@ -335,13 +359,69 @@ StepPlan Planner::run() {
   do
     excludeAcyclic();
   while (excludeMonotonic() || cutCycles());
-  for (uint32_t component = 0; component < count; ++component)
+  for (uint32_t component = 0; component < system.components.size(); ++component)
     addConditions(component);
+}
+
+void Planner::reduce() {
+  constexpr size_t MaxPersistentSteps = 1000; // Each state takes a pass over all of them.
+  for (const StaticStep &step : reductions->steps) {
+    const StaticStep::Part &last = step.parts.back();
+    reductions->canFail |=
+        step.fails || (last.component == system.components.size() && last.from != last.to &&
+                       (last.to == ErrorLocation || !system.monitor->program.locations[last.to].accepting));
+    reductions->isEager.push_back(any_of(step.step.movers, [&](std::pair<uint32_t, uint32_t> mover) {
+      return mover.first < system.components.size() &&
+             is_contained(plan.components[mover.first][transitionAt(system, mover).from].safe, mover.second);
+    }));
+  }
+  if (passes.persistentSets && mayReorder() && reductions->steps.size() <= MaxPersistentSteps)
+    reductions->advances = findAdvancingSteps(system, *reductions);
+  if (passes.symmetry)
+    reductions->symmetries = findSymmetries(system, plan, *reductions->slots, reductions->steps);
+  plan.reduces |= !reductions->symmetries.empty();
+  if (reductions->advances || !reductions->symmetries.empty())
+    plan.reductions = reductions;
+}
+
+StepPlan Planner::run() {
+  constexpr size_t MaxSteps = 5000;
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    keepVariables(component);
+  if (system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry)) {
+    auto slots = std::make_unique<StepSlots>(system);
+    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxSteps); steps && !steps->empty()) {
+      reductions = std::make_shared<StepReductions>();
+      reductions->slots = std::move(slots);
+      reductions->steps = std::move(*steps);
+    }
+  }
+  if ((passes.mergeLocal || passes.orderBuffers) && mayReorder())
+    findEager();
+  if (reductions)
+    reduce();
   return std::move(plan);
 }
 
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes) {
   return Planner(system, passes).run();
+}
+
+static std::string describeReductions(const ProgramSystem &system, const StepReductions &reductions) {
+  std::string text;
+  if (reductions.advances) {
+    text += reductions.canFail ? "persistent sets need a step other than\n" : "persistent sets need no proviso\n";
+    std::string last;
+    for (auto [number, step] : enumerate(reductions.steps)) {
+      const Program &leader = programAt(system, step.parts.front().component);
+      std::string line = "  " + leader.name + ": " + describeStep(system, step.step) + "\n";
+      if (!(*reductions.advances)[number] && std::exchange(last, line) != line)
+        text += line;
+    }
+  }
+  for (const StepSymmetry &symmetry : reductions.symmetries)
+    text += symmetry.description;
+  return text;
 }
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
@@ -364,7 +444,7 @@ std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
       text += "\n";
     }
   }
-  return text;
+  return plan.reductions ? text + describeReductions(system, *plan.reductions) : text;
 }
 
 } // namespace tenon

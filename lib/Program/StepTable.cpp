@@ -201,4 +201,21 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_
   return entry->second;
 }
 
+uint32_t StepTable::ruleOf(const StaticStep &step) const {
+  const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
+  return *find_if(stations[stationNumber(step.parts.front().component, transition.from)].rules, [&](uint32_t rule) {
+    return rules[rule].transition == &transition && rules[rule].reader == step.reader;
+  });
+}
+
+const PackedStep &StepTable::compiledOf(const StaticStep &step) {
+  Place place = initialPlace(system);
+  for (const StaticStep::Part &part : step.parts)
+    place[part.component] = part.from;
+  SmallVector<uint64_t, 4> state(layout.words());
+  for (auto [field, location] : zip(layout.locations, place))
+    field.set(state.data(), static_cast<int32_t>(location));
+  return stepsOf(ruleOf(step), state.data())[step.variant];
+}
+
 } // namespace tenon

@@ -10,6 +10,7 @@
 
 #include "PackedCode.h"
 
+#include "tenon/Program/StepAccess.h"
 #include "tenon/Program/StepPlan.h"
 
 #include <atomic>
@@ -64,6 +65,12 @@ public:
     const BitField &field = layout.locations[component];
     return firstStation[component] + ((state[field.word] & field.mask) >> field.shift);
   }
+  size_t stationNumber(uint32_t component, Location location) const {
+    return firstStation[component] + static_cast<int32_t>(location) - layout.locations[component].domain.low;
+  }
+  uint32_t ruleOf(const StaticStep &step) const;
+  /// It takes a lock.
+  const PackedStep &compiledOf(const StaticStep &step);
   /// The steps of a rule whose partners are ready in this state. It takes a lock.
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
   /// Its inputs are the live variables without initializers.
@@ -82,9 +89,7 @@ public:
   std::atomic<bool> isIncomplete = false;
 
 private:
-  Station &stationAt(uint32_t component, Location location) {
-    return stations[firstStation[component] + location - layout.locations[component].domain.low];
-  }
+  Station &stationAt(uint32_t component, Location location) { return stations[stationNumber(component, location)]; }
   void findPartners();
   void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
   void addEagerRules(uint32_t component, Location location);

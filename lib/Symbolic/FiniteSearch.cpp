@@ -55,7 +55,7 @@ void FiniteSearch::endOpening() {
   if (options.goal == ReachabilityGoal::Deadlock && !onlyFollows(system.monitor))
     passes.mergeLocal = passes.orderBuffers = false;
   large.emplace(system, planSteps(system, passes), searchOptions(true), budget);
-  if (!large->reduces)
+  if (!large->steps.reduces())
     plain.reset();
 }
 

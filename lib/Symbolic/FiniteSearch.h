@@ -23,7 +23,7 @@ public:
 
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
-  bool isReduced() const { return large && large->reduces; }
+  bool isReduced() const { return large && large->steps.reduces(); }
   bool reachesError() const { return present().search.hasSeenError(); }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
@@ -35,12 +35,11 @@ public:
 private:
   struct Stage {
     Stage(const ProgramSystem &system, StepPlan plan, const SafetyOptions &options, const Budget &budget)
-        : reduces(plan.reduces), steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
+        : steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
     Status advance();
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
-    bool reduces;
     CompiledSteps steps;
     StateSearch search;
     Status status = Status::Running;

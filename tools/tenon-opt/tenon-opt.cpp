@@ -56,6 +56,11 @@ static constexpr StepPass StepPassTable[] = {
     {"merge-local", "steps of a system: take those without a partner at once", &StepPasses::mergeLocal},
     {"order-buffers", "steps of a system: take those of the only reader or writer of a buffer at once",
      &StepPasses::orderBuffers},
+    {"merge-private", "steps of a system: after merge-local, take calls that concern nobody else at once",
+     &StepPasses::mergePrivate},
+    {"persistent-sets", "steps of a system: postpone those that are independent of others",
+     &StepPasses::persistentSets},
+    {"symmetry", "steps of a system: find and prove permutations of equal threads", &StepPasses::symmetry},
 };
 
 static ExitCode fail(const Twine &message, ExitCode code = ExitCode::BadInput) {

@@ -16,12 +16,13 @@
 namespace tenon {
 
 class StepTable;
+struct StepReducers;
 
 /// The zero vector is no state of the system. Its successors are the initial states.
 ///
-/// Unless the plan reduces, an action is the position of a step in stepsFrom(). Otherwise a transition is a step
+/// Unless it reduces(), an action is the position of a step in stepsFrom(). Otherwise a transition is a step
 /// together with the eager steps that follow it without a choice, and where a component is eager, only its steps are
-/// taken.
+/// taken. With persistent sets, more successors are left out. With symmetry, a successor stands for its images.
 ///
 /// While a search runs, nobody else may make terms of the system.
 class CompiledSteps final : public NextState {
@@ -36,6 +37,8 @@ public:
   bool mayRest(const uint64_t *state) const override;
   Work workOfState() const override;
 
+  /// Whether a pass other than resetDead has an effect. If not, the search has the runs of the system.
+  bool reduces() const;
   /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
   /// search says can be trusted then.
   bool isIncomplete() const;
@@ -47,6 +50,7 @@ public:
 
 private:
   std::unique_ptr<StepTable> table;
+  std::unique_ptr<StepReducers> reducers;
 };
 
 } // namespace tenon

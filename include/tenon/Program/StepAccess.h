@@ -45,7 +45,8 @@ struct StaticStep {
   /// It reads the locations of its parts, and writes those that change. Variables that a search forgets do not count as
   /// written.
   StepAccess access;
-  bool fails = false; ///< It takes a component to ERROR, and then writes nothing.
+  bool fails = false;   ///< It takes a component to ERROR, and then writes nothing.
+  uint32_t variant = 0; ///< Its position among the steps of the same leading transition, reader and locations.
 };
 
 /// Numbers the slots of a system, and finds those that steps use. The system must outlive it.

@@ -9,6 +9,10 @@
 // are left out so that no cycle is eager, which would starve the others (Kurshan et al., "Static Partial Order
 // Reduction", 1998).
 //
+// The passes up to mergePrivate only let safe steps go first. So they also preserve terminal sets and stutter-invariant
+// formulas over what the monitor sees. The last two do not: a persistent set may postpone a step that the monitor sees,
+// and a cycle of representatives need not be one of the system.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_PROGRAM_STEPPLAN_H
@@ -25,9 +29,17 @@ struct StepPasses {
   bool dropUnused = false;   ///< With resetDead, it is also forgotten if it is read only to compute forgotten ones.
   bool mergeLocal = false;   ///< Steps without a partner are safe.
   bool orderBuffers = false; ///< So are those of the only reader of a queue with items, and the only writer with room.
+  /// With mergeLocal, so are calls that conflict with no step of anybody else (StepAccess::conflictsWith()).
+  bool mergePrivate = false;
+  /// Where nobody is eager, only a persistent set of steps is taken, if a sample of states shows that this pays.
+  bool persistentSets = false;
+  /// States that differ by a permutation of equal threads count as one. Each permutation is proved on the steps.
+  bool symmetry = false;
 
-  static StepPasses all() { return {true, true, true, true}; }
+  static StepPasses all() { return {true, true, true, true, true, true, true}; }
 };
+
+struct StepReductions;
 
 struct StepPlan {
   struct AtLocation {
@@ -41,15 +53,20 @@ struct StepPlan {
   std::vector<std::vector<AtLocation>> components;
   /// For each buffer, these are the components that it can make eager.
   std::vector<llvm::SmallVector<uint32_t, 2>> ends;
-  /// Whether dropUnused, mergeLocal or orderBuffers has had an effect. If not, the search has the runs of the system.
+  /// What persistentSets and symmetry have found, if anything.
+  std::shared_ptr<const StepReductions> reductions;
+  /// Whether a pass other than resetDead and persistentSets has had an effect. See also CompiledSteps::reduces().
   bool reduces = false;
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
-/// the transitions for each component and each level of nested loops.
+/// the transitions for each component and each level of nested loops. The last three passes list the steps, and do
+/// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
 
 /// A line for each location, with the variables that are kept and the condition under which the component is eager.
+/// The steps that end a persistent reduction and the symmetries follow.
+
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 
 } // namespace tenon

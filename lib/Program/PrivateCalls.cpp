@@ -1,0 +1,83 @@
+//===- PrivateCalls.cpp - Calls that concern nobody else ------------------===//
+
+#include "PrivateCalls.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static StepAccess accessOfOthers(uint32_t component, const StepSlots &slots, ArrayRef<StaticStep> steps) {
+  StepAccess others{BitVector(slots.size()), BitVector(slots.size())};
+  for (const StaticStep &step : steps)
+    if (!step.access.reads[component]) {
+      others.reads |= step.access.reads;
+      others.writes |= step.access.writes;
+    }
+  return others;
+}
+
+/// The condition under which none of the steps of one call conflicts with the others.
+static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> call,
+                        const StepAccess &others) {
+  TermContext &terms = *system.terms;
+  if (none_of(call, [&](const StaticStep &step) { return step.access.conflictsWith(others); }))
+    return terms.boolean(true);
+  SmallVector<Term, 4> cases;
+  const StaticStep::Part &caller = call.front().parts.front();
+  for (const StaticStep::Bounds &bounds : slots.boundsAt(caller.component, caller.from)) {
+    auto isArgument = [&](Term sent) { return is_contained(variablesOf(sent), bounds.variable); };
+    if (none_of(transitionAt(system, call.front().step.movers.front()).action.sent, isArgument))
+      continue;
+    for (int64_t value = bounds.values.low; value <= bounds.values.high; ++value) {
+      Term number = terms.integer(value);
+      auto given = [&](Term term) {
+        return terms.substitute(term, [&](VariableId id) { return id == bounds.variable ? number : nullptr; });
+      };
+      auto conflicts = [&](const StaticStep &step) {
+        SystemStep special;
+        special.guard = given(step.step.guard);
+        if (special.guard != terms.boolean(false))
+          for (auto [variable, term] : step.step.updates)
+            special.updates.push_back({variable, given(term)});
+        return slots.accessOf(special, step.bounds).conflictsWith(others);
+      };
+      if (none_of(call, conflicts))
+        cases.push_back(terms.equal(terms.variable(bounds.variable, number->sort()), number));
+    }
+  }
+  return terms.orOf(cases);
+}
+
+PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> steps) {
+  auto isPlainCall = [&](const StaticStep &step) {
+    return step.reader && step.parts.size() == 2 && system.components[*step.reader].locations.size() == 1 &&
+           transitionAt(system, step.step.movers.front()).action.isOperation();
+  };
+  PrivateCalls calls;
+  std::optional<uint32_t> caller;
+  StepAccess others;
+  for (ArrayRef<StaticStep> rest = steps; !rest.empty();) {
+    std::pair<uint32_t, uint32_t> leader = rest.front().step.movers.front();
+    ArrayRef<StaticStep> call = rest.take_while([&](const StaticStep &s) { return s.step.movers.front() == leader; });
+    rest = rest.drop_front(call.size());
+    if (!all_of(call, isPlainCall))
+      continue;
+    if (std::exchange(caller, leader.first) != leader.first)
+      others = accessOfOthers(leader.first, slots, steps);
+    PrivateCall found{privateWhen(system, slots, call, others), system.terms->boolean(false), {}};
+    if (found.condition == system.terms->boolean(false))
+      continue;
+    for (const StaticStep &step : call) {
+      found.enabled = system.terms->orOf({found.enabled, step.step.guard});
+      for (const SystemStep::Update &update : step.step.updates)
+        if (system.variables[update.variable].component != leader.first)
+          found.changed.push_back(update.variable);
+    }
+    calls.try_emplace(leader, std::move(found));
+  }
+  return calls;
+}
+
+} // namespace tenon

@@ -1,0 +1,37 @@
+//===- Representatives.cpp - One packed state for many symmetric ones -----===//
+
+#include "Representatives.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Representatives::Representatives(const PackedLayout &layout, ArrayRef<StepSymmetry> symmetries)
+    : plain(layout.words(), ~uint64_t(0)) {
+  for (const StepSymmetry &symmetry : symmetries) {
+    Move &move = moves.emplace_back(Move{std::vector(layout.words(), ~uint64_t(0)), {}, {}, symmetry.order});
+    for (auto [slot, image] : enumerate(symmetry.images)) {
+      const BitField &from = layout.fieldOf(slot), &to = layout.fieldOf(image.slot);
+      if (from.mask == 0 || (slot == image.slot && image.values.empty()))
+        continue;
+      move.kept[from.word] &= ~from.mask;
+      if (!image.values.empty()) {
+        plain[to.word] &= ~to.mask;
+        Renamed &renamed = move.renamed.emplace_back(Renamed{from, to, image.values.data(), {}});
+        for (const StepSymmetry::Exemption &exemption : image.exemptions)
+          renamed.exemptions.emplace_back(layout.fieldOf(exemption.slot), &exemption.values);
+        continue;
+      }
+      Shift wanted{from.word, to.word, static_cast<int>((to.shift - from.shift) % 64), 0};
+      auto same = find_if(move.shifts, [&](const Shift &one) {
+        return one.from == wanted.from && one.to == wanted.to && one.rotation == wanted.rotation;
+      });
+      (same != move.shifts.end() ? *same : move.shifts.emplace_back(wanted)).mask |= from.mask;
+    }
+    cost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,281 @@
+//===- SlotFormulas.cpp - Proving that terms over slots are equal ---------===//
+
+#include "SlotFormulas.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The formulas 0 and 1 are these numbers.
+SlotFormulas::SlotFormulas() {
+  constant(0);
+  constant(1);
+}
+
+SlotFormulas::Formula SlotFormulas::constant(int64_t value) {
+  return store({Kind::Constant, TermOp::Constant, value, {}});
+}
+
+SlotFormulas::Formula SlotFormulas::slot(unsigned number, SmallDomain domain, SmallDomain bounds) {
+  if (domain.size() > MaxCases)
+    return bounds.size() == 1 ? constant(bounds.low) : store({Kind::Slot, TermOp::Constant, number, {}});
+  SmallVector<Formula, 16> cases;
+  for (int64_t value = domain.low; value <= domain.high; ++value)
+    cases.push_back(constant(value < bounds.low || value > bounds.high ? bounds.low : value));
+  return make({Kind::Cases, TermOp::Constant, number, cases});
+}
+
+SlotFormulas::Formula SlotFormulas::pick(Formula index, int64_t low, ArrayRef<Formula> entries) {
+  SmallVector<Formula, 16> operands{index};
+  append_range(operands, entries);
+  return make({Kind::Pick, TermOp::Constant, low, operands});
+}
+
+SlotFormulas::Formula SlotFormulas::apply(TermOp op, ArrayRef<Formula> operands, unsigned width) {
+  return make({Kind::Operator, op, width, operands});
+}
+
+//===----------------------------------------------------------------------===//
+// The normal form
+//===----------------------------------------------------------------------===//
+
+/// The node is in normal form.
+SlotFormulas::Formula SlotFormulas::store(Node node) {
+  Head head(static_cast<uint8_t>(node.kind), static_cast<uint8_t>(node.op), node.number);
+  if (auto found = made.find({head, node.operands}); found != made.end())
+    return found->second;
+  node.operands = node.operands.copy(memory);
+  nodes.push_back(node);
+  return made[{head, node.operands}] = nodes.size() - 1;
+}
+
+SlotFormulas::Formula SlotFormulas::make(Node node) {
+  work += node.operands.size();
+  if (hasGivenUp())
+    return 0;
+  if (node.kind == Kind::Cases)
+    return all_equal(node.operands) ? node.operands.front() : store(node);
+  auto isNumber = [&](Formula operand) { return nodes[operand].kind == Kind::Constant; };
+  if (node.kind == Kind::Pick && isNumber(node.operands.front())) {
+    uint64_t position = static_cast<uint64_t>(nodes[node.operands.front()].number) - node.number;
+    return position < node.operands.size() - 1 ? node.operands[position + 1] : 0;
+  }
+  if (node.op == TermOp::IfThenElse && (isNumber(node.operands[0]) || node.operands[1] == node.operands[2]))
+    return node.operands[node.operands[0] != 0 ? 1 : 2];
+  if (all_of(node.operands, isNumber))
+    return fold(node);
+  Head head(static_cast<uint8_t>(node.kind), static_cast<uint8_t>(node.op), node.number);
+  if (auto found = made.find({head, node.operands}); found != made.end())
+    return found->second;
+  Formula result = simplify(node);
+  return made[{head, node.operands.copy(memory)}] = result;
+}
+
+SlotFormulas::Formula SlotFormulas::fold(Node node) {
+  if (node.op == TermOp::Equal || node.op == TermOp::Not)
+    return node.operands.front() == (node.op == TermOp::Not ? 0 : node.operands.back());
+  if (node.op == TermOp::And || node.op == TermOp::Or)
+    return junction(node.op, node.operands);
+  SmallVector<Rational, 2> values;
+  for (Formula operand : node.operands)
+    values.emplace_back(DynamicAPInt(nodes[operand].number));
+  Sort sort = node.number != 0 ? Sort::bits(node.number) : Sort::integer();
+  DynamicAPInt result =
+      applyScalar(node.op, sort, SmallVector<const Rational *, 2>(make_pointer_range(values))).numerator;
+  // The greatest numbers are the special keys of the table.
+  if (result > INT64_MIN + 2 && result < INT64_MAX - 2)
+    return constant(static_cast<int64_t>(result));
+  giveUp();
+  return 0;
+}
+
+SlotFormulas::Formula SlotFormulas::junction(TermOp op, ArrayRef<Formula> operands) {
+  Formula neutral = op == TermOp::And;
+  SmallVector<Formula, 8> parts;
+  for (Formula operand : operands) {
+    if (operand == 1 - neutral)
+      return operand;
+    if (nodes[operand].op == op)
+      append_range(parts, nodes[operand].operands);
+    else if (operand != neutral)
+      parts.push_back(operand);
+  }
+  sort(parts);
+  parts.erase(std::unique(parts.begin(), parts.end()), parts.end());
+  return parts.empty() ? neutral : parts.size() == 1 ? parts.front() : store({Kind::Operator, op, 0, parts});
+}
+
+/// Moves the node into the branches of those of its first `count` operands that are not constant.
+SlotFormulas::Formula SlotFormulas::distribute(Node node, size_t count) {
+  Node outer = nodes[*find_if(node.operands, [&](Formula f) { return nodes[f].kind != Kind::Constant; })];
+  SmallVector<Formula, 16> branches(outer.operands), operands(node.operands);
+  for (size_t branch = outer.op == TermOp::IfThenElse; branch < branches.size(); ++branch) {
+    for (size_t i = 0; i < count; ++i)
+      if (nodes[node.operands[i]].kind != Kind::Constant)
+        operands[i] = nodes[node.operands[i]].operands[branch];
+    branches[branch] = make({node.kind, node.op, node.number, operands});
+  }
+  return make({outer.kind, outer.op, outer.number, branches});
+}
+
+SlotFormulas::Formula SlotFormulas::simplify(Node node) {
+  if (node.kind == Kind::Pick) {
+    const Node &index = nodes[node.operands.front()];
+    return index.kind == Kind::Cases || index.op == TermOp::IfThenElse ? distribute(node, 1) : store(node);
+  }
+  const Node &first = nodes[*find_if(node.operands, [&](Formula f) { return nodes[f].kind != Kind::Constant; })];
+  if (all_of(node.operands, [&](Formula operand) {
+        const Node &other = nodes[operand];
+        return other.kind == Kind::Constant ||
+               (other.kind == Kind::Cases && first.kind == Kind::Cases && other.number == first.number);
+      }))
+    return distribute(node, node.operands.size());
+  if (node.op == TermOp::And || node.op == TermOp::Or)
+    return junction(node.op, node.operands);
+  if (node.op == TermOp::Equal && all_equal(node.operands))
+    return 1;
+  SmallVector<Formula, 8> operands(node.operands);
+  if (node.op == TermOp::Equal || node.op == TermOp::Add || node.op == TermOp::Multiply)
+    sort(operands);
+  return store({node.kind, node.op, node.number, operands});
+}
+
+//===----------------------------------------------------------------------===//
+// Proofs
+//===----------------------------------------------------------------------===//
+
+SlotFormulas::Formula SlotFormulas::restrict(Formula formula, int64_t slot, size_t value, Restricted &done) {
+  Node node = nodes[formula];
+  if (node.operands.empty())
+    return formula;
+  if (node.kind == Kind::Cases && node.number == slot)
+    return restrict(node.operands[value], slot, value, done);
+  if (auto found = done.find(formula); found != done.end())
+    return found->second;
+  work += node.operands.size();
+  SmallVector<Formula, 16> operands;
+  for (Formula operand : node.operands)
+    operands.push_back(restrict(operand, slot, value, done));
+  Formula result = node.operands.equals(operands) ? formula : make({node.kind, node.op, node.number, operands});
+  return done[formula] = result;
+}
+
+std::optional<SlotFormulas::Formula> SlotFormulas::firstCases(Formula formula, DenseSet<Formula> &seen) const {
+  if (nodes[formula].kind == Kind::Cases)
+    return formula;
+  if (seen.insert(formula).second)
+    for (Formula operand : nodes[formula].operands)
+      if (std::optional<Formula> found = firstCases(operand, seen))
+        return found;
+  return std::nullopt;
+}
+
+/// It skips what the two have in common.
+std::optional<SlotFormulas::Formula> SlotFormulas::differingCases(Formula a, Formula b) const {
+  for (;;) {
+    const Node &one = nodes[a], &other = nodes[b];
+    if (one.kind != other.kind || one.op != other.op || one.kind == Kind::Cases)
+      break;
+    const Formula *left = find_if(one.operands, [&](Formula f) { return !is_contained(other.operands, f); });
+    const Formula *right = find_if(other.operands, [&](Formula f) { return !is_contained(one.operands, f); });
+    if (left == one.operands.end() || right == other.operands.end() ||
+        (nodes[*left].operands.empty() && nodes[*right].operands.empty()))
+      break;
+    a = *left;
+    b = *right;
+  }
+  DenseSet<Formula> seen;
+  std::optional<Formula> found = firstCases(a, seen);
+  return found ? found : firstCases(b, seen);
+}
+
+bool SlotFormulas::agree(Formula condition, Formula a, Formula b) {
+  if (hasGivenUp())
+    return false;
+  if (a == b || condition == 0 || proved.contains({condition, a, b}))
+    return true;
+  std::optional<Formula> split = differingCases(a, b);
+  if (DenseSet<Formula> seen; !split && !(split = firstCases(condition, seen)))
+    return false;
+  Node cases = nodes[*split];
+  for (size_t value = 0; value < cases.operands.size(); ++value) {
+    Restricted done;
+    Formula given = restrict(condition, cases.number, value, done);
+    Formula left = given == 0 ? 0 : restrict(a, cases.number, value, done);
+    if (!agree(given, left, given == 0 ? 0 : restrict(b, cases.number, value, done)))
+      return false;
+  }
+  proved.insert({condition, a, b});
+  return true;
+}
+
+SmallVector<int64_t, 4> SlotFormulas::valuesOf(Formula formula) const {
+  SmallVector<int64_t, 4> values;
+  for (Formula entry : nodes[formula].kind == Kind::Cases ? nodes[formula].operands : ArrayRef(formula)) {
+    if (nodes[entry].kind != Kind::Constant)
+      return {};
+    if (!is_contained(values, nodes[entry].number))
+      values.push_back(nodes[entry].number);
+  }
+  return values;
+}
+
+//===----------------------------------------------------------------------===//
+// Terms
+//===----------------------------------------------------------------------===//
+
+TermFormulas::Formula TermFormulas::of(Term term, int64_t element) {
+  if (auto found = known.find({term, element}); found != known.end())
+    return found->second;
+  Formula formula = formulas.hasGivenUp() ? 0 : translate(term, element);
+  return known[{term, element}] = formula;
+}
+
+TermFormulas::Formula TermFormulas::translate(Term term, int64_t element) {
+  constexpr int64_t Greatest = int64_t(1) << 62;
+  const Sort &sort = term->sort();
+  if (sort.kind == SortKind::Real ||
+      (isConstant(term) && (term->constant().numerator > Greatest || term->constant().numerator < -Greatest)) ||
+      (term->op() == TermOp::Variable && term->variable() >= FirstInput && sort.kind == SortKind::Array)) {
+    formulas.giveUp();
+    return 0;
+  }
+  ArrayRef<Term> parts = term->operands();
+  auto length = static_cast<int64_t>(parts.empty() ? 0 : parts.front()->sort().length);
+  SmallVector<Formula, 16> operands;
+  switch (term->op()) {
+  case TermOp::Constant:
+    return formulas.constant(static_cast<int64_t>(term->constant().numerator));
+  case TermOp::Variable:
+    return valueOf(term->variable() < FirstInput ? slots.slotOf(term->variable()) + element
+                                                 : slots.size() + term->variable() - FirstInput);
+  case TermOp::Fill:
+    return of(parts[0]);
+  case TermOp::IfThenElse:
+    return formulas.apply(TermOp::IfThenElse, {of(parts[0]), of(parts[1], element), of(parts[2], element)});
+  case TermOp::Store:
+    return formulas.apply(TermOp::IfThenElse,
+                          {formulas.apply(TermOp::Equal, {of(parts[1]), formulas.constant(element)}), of(parts[2]),
+                           of(parts[0], element)});
+  case TermOp::Select: {
+    Formula index = of(parts[1]);
+    SmallVector<int64_t, 4> picked = formulas.valuesOf(index);
+    for (int64_t i = 0; i < length; ++i)
+      operands.push_back(picked.empty() || is_contained(picked, i) ? of(parts[0], i) : 0);
+    return formulas.pick(index, 0, operands);
+  }
+  default:
+    break;
+  }
+  for (int64_t i = 0; i < length; ++i) // Arrays are compared.
+    operands.push_back(formulas.apply(TermOp::Equal, {of(parts[0], i), of(parts[1], i)}));
+  if (length != 0)
+    return formulas.apply(TermOp::And, operands);
+  for (Term part : parts)
+    operands.push_back(of(part));
+  return formulas.apply(term->op(), operands, sort.kind == SortKind::Bits ? sort.width : 0);
+}
+
+} // namespace tenon

@@ -1,0 +1,260 @@
+//===- StepSymmetries.cpp - Finding the symmetries of threads -------------===//
+
+#include "ValueMatching.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class SymmetryFinder {
+public:
+  SymmetryFinder(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers, ArrayRef<StaticStep> all,
+                 const PlaceMatching &matching)
+      : system(source), plan(given), slots(numbers), steps(all), places(matching),
+        proof(source, given, numbers, formulas), isWritten(numbers.size()) {
+    for (const StaticStep &step : steps)
+      isWritten |= step.access.writes;
+  }
+
+  std::vector<StepSymmetry> run();
+
+private:
+  bool attempt(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images, unsigned order, const std::string &name);
+  bool keepsConstants(const StepSymmetry &symmetry) const;
+  std::map<VariableId, std::vector<SystemStep::Update>> findResets(const StepSymmetry &symmetry,
+                                                                   const PlaceMatch &match) const;
+  void exempt(StepSymmetry &symmetry, VariableId variable, SystemStep::Update flag) const;
+  void exemptDead(StepSymmetry &symmetry) const;
+  bool matchSteps(StepSymmetry &symmetry, const PlaceMatch &match);
+  std::string describeData(const StepSymmetry &symmetry) const;
+
+  const ProgramSystem &system;
+  const StepPlan &plan;
+  const StepSlots &slots;
+  ArrayRef<StaticStep> steps;
+  const PlaceMatching &places;
+  SlotFormulas formulas;
+  SymmetryProof proof;
+  std::optional<ValueMatching> values;
+  BitVector isWritten;
+  std::vector<StepSymmetry> found;
+};
+
+} // namespace
+
+/// If what never changes is not its own image, the image of a reachable state is never reachable, and nothing is saved.
+bool SymmetryFinder::keepsConstants(const StepSymmetry &symmetry) const {
+  auto initialOf = [&](unsigned slot) -> std::optional<int64_t> {
+    VariableId id = proof.variableOf(slot);
+    Term initial = system.variables[id].initial;
+    if (!initial || !variablesOf(initial).empty())
+      return std::nullopt;
+    Rational value = evaluate(initial, [](VariableId) { return DataValue(); }).elements[slot - slots.slotOf(id)];
+    SmallDomain domain = proof.domains[slot];
+    return domain.contains(value) ? std::optional(static_cast<int64_t>(value.numerator) - domain.low) : std::nullopt;
+  };
+  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
+    const StepSymmetry::Image &image = symmetry.images[slot];
+    if (isWritten[slot] || image.slot == slot)
+      continue;
+    if (std::optional<int64_t> value = initialOf(slot); value && image(*value) != initialOf(image.slot))
+      return false;
+  }
+  return true;
+}
+
+/// The constant that an update gives a variable or the element that it stores last.
+static Term constantStored(Term value) {
+  if (value->op() == TermOp::IfThenElse) {
+    auto isFlat = [](Term branch) { return isConstant(branch) || branch->op() == TermOp::Store; };
+    value = value->operand(isFlat(value->operand(1)) ? 1 : 2);
+  }
+  if (value->op() == TermOp::Store || value->op() == TermOp::Fill)
+    value = value->operands().back();
+  return isConstant(value) ? value : nullptr;
+}
+
+/// A variable that holds identities is often reset to the first one, as in `locked = false; owner = 0;` or when a queue
+/// moves up. The result has such variables, each with the other assignments that may say that it means nothing now.
+std::map<VariableId, std::vector<SystemStep::Update>> SymmetryFinder::findResets(const StepSymmetry &symmetry,
+                                                                                 const PlaceMatch &match) const {
+  std::map<VariableId, std::vector<SystemStep::Update>> resets;
+  for (const auto &[sources, targets] : match.steps)
+    for (auto [source, target] : zip(sources, targets))
+      for (SystemStep::Update update : steps[source].step.updates) {
+        const StepSymmetry::Image &image = symmetry.images[slots.slotOf(update.variable)];
+        SmallDomain domain = proof.domains[image.slot];
+        Term constant = image.values.empty() ? nullptr : constantStored(update.value);
+        if (!constant || !domain.contains(constant->constant()))
+          continue;
+        auto value = static_cast<uint32_t>(static_cast<int64_t>(constant->constant().numerator) - domain.low);
+        if (image(value) == value || none_of(steps[target].step.updates, [&](SystemStep::Update other) {
+              return other.variable == proof.variableOf(image.slot) && constantStored(other.value) == constant;
+            }))
+          continue;
+        const ProgramVariable &variable = system.variables[update.variable];
+        for (SystemStep::Update flag : steps[source].step.updates) {
+          unsigned slot = slots.slotOf(flag.variable);
+          if (system.variables[flag.variable].component != variable.component ||
+              flag.value->sort().kind == SortKind::Array || !symmetry.images[slot].values.empty() ||
+              proof.domains[slot].size() > SlotFormulas::MaxCases ||
+              (variable.sort.kind != SortKind::Array && !constantStored(flag.value)))
+            continue;
+          std::vector<SystemStep::Update> &flags = resets[update.variable];
+          if (none_of(flags, [&](SystemStep::Update known) { return known.variable == flag.variable; }))
+            flags.push_back(flag);
+        }
+      }
+  return resets;
+}
+
+/// A number means nothing while the flag has the value that it got, and an element while the flag does not count it.
+void SymmetryFinder::exempt(StepSymmetry &symmetry, VariableId variable, SystemStep::Update flag) const {
+  unsigned first = slots.slotOf(variable), flagSlot = slots.slotOf(flag.variable);
+  SmallDomain domain = proof.domains[flagSlot];
+  for (unsigned slot = first; slot < slots.slotOf(variable + 1); ++slot) {
+    BitVector exempting(domain.size());
+    for (int64_t value = domain.low; value <= domain.high; ++value)
+      exempting[value - domain.low] = system.variables[variable].sort.kind == SortKind::Array
+                                          ? value <= slot - first
+                                          : constantStored(flag.value)->constant().numerator == value;
+    symmetry.images[slot].exemptions.push_back({flagSlot, std::move(exempting)});
+  }
+}
+
+void SymmetryFinder::exemptDead(StepSymmetry &symmetry) const {
+  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
+    StepSymmetry::Image &image = symmetry.images[slot];
+    if (image(0) == 0)
+      continue;
+    VariableId id = proof.variableOf(slot);
+    uint32_t component = system.variables[id].component;
+    BitVector isDead;
+    for (const StepPlan::AtLocation &at : plan.components[component])
+      isDead.push_back(!at.live[id]);
+    if (isDead.any())
+      image.exemptions.push_back({component, std::move(isDead)});
+  }
+}
+
+bool SymmetryFinder::matchSteps(StepSymmetry &symmetry, const PlaceMatch &match) {
+  BitVector concerned(slots.size());
+  for (auto [slot, image] : enumerate(symmetry.images)) {
+    if (image.slot != slot || !image.values.empty())
+      concerned.set(slot);
+    for (const StepSymmetry::Exemption &exemption : image.exemptions)
+      concerned.set(exemption.slot);
+  }
+  symmetry.steps.resize(steps.size());
+  for (const auto &group : match.steps) {
+    SmallVector<uint32_t, 2> targets = group.second;
+    for (uint32_t source : group.first) {
+      const StaticStep &step = steps[source];
+      bool stays = !step.access.reads.anyCommon(concerned) && !step.access.writes.anyCommon(concerned);
+      std::vector<StepSymmetry::Image> inputs = values->inputsOf(source);
+      auto *target = find_if(targets, [&](uint32_t number) {
+        return (stays && number == source) || proof.corresponds(symmetry.images, inputs, step, steps[number]);
+      });
+      if (target == targets.end())
+        return false;
+      symmetry.steps[source] = *target;
+      targets.erase(target);
+    }
+  }
+  return true;
+}
+
+std::string SymmetryFinder::describeData(const StepSymmetry &symmetry) const {
+  std::vector<std::string> locations, elements, numbers;
+  for (auto [slot, image] : enumerate(symmetry.images)) {
+    if (slot < slots.slotOf(0)) {
+      if (!image.values.empty())
+        locations.push_back(programAt(system, slot).name);
+      continue;
+    }
+    VariableId id = proof.variableOf(slot);
+    const std::string &name = system.variables[id].name;
+    if (image.slot - slots.slotOf(proof.variableOf(image.slot)) != slot - slots.slotOf(id) &&
+        !is_contained(elements, name))
+      elements.push_back(name);
+    if (image.values.empty() || slot != slots.slotOf(id))
+      continue;
+    numbers.push_back(name);
+    for (const StepSymmetry::Exemption &exemption : image.exemptions)
+      if (exemption.slot >= slots.slotOf(0))
+        numbers.back() += " (depending on " + system.variables[proof.variableOf(exemption.slot)].name + ")";
+  }
+  auto line = [](const std::string &what, ArrayRef<std::string> names) {
+    return names.empty() ? "" : "  with the " + what + " of " + join(names, ", ") + "\n";
+  };
+  return line("locations", locations) + line("elements", elements) + line("values", numbers);
+}
+
+bool SymmetryFinder::attempt(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images, unsigned order,
+                             const std::string &name) {
+  std::optional<PlaceMatch> match = formulas.hasGivenUp() ? std::nullopt : places.extend(threads, images);
+  if (!match)
+    return false;
+  if (!values)
+    values.emplace(system, slots, steps, proof, formulas);
+  std::optional<std::vector<StepSymmetry::Image>> guess = values->extend(*match);
+  if (!guess)
+    return false;
+  StepSymmetry plain{std::move(*guess), {}, order, {}};
+  if (!proof.keepsPlaces(plain) || !keepsConstants(plain))
+    return false;
+  exemptDead(plain);
+  std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(plain, *match);
+  size_t choices = 0;
+  for (const std::vector<SystemStep::Update> &flags : make_second_range(resets))
+    choices = std::max(choices, flags.size());
+  for (size_t choice = 0; choice <= choices; ++choice) { // The last choice exempts nothing.
+    StepSymmetry symmetry = plain;
+    for (const auto &[variable, flags] : resets)
+      if (choice < choices)
+        exempt(symmetry, variable, flags[choice % flags.size()]);
+    if ((choice == choices || proof.keepsPlaces(symmetry)) && matchSteps(symmetry, *match)) {
+      symmetry.description = name + "\n" + describeData(symmetry);
+      found.push_back(std::move(symmetry));
+      return true;
+    }
+  }
+  return false;
+}
+
+/// Exchanges of neighbors generate all permutations. Where there is none, the copies may form a ring.
+std::vector<StepSymmetry> SymmetryFinder::run() {
+  auto nameOf = [&](uint32_t component) { return system.components[component].name; };
+  for (const std::vector<uint32_t> &threads : places.copies()) {
+    auto isMoved = [&](uint32_t thread) {
+      return any_of(found, [&](const StepSymmetry &symmetry) { return symmetry.images[thread].slot != thread; });
+    };
+    if (all_of(threads, isMoved))
+      continue;
+    size_t before = found.size();
+    std::vector<uint32_t> images = threads;
+    for (size_t i = 1; i < threads.size(); ++i) {
+      std::swap(images[i - 1], images[i]);
+      attempt(threads, images, 2, "exchange " + nameOf(threads[i - 1]) + " and " + nameOf(threads[i]));
+      std::swap(images[i - 1], images[i]);
+    }
+    std::rotate(images.begin(), images.begin() + 1, images.end());
+    if (found.size() == before && threads.size() > 2)
+      attempt(threads, images, threads.size(), "rotate " + join(map_range(threads, nameOf), ", "));
+  }
+  return std::move(found);
+}
+
+std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
+                                         ArrayRef<StaticStep> steps) {
+  PlaceMatching places(system, steps);
+  return places.copies().empty() ? std::vector<StepSymmetry>()
+                                 : SymmetryFinder(system, plan, slots, steps, places).run();
+}
+
+} // namespace tenon
