@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Checker.h"
 
+#include "LiveSystem.h"
 #include "ProgramGoals.h"
 #include "UnaskedFaults.h"
 #include "WatchedVariables.h"
@@ -197,9 +198,10 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
 
 Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
   const Finding &finding = whole.about(isDeadlock);
+  const Network *searched = finding.network ? finding.network.get() : task.network;
   Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
-    const Network &network = *task.network;
+    const Network &network = *searched;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
     result.searched = search->statistics.states != 0 || !task.method.engine || !finding.isRough;
@@ -224,6 +226,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     }
   } else {
     result = std::get<Answer>(finding.found);
+    if (finding.certificate)
+      setCertified(result, finding.certificate(lowering.theBudget()));
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   credit(result, finding);
@@ -232,6 +236,11 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     result.method = "auto";
     result.engine = finding.engine->name;
   }
+  result.isAboutPrograms = task.programs != nullptr;
+  if (const Engine *named = task.method.engine; task.programs && finding.engine != named && result.engine.empty())
+    result.engine = finding.engine->title();
+  if (const Engine *named = task.method.engine; task.programs && named && named->input == Engine::Input::Programs)
+    result.method = named->name;
   StringRef property = task.question->property,
             culprit = result.counterexample ? result.counterexample->culprit : StringRef();
   if (property.empty())
@@ -300,8 +309,8 @@ std::vector<Answer> Checker::run(StringRef system) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  for (const Goal &goal : useGoals ? ArrayRef(model.goals) : std::nullopt)
-    llvm::move(ask({options, goal}), std::back_inserter(all));
+  for (upcoming = useGoals ? ArrayRef(model.goals) : std::nullopt; !upcoming.empty(); upcoming = upcoming.drop_front())
+    llvm::move(ask({options, upcoming.front()}), std::back_inserter(all));
   for (std::optional<DefinitionRef> target : chosen)
     llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
   if (options.review) {
@@ -371,6 +380,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     results.back().method = name;
     return;
   }
+  if (kind == CheckKind::Stuck)
+    return checkStuck(question, definition);
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
   if (kind == CheckKind::Simulation) {
@@ -438,24 +449,9 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     return addLimit(question);
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
-  if (Finding finding = decide(task); !std::holds_alternative<std::monostate>(finding.found))
+  if (Finding finding = programs ? decidePrograms(task, definition) : decide(task);
+      !std::holds_alternative<std::monostate>(finding.found))
     add(question, safetyResult(task, finding, isDeadlock));
-}
-
-void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
-  const Model &model = lowering.theModel();
-  const AssertionModel *assertion = model.findAssertion(question.property);
-  if (assertion && lowering.reportDeferred(assertion->deferredErrors))
-    return;
-  const SystemModel *data = model.findSystem(question.system);
-  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
-    return addUnknown(question, kindOf(question), "", std::move(obstacle));
-  std::optional<Network> network = networkOf(definition);
-  if (!network)
-    return addLimit(question);
-  if (assertion)
-    return checkFormula(question, *network, *assertion);
-  checkProgress(question, *network, model.findProgressTests(question.property));
 }
 
 void Checker::checkRefines(const Question &question) {
@@ -499,7 +495,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
       return;
     for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
       addUnknown(question, kind, "", lowering.describeLimit());
-    return checkLiveness(question, network, {SafetySearch()}, lowering.describeLimit());
+    return checkLiveness(question, std::nullopt, {SafetySearch()}, lowering.describeLimit());
   }
   if (network->components.empty()) {
     SMRange where = definition && definition->kind == DefinitionKind::Composite
@@ -523,7 +519,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     finding.notes.clear(); // They are the search's, which both share.
   }
   results.back().seconds = 0;
-  checkLiveness(question, network, finding, "");
+  checkLiveness(question, LiveSystem(*network), finding, "");
 }
 
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
@@ -542,60 +538,14 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     // A race that corrupts data has a great many states behind it, and they all go when it is mended.
     constexpr size_t NearStates = 20'000;
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
-    add(question, safetyResult(task, decide(task), isDeadlock));
+    add(question, safetyResult(task, decidePrograms(task, definition), isDeadlock));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
     isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;
   }
   std::swap(results.front(), results.back());
 
-  // The remaining checks need transition systems.
-  std::string obstacle = whyInfinite(*model.findSystem(question.system));
-  std::optional<Network> network = obstacle.empty() ? networkOf(definition) : std::nullopt;
-  Finding explored{SafetySearch()};
-  if (isUnsafe) {
-    std::get<SafetySearch>(explored.found).error.emplace();
-    explored.engine = &options.engines->direct();
-  } else if (network) {
-    explored = decide(taskFor(question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}, &*network));
-  }
-  if (!network && obstacle.empty()) {
-    obstacle = lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
-    lowering.setLimit(Budget::Limit::None);
-  }
-  if (!network && model.progressTests.empty())
-    results.back().notes.push_back("progress of every action was not checked: " +
-                                   (obstacle.empty() ? "the product was not explored" : obstacle));
-  checkLiveness(question, network, explored, obstacle);
-}
-
-/// The file's progress tests, or the default one, and its assertions.
-void Checker::checkLiveness(const Question &question, const std::optional<Network> &network, const Finding &known,
-                            const std::string &obstacle) {
-  const Model &model = lowering.theModel();
-  std::vector<const ProgressTest *> tests;
-  for (const ProgressTest &test : model.progressTests)
-    tests.push_back(&test);
-  // It is the purpose of a controller that some actions do not happen.
-  if (!tests.empty() || ((network || !model.findSystem(question.system)) && model.specs.empty())) {
-    if (network)
-      checkProgress(question, *network, tests, &known);
-    else
-      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
-        addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
-  }
-  bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
-  for (const AssertionModel &assertion : model.assertions) {
-    // Beside a spec, an assertion without temporal operators is the name of a condition.
-    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
-      continue;
-    if (!network)
-      addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
-    else if (isSettled && !isSafety(model, *assertion.formula))
-      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
-    else
-      checkFormula(question, *network, assertion);
-  }
+  checkDataLiveness(question, definition);
 }
 
 } // namespace tenon

@@ -66,8 +66,18 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
 }
 
 StepRunner::Result StepRunner::take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after) {
-  machine.load(step.code, state, choose(step, choice));
-  return machine.holds(step.guard) ? complete(step, state, after) : Result::Disabled;
+  return takeWith(step, choose(step, choice), state, after);
+}
+
+StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
+                                        uint64_t *after) {
+  return holds(step, step.guard, inputs, state) ? complete(step, state, after) : Result::Disabled;
+}
+
+bool StepRunner::holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs,
+                       const uint64_t *state) {
+  machine.load(step.code, state, inputs);
+  return machine.holds(condition);
 }
 
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
@@ -88,6 +98,8 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
     Result result = complete(step, state, &into.data[at + 1]);
     if (result == Result::Disabled)
       continue;
+    if (table.plan.namesSteps)
+      action = nameOf(step, state, &into.data[at + 1]);
     into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
     into.steps.push_back(&step);
   }
@@ -96,6 +108,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
 uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,
                              Found &into) {
   into.steps.clear();
+  isEager = eager != nullptr;
   if (eager) {
     machine.load(*eager->code, state, nullptr);
     if (!machine.holds(eager->isEager))
@@ -136,7 +149,7 @@ StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
     for (size_t w = 0; w < words; ++w)
       found.data[outcome * (words + 1) + 1 + w] ^= state[w];
   }
-  return {found.data.data(), static_cast<uint32_t>(found.steps.size()), actions};
+  return {found.data.data(), static_cast<uint32_t>(found.steps.size()), table.plan.namesSteps ? 0 : actions};
 }
 
 StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {

@@ -10,8 +10,10 @@
 
 #include "PackedCode.h"
 
+#include "tenon/Program/CompiledSteps.h"
 #include "tenon/Program/StepAccess.h"
-#include "tenon/Program/StepPlan.h"
+
+#include "llvm/ADT/StringMap.h"
 
 #include <atomic>
 #include <map>
@@ -31,6 +33,7 @@ struct PackedStep {
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
   llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
+  llvm::SmallVector<PackedCode::Root, 1> message; ///< It is compiled only if steps are named.
   uint64_t inputCount = 1;
   bool fails = false;
 };
@@ -87,6 +90,11 @@ public:
   /// Whether a step violates depends on the whole place, because some locations of components do not accept.
   bool asksWholePlace = false;
   std::atomic<bool> isIncomplete = false;
+  struct {
+    std::mutex lock;
+    llvm::StringMap<Action> actions;
+    std::deque<NamedStep> steps;
+  } named;
 
 private:
   Station &stationAt(uint32_t component, Location location) { return stations[stationNumber(component, location)]; }

@@ -9,6 +9,7 @@
 #define TENON_CHECK_SEARCHENGINES_H
 
 #include "tenon/Check/Engine.h"
+#include "tenon/Program/SharedSteps.h"
 #include "tenon/Search/Reduce.h"
 
 namespace tenon {
@@ -18,11 +19,14 @@ struct SearchOptions {
   bool compress = true; ///< See SafetyOptions.
   /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
+  /// The same for compiled steps. If it is set, the direct engine leaves programs to the search of their states.
+  SharedStepsSearch sharedSteps = {};
 };
 
 /// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
 std::unique_ptr<Engine> directEngine(SearchOptions options = {});
-/// Searches by searchReduced(), and by stubborn sets for liveness.
+/// Searches by searchReduced(), and by stubborn sets for liveness. As the named method, it has the states of programs
+/// searched with all passes.
 std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Searches by searchCompositional(), and in projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
@@ -34,6 +38,9 @@ std::string whyNoNetwork(const Task &task);
 /// monitor notices steps that it does not name. The result decides nothing if the system itself reaches ERROR.
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
+
+/// Whether steps that a formula does not name can change its value. It is nullopt when the budget ends.
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget);
 
 /// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
 /// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a

@@ -57,6 +57,8 @@ struct StepPlan {
   std::shared_ptr<const StepReductions> reductions;
   /// Whether a pass other than resetDead and persistentSets has had an effect. See also CompiledSteps::reduces().
   bool reduces = false;
+  /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
+  bool namesSteps = false;
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
