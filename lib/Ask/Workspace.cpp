@@ -83,6 +83,13 @@ std::unique_ptr<Animation> Workspace::animateComposedFirst(StringRef system) {
 }
 
 std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) {
+  std::unique_ptr<Animation> animation = animateUnwatched(system, run);
+  if (animation)
+    animation->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
+  return animation;
+}
+
+std::unique_ptr<Animation> Workspace::animateUnwatched(StringRef system, const Run *run) {
   const SystemModel *data = model().findSystem(system);
   if (data &&
       (run ? run->programs && (!run->network || !prefersLabels(*data, *lowered)) : !prefersLabels(*data, *lowered))) {
@@ -107,10 +114,12 @@ std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) 
 //===----------------------------------------------------------------------===//
 
 RepairTask RepairTask::of(const Goal &goal) {
-  if (goal.kind != Goal::Kind::Repair)
-    return {{goal.subject.text.str(), "", goal.property.text.str(), goal.kind}};
-  return {{goal.system.text.str(), goal.subject.text.str(), goal.property.text.str()},
-          findRepairMethod(goal.method.text)};
+  RepairTask task{RepairQuestion::of(goal)};
+  if (goal.kind == Goal::Kind::Repair) {
+    task.question.component = goal.subject.text;
+    task.method = findRepairMethod(goal.method.text);
+  }
+  return task;
 }
 
 RepairSettings Workspace::repairSettings(RepairSettings how) const {

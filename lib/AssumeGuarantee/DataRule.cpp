@@ -6,6 +6,7 @@
 
 #include "tenon/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
 #include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/ProgramChecker.h"
 
@@ -129,17 +130,23 @@ private:
   }
 
   bool lower() {
-    if (!model.findObserver(result.property) && !model.findDefinition(result.property))
+    bool hasProperty = question.aim != Goal::Kind::ErrorFree;
+    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property))
       return refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
     std::optional<SystemParts> lowered = lowerParts(system, lowering);
     std::optional<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : std::nullopt;
     if (!joined)
       return false;
-    parts = assumed = std::move(*lowered);
     whole = std::move(*joined);
     whole.reading = question.meaning.reading;
-    return addMonitor(whole, system, result.property, question.observer(), lowering) &&
-           (!model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget));
+    if (hasProperty && !addMonitor(whole, system, result.property, question.observer(), lowering))
+      return false;
+    // The traces that an assumption has to have are those that count under this monitor.
+    for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
+      for (auto [location, same] : zip(part.locations, joinedPart.locations))
+        location.accepting = same.accepting;
+    parts = assumed = std::move(*lowered);
+    return !model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget);
   }
 
   /// The positions of leaves. Buffers belong to no side, and stay as they are.
@@ -209,6 +216,7 @@ private:
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
     trial.components = joinParts(system, with, lowering)->components; // The alphabets have been accepted before.
+    suitToMonitor(trial);
     ProgramCheckOptions how;
     how.jobs = options.jobs;
     how.maxSets = maxSets;

@@ -7,6 +7,8 @@
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -99,6 +101,20 @@ static Lts withNames(const Lts &assumption, const Network &network) {
   });
 }
 
+/// Whether a question asks only for ERROR, or has a property that is a process.
+static bool hasPlainProperty(const Question &question, const Model &model) {
+  return question.aim == Goal::Kind::ErrorFree || model.findDefinition(question.property);
+}
+
+/// The rules need a property. Where only ERROR is asked for, it is one without actions.
+static LtsRef propertyOf(const Question &question, const Network &network, Lowering &lowering) {
+  if (question.aim != Goal::Kind::ErrorFree)
+    return lowering.property(*lowering.theModel().findDefinition(question.property), network);
+  LtsBuilder builder(network.table);
+  builder.addState();
+  return std::make_shared<const Lts>(builder.build("errorfree"));
+}
+
 /// Nullopt, if there are no errors in the diagnostics, at a limit.
 static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lowering &lowering,
                                                     const VerifyOptions &options) {
@@ -107,10 +123,11 @@ static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lo
   std::optional<std::vector<Operand>> operands;
   if (network)
     operands = operandsOf(lowering, *network, system);
-  LtsRef monitor =
-      operands ? lowering.property(*lowering.theModel().findDefinition(question.property), *network) : nullptr;
+  LtsRef monitor = operands ? propertyOf(question, *network, lowering) : nullptr;
   if (!monitor)
     return std::nullopt;
+  if (isTarget(question.property))
+    blockFailures(*network, *monitor, *operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat)
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
@@ -145,8 +162,10 @@ public:
       return "";
     if (task.lowering->theModel().findObserver(question->property))
       return "the property has constraints on data";
-    if ((question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
-        !task.lowering->theModel().findDefinition(question->property))
+    bool namesProperty = question->aim == Goal::Kind::Satisfies || question->aim == Goal::Kind::Repair;
+    bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
+    if ((!namesProperty && (!isAboutStates || options.rule == Rule::Simulation)) ||
+        !hasPlainProperty(*question, task.lowering->theModel()))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
     return data ? whyNotExplicit(*data) : "";
@@ -188,7 +207,7 @@ private:
     const SystemModel *data = model.findSystem(task.question->system);
     return options.rule == Rule::AsymLearn && !task.question->assumption && data &&
            (model.findObserver(task.question->property) ||
-            (model.findDefinition(task.question->property) && !whyNotExplicit(*data).empty()));
+            (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
   }
 
   VerifyOptions options;
@@ -203,8 +222,8 @@ std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  if (options.split.items.empty() || model.findObserver(question.property) ||
-      !model.findDefinition(question.property) || (data && !whyNotExplicit(*data).empty()))
+  if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
+      (data && !whyNotExplicit(*data).empty()))
     return true;
   std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
   if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.

@@ -32,7 +32,7 @@ void Answer::setVacuous(const std::string &why) {
 StringRef checkKindName(CheckKind kind) {
   static constexpr const char *Names[] = {"deadlock",      "safety",       "progress", "ltl",         "refinement",
                                           "simulation",    "interface",    "repair",   "equivalence", "controller",
-                                          "compatibility", "reachability", "stuck"};
+                                          "compatibility", "reachability", "stuck",    "invariant"};
   return Names[static_cast<size_t>(kind)];
 }
 

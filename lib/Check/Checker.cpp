@@ -11,7 +11,9 @@
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
+#include "tenon/Lower/Targets.h"
 #include "tenon/Lts/Relations.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -122,6 +124,16 @@ std::optional<Network> Checker::networkOf(std::optional<DefinitionRef> definitio
 /// Those of its labels that the system hides, or does not have, never occur.
 std::optional<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
   std::optional<Network> network = networkOf(definition);
+  if (question.property.empty())
+    return network;
+  // A step to ERROR keeps those of lower priority from happening, so it is taken out only of the product.
+  if (network && network->priority && isTarget(question.property) &&
+      any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
+    Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
+    if (!whole)
+      return lowering.outOfBudget(whole.takeError()), std::nullopt;
+    network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
+  }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
   LtsRef monitor = network ? lowering.property(property, *network) : nullptr;
   // A deterministic property blocks nothing and does nothing by itself. Any other could change what priority allows.
@@ -131,6 +143,8 @@ std::optional<Network> Checker::watchedNetwork(const Question &question, std::op
   }
   if (!monitor)
     return std::nullopt;
+  if (isTarget(question.property))
+    blockFailures(*network, *monitor);
   network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
   return network;
 }
@@ -285,6 +299,8 @@ void Checker::diagnose() {
     if (Question question(options, goal); question.isAboutClosedSystem())
       review->warnOfUnasked(question, nullptr);
   if (model.goals.empty())
+    requireInvariantsToFit(targets());
+  if (model.goals.empty())
     for (std::optional<DefinitionRef> target : targets())
       review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
 }
@@ -300,8 +316,12 @@ std::vector<Answer> Checker::run(StringRef system) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
+  if (!useGoals && system.empty())
+    requireInvariantsToFit(chosen);
+  asksAllGoals = useGoals;
   for (const Goal &goal : useGoals ? ArrayRef(model.goals) : std::nullopt)
     llvm::move(ask({options, goal}), std::back_inserter(all));
+  asksAllGoals = false;
   for (std::optional<DefinitionRef> target : chosen)
     llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
   if (options.review) {
@@ -328,7 +348,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
   if (options.review && question.isAboutClosedSystem())
     review->warnAbout(question.system);
   watch = {};
-  dispatch(question, definition);
+  translate(question, definition);
   if (options.review)
     review->run(results, question);
   return std::exchange(results, {});
@@ -400,7 +420,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   }
   if (!question.aim)
     return checkDefaults(question, definition);
-  if (kind == CheckKind::Deadlock || kind == CheckKind::Safety)
+  if (kind == CheckKind::Deadlock || kind == CheckKind::Safety || kind == CheckKind::Reachability)
     return checkSafetyGoal(question, definition);
   checkLivenessGoal(question, definition);
 }

@@ -4,6 +4,8 @@
 
 #include "tenon/Check/Engine.h"
 
+#include "llvm/ADT/StringSwitch.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -26,6 +28,14 @@ StringRef systemOf(const Goal &goal) {
   if (goal.kind == Goal::Kind::Interface || goal.kind == Goal::Kind::Simulates)
     return {};
   return goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text;
+}
+
+std::optional<Goal::Kind> goalKindNamed(StringRef word) {
+  return StringSwitch<std::optional<Goal::Kind>>(word)
+      .Case("deadlockfree", Goal::Kind::DeadlockFree)
+      .Case("errorfree", Goal::Kind::ErrorFree)
+      .Case("stuckfree", Goal::Kind::StuckFree)
+      .Default(std::nullopt);
 }
 
 bool expectsVacuous(const Model &model, StringRef system, StringRef property) {

@@ -14,6 +14,7 @@
 #include "UnaskedFaults.h"
 
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Sema/Conditions.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -129,8 +130,8 @@ void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &ac
   // That a forbidden action never comes is what was wanted, unless it comes under a similar name.
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
     StringRef name = actions.nameOf(label);
-    return watcher.isComposed || !actions.named(name).empty() || !actions.respelt(name).empty() ||
-           !actions.reprefixed(name).empty();
+    return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
+           !actions.respelt(name).empty() || !actions.reprefixed(name).empty();
   });
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
@@ -141,7 +142,7 @@ void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &ac
   std::string text = watcher.isComposed
                          ? "in " + actions.system + ", only the property " + watcher.name + " has " + labels +
                                ", so it does " + (absent.size() > 1 ? "them" : "that") + " alone"
-                         : labels + " of property '" + watcher.name + "' never " +
+                         : labels + (isTarget(watcher.name) ? "" : " of property '" + watcher.name + "'") + " never " +
                                (absent.size() > 1 ? "occur" : "occurs") + " in " + actions.system;
   lowering.theDiagnostics().warning(Warning::AbsentAction, watcher.place, likely.empty() ? text : text + "; " + likely);
 }
@@ -307,7 +308,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     if (result.kind == CheckKind::Safety) {
       mayReachError = result.verdict != Verdict::Holds;
       for (const Watcher &watcher : subject.watchers)
-        markIfVacuous(result, watcher, subject.actions);
+        if (question.aim != Goal::Kind::ErrorFree)
+          markIfVacuous(result, watcher, subject.actions);
     }
   if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
     if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {

@@ -133,19 +133,6 @@ static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressR
 // Formulas about finite runs
 //===----------------------------------------------------------------------===//
 
-/// The monitor as a property process, if the steps that it does not name leave it where it is.
-static LtsRef asProperty(const Lts &monitor) {
-  LtsBuilder builder(monitor.alphabet());
-  builder.reserveStates(monitor.stateCount());
-  for (StateId s = 0; s < monitor.stateCount(); ++s)
-    for (const Transition &t : monitor.successors(s))
-      if (t.action != TauAction)
-        builder.addAction(s, t.action, t.target);
-      else if (t.target != s)
-        return nullptr;
-  return std::make_shared<const Lts>(builder.build(monitor.name()));
-}
-
 /// `monitor` is the number of the component that watches, or of the observer.
 static AcceptanceSearch badPrefixOf(const SafetySearch &search, uint32_t monitor) {
   AcceptanceSearch result{{}, search.error && search.error->culprit != monitor, search.limit, search.statistics};

@@ -148,8 +148,9 @@ static std::optional<Run> runToError(StringRef name, const Answer *checked, Lowe
 static bool asksForSafety(const Goal &goal, const Model &model) {
   StringRef property = goal.property.text;
   const AssertionModel *formula = model.findAssertion(property);
-  return goal.kind != Goal::Kind::Refines &&
-         (formula ? formula->property : model.findDefinition(property) || model.findObserver(property));
+  if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
+    return goal.kind == Goal::Kind::ErrorFree;
+  return formula ? formula->property : model.findDefinition(property) || model.findObserver(property);
 }
 
 bool warnOfUncheckedError(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
@@ -167,7 +168,7 @@ bool warnOfUncheckedError(StringRef system, const Answer *checked, Lowering &low
                    (run->culprit.empty() || run->culprit == system ? "" : " in " + run->culprit) +
                    ", and no goal asks about that")
       .note(traceNote(*run))
-      .note("`tenon check --system " + system + "` checks its safety, and shows the run in full");
+      .note("the goal `check errorfree " + system + ";` asks about it, and shows the run in full");
   return true;
 }
 

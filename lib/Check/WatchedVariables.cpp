@@ -4,6 +4,7 @@
 
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/SafetyMonitor.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Sema/FormulaExpander.h"
 
 using namespace llvm;
@@ -22,6 +23,7 @@ public:
   }
 
   bool run(const Question &question) {
+    isReached = isTarget(question.property);
     if (!question.aim) {
       for (const AssertionModel &assertion : model.assertions)
         if (!assertion.constraint)
@@ -109,12 +111,21 @@ private:
     std::string name = nameOf(*owned.variable);
     Diagnostic &error = lowering.theDiagnostics().error(place, "'" + name + "' is a variable of '" + owned.leaf->name +
                                                                    "', but only actions can be named here");
+    std::string test = owned.leaf->name + "." + name + (owned.variable->declared->isArray() ? "[…]" : "") +
+                       (owned.variable->declared->kind == DataType::Kind::Bool ? "" : " == …");
     if (!owned.leaf->component->isBuffer)
-      error.note(owned.variable->range, "it is declared here")
-          .note("do an action where it changes, as in `atomic { enter; " + name +
-                " = …; }`, and name that action or a `fluent` of such actions");
-    if (!owned.variable->isLocal)
-      error.note("a `property` can test it in a constraint: `[" + owned.leaf->name + "." + name + " == …] -> ERROR`");
+      error.note(owned.variable->range, "it is declared here");
+    if (owned.variable->isLocal)
+      error.note("declare it at the top of the component, where a condition can see it, or do an action where it "
+                 "changes, as in `atomic { enter; " +
+                 name + " = …; }`");
+    else if (isReached)
+      error.note("a condition stands in brackets: `reaches [" + test + "]`");
+    else
+      error
+          .note("a formula can use `fluent F = [" + test + "]`, and `invariant I = " + test +
+                ";` says that it always holds")
+          .note("a `property` can test it in a constraint: `[" + test + "] -> ERROR`");
   }
 
   void checkFormula(const AssertionModel &assertion) {
@@ -149,6 +160,7 @@ private:
   const SystemModel &system;
   Lowering &lowering;
   const Model &model;
+  bool isReached = false;
   StringMap<Owned> variables; ///< A variable is here under each label that could be meant for it.
   StringMap<std::vector<Participant>> participants;
   DenseSet<const VariableModel *> reported;

@@ -95,13 +95,14 @@ private:
 
   SymbolTable table;
   Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions, records, functions,
-      specs;
+      specs, shared;
   llvm::StringMap<const ast::SetDefinition *> setDefinitions;
   llvm::StringSet<> values;                      ///< The members of sets.
   std::map<SymbolId, llvm::StringRef> typeNames; ///< Of variables and of the members of records.
   Names localNames;                              ///< Of the process at work.
   std::optional<SymbolId> owner;
   std::vector<Scoped> scope;
+
   /// Of each component: its variables, those of its functions as `f.x`, and its functions. Of each record: its members.
   std::map<SymbolId, Names> members;
   llvm::StringMap<std::vector<SymbolId>> instances; ///< Components by the first part of a prefix.
@@ -131,6 +132,7 @@ SymbolTable SymbolCollector::run(const std::deque<ast::SourceFile> &files) {
     for (const ast::Definition *definition : file.definitions) {
       owner.reset();
       Region region(*this);
+
       visit(*definition);
     }
   table.sort();
@@ -186,7 +188,8 @@ const SymbolId *SymbolCollector::inScope(StringRef name) const {
   for (const Scoped &scoped : reverse(scope))
     if (scoped.name == name)
       return &scoped.symbol;
-  return nullptr;
+  auto global = shared.find(name);
+  return global != shared.end() ? &global->second : nullptr;
 }
 
 void SymbolCollector::declare(const ast::Definition &definition) {
@@ -229,8 +232,14 @@ void SymbolCollector::declare(const ast::Definition &definition) {
     return declareRecord(cast<ast::StructDefinition>(definition));
   case ast::Definition::Kind::Function:
     return declareFunction(functions, *cast<ast::FunctionDefinition>(definition).function);
-  case ast::Definition::Kind::Shared:
+  case ast::Definition::Kind::Shared: {
+    const ast::Declaration &declaration = cast<ast::SharedDefinition>(definition).declaration;
+    for (const ast::Declarator &item : declaration.items)
+      typeNames[define(shared, SymbolKind::SharedVariable, item.name, definition.range)] = declaration.type.name.name;
+    return;
+  }
   case ast::Definition::Kind::Invariant:
+    return enter(formulas, SymbolKind::Invariant);
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
     return;
@@ -277,6 +286,16 @@ void SymbolCollector::visit(const ast::Definition &definition) {
       visit(label);
     }
     visit(fluent->initially);
+    visit(fluent->condition);
+  } else if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(&definition)) {
+    owner = formulas.lookup(invariant->name.name);
+    visit(invariant->condition);
+  } else if (const auto *variables = dyn_cast<ast::SharedDefinition>(&definition)) {
+    visit(variables->declaration.type);
+    for (const ast::Declarator &item : variables->declaration.items) {
+      expressions(item.sizes);
+      visit(item.initial);
+    }
   } else if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition)) {
     visitFormulaDefinition(*formula);
   } else if (const auto *spec = dyn_cast<ast::SpecDefinition>(&definition)) {
@@ -377,6 +396,10 @@ void SymbolCollector::visitGoal(const ast::GoalDefinition &definition) {
   useFirst(definition.subject, {&processes, &composites});
   useFirst(definition.system, {&processes, &composites});
   useFirst(definition.property, {&processes, &composites, &formulas, &progress});
+  visit(definition.condition);
+  const auto *name = dyn_cast_or_null<ast::NameFormula>(definition.target);
+  if (!name || fluents.contains(name->name.name) || !useFirst(name->name, {&sets}))
+    visit(definition.target);
 }
 
 //===----------------------------------------------------------------------===//
@@ -536,6 +559,10 @@ void SymbolCollector::visit(const ast::Expr *expr) {
     expressions(call->arguments);
   } else if (const auto *list = dyn_cast<ast::ListExpr>(expr)) {
     expressions(list->items);
+  } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(expr)) {
+    Region region(*this);
+    indices(quantifier->indices);
+    visit(quantifier->operand);
   } else if (const auto *conditional = dyn_cast<ast::ConditionalExpr>(expr)) {
     visit(conditional->condition);
     visit(conditional->whenTrue);
@@ -754,7 +781,9 @@ void SymbolCollector::path(const ast::PathExpr &path) {
     if (!step.name.name.empty())
       names.push_back(step.name);
   if (const SymbolId *variable = inScope(path.root.name);
-      variable && (names.size() == 1 || typeNames.contains(*variable)))
+      variable && (names.size() == 1 ||
+                   (table.all[*variable].kind == SymbolKind::SharedVariable ? records.contains(typeNames[*variable])
+                                                                            : typeNames.contains(*variable))))
     return useVariable(*variable, names);
   std::vector<SymbolId> candidates;
   for (const ast::Identifier &name : ArrayRef(names).drop_back()) {

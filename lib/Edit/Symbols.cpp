@@ -12,10 +12,10 @@ namespace tenon::lsp {
 
 StringRef symbolKindName(SymbolKind kind) {
   static constexpr const char *Names[] = {
-      "constant",  "range",          "set",           "parameter", "variable", "process",   "local process",
-      "composite", "property",       "progress test", "menu",      "fluent",   "assertion", "imported process",
-      "component", "variable",       "function",      "channel",   "action",   "operation", "record",
-      "member",    "controller spec"};
+      "constant",  "range",           "set",           "parameter",      "variable", "process",   "local process",
+      "composite", "property",        "progress test", "menu",           "fluent",   "assertion", "imported process",
+      "component", "variable",        "function",      "channel",        "action",   "operation", "record",
+      "member",    "controller spec", "invariant",     "shared variable"};
   return Names[static_cast<size_t>(kind)];
 }
 

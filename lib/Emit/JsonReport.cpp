@@ -94,6 +94,16 @@ static void writeEnding(json::OStream &json, const Run &run) {
                                {"statement", utf8(failure->statement)},
                                {"detail", failure->detail}},
                   failure->source));
+  if (const std::optional<Run::Condition> &condition = run.condition) {
+    static constexpr const char *Outcomes[] = {"true", "false", "undefined"};
+    json::Object values;
+    for (const Valuation &value : condition->values)
+      values[value.variable] = valueOf(value.value, value.enumeration.get());
+    json.attribute("condition", withPlace(json::Object{{"text", utf8(condition->text)},
+                                                       {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
+                                                       {"values", std::move(values)}},
+                                          condition->source));
+  }
   json::Array leaves;
   for (const Run::Leaf &leaf : run.leaves) {
     json::Object entry{{"component", utf8(leaf.name)},

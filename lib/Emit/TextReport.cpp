@@ -256,7 +256,7 @@ static void writeRun(const Run &run, const Twine &title, const Answer *earlier, 
       os << "  then for ever:\n";
       writeSteps(run, run.cycle, options, os);
     }
-    if (isAboutEnd || run.failure)
+    if (isAboutEnd || run.failure || run.condition)
       for (const std::string &line : run.describeEnding(options.verbose))
         os << "  " << line << '\n';
   }
@@ -319,14 +319,16 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
   if (!result.terminalSets().empty())
     return writeTerminalSets(result, printed, options, os);
   const Run &counterexample = *result.counterexample;
-  std::string title = result.kind == CheckKind::Deadlock ? "trace to deadlock"
-                      : result.kind == CheckKind::Safety || result.kind == CheckKind::Repair ||
-                              result.kind == CheckKind::Interface ||
+  std::string title = result.kind == CheckKind::Deadlock       ? "trace to deadlock"
+                      : result.kind == CheckKind::Reachability ? "a run that gets there"
+                      : result.kind == CheckKind::Safety || result.kind == CheckKind::Invariant ||
+                              result.kind == CheckKind::Repair || result.kind == CheckKind::Interface ||
                               (result.kind == CheckKind::Ltl && counterexample.cycle.empty())
                           ? "trace to violation"
                           : "trace";
   if (!counterexample.culprit.empty())
-    title += " in " + counterexample.shown(counterexample.culprit);
+    title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") +
+             counterexample.shown(counterexample.culprit);
   writeRun(counterexample, title, printed.find(counterexample, result),
            result.kind == CheckKind::Deadlock || counterexample.rests(), options, os);
 }

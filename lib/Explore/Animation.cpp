@@ -42,7 +42,14 @@ public:
   void goBack(size_t count) override {
     recorder.goBack(count);
     taken.resize(count);
+    watched.resize(std::min(watched.size(), count + 1));
+    erase_if(broken, [&](const Breach &breach) { return breach.steps > count; });
   }
+  void watch(std::vector<Watcher> given) override {
+    watchers = std::move(given);
+    rewatch();
+  }
+  const std::vector<Breach> &breaches() const override { return broken; }
   const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
   const std::vector<Choice> &choices() const override { return taken; }
   Run run() const override { return recorder.endedBy(ending()); }
@@ -65,8 +72,46 @@ public:
 protected:
   virtual Run::Ending ending() const = 0;
 
+  /// Has the watchers begin again, in the present state.
+  void rewatch() {
+    watched.clear();
+    broken.clear();
+    advanceWatchers();
+  }
+
+  /// Has the watchers follow the step that was recorded last, if there is one.
+  void advanceWatchers() {
+    const ConcreteState &now = recorder.state();
+    Watched next{now, {}};
+    for (auto [number, watcher] : enumerate(watchers)) {
+      Watcher::Standing &standing = next.standings.emplace_back();
+      if (watcher.programs && !recorder.run().programs)
+        continue;
+      standing = watched.empty()
+                     ? watcher.begin(now)
+                     : watcher.follow(watched.back().standings[number], watched.back().state, trace().back(), now);
+      if (!watcher.isViolated(standing, now) || std::ranges::count(broken, watcher.name, &Breach::property) != 0)
+        continue;
+      broken.push_back({watcher.name, trace().size(), std::nullopt});
+      if (const Monitor *monitor = watcher.programs ? &*watcher.programs->monitor : nullptr;
+          monitor && monitor->role == Monitor::Role::Invariant)
+        broken.back().condition = conditionOf(*monitor, monitor->program.transitions.front(), recorder);
+    }
+    if (!watchers.empty())
+      watched.push_back(std::move(next));
+  }
+
   Recorder recorder;
   std::vector<Choice> taken;
+
+private:
+  struct Watched {
+    ConcreteState state;
+    std::vector<Watcher::Standing> standings;
+  };
+  std::vector<Watcher> watchers;
+  std::vector<Watched> watched; ///< At the beginning, and after each step.
+  std::vector<Breach> broken;
 };
 
 //===----------------------------------------------------------------------===//
@@ -100,6 +145,7 @@ public:
     for (uint32_t mover : move.movers)
       step.targets.push_back(move.target[mover]);
     recorder.add(step);
+    advanceWatchers();
     return Error::success();
   }
 
@@ -326,6 +372,7 @@ private:
     if (!isInitialValuation(system, initial))
       return false;
     recorder = Recorder(recorder.run().programs, std::move(initial));
+    rewatch();
     return true;
   }
 
@@ -409,6 +456,7 @@ private:
       texts.push_back(printValue(value, enumerationOf(step, i)));
     taken.push_back({number, isInput(step) ? join(texts, ", ") : "", describe(step)});
     recorder.add(step, inputs, std::move(*after));
+    advanceWatchers();
     return Error::success();
   }
 

@@ -66,6 +66,10 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
+/// What a constraint of the monitor of an invariant or a target, which can be taken now, says about the recorder's
+/// state.
+Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
+
 Run::Ending endingOf(ReplayOutcome outcome);
 
 /// How the leaves stand in a state without steps.

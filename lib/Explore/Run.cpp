@@ -86,10 +86,21 @@ static std::string describeLeaf(const Run::Leaf &leaf) {
   return "waits" + where + " for " + offers;
 }
 
+std::string Run::Condition::describe() const {
+  std::string with = join(describeValues(values, /*withInner=*/true), ", ");
+  return "`" + text + "`" + atPlace(source) +
+         (outcome == Outcome::Holds   ? " is true"
+          : outcome == Outcome::Fails ? " is false"
+                                      : " divides by 0 or has an index out of bounds") +
+         (with.empty() ? "" : ", with " + with);
+}
+
 std::vector<std::string> Run::describeEnding(bool complete) const {
   constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
   if (failure)
     return {describeFailure(*failure)};
+  if (condition)
+    return {condition->describe()};
   if (ending == Ending::Ended)
     return {"the run has ended, and that is no deadlock"};
   if (leaves.empty())
@@ -123,7 +134,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   return lines;
 }
 
-static void locate(SourcePlace &place, Lowering &lowering) {
+void locate(SourcePlace &place, Lowering &lowering) {
   const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
   if (!place.range.isValid() || place.line != 0)
     return;
@@ -167,6 +178,8 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       markInnerVariables(*run, lowering);
     if (run->failure)
       locate(run->failure->source, lowering);
+    if (run->condition)
+      locate(run->condition->source, lowering);
     // A property lets everything happen.
     erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
     for (Run::Leaf &leaf : run->leaves) {

@@ -74,31 +74,45 @@ namespace {
 
 class SteppingTable {
 public:
-  explicit SteppingTable(const ProgramSystem &system) : system(system), states(system), layout(system.variables) {}
+  SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
+      : system(keepingWatched(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
+        states(system), layout(system.variables), broken(watchers.size()) {}
 
   json::Value run(const Budget &budget) {
     if (states.initialCount() > MaxChoices)
       return nullptr;
-    states.initialStates([](uint32_t) { return true; });
-    size_t beginnings = states.size();
-    for (uint32_t state = 0; state < states.size(); ++state) {
+    states.initialStates([&](uint32_t state) {
+      Node first{state, {}};
+      for (const Watcher &watcher : watchers)
+        first.second.push_back(watcher.begin(concreteOf(state)));
+      numberOf(std::move(first));
+      return true;
+    });
+    size_t beginnings = nodes.size();
+    for (uint32_t node = 0; node < nodes.size(); ++node) {
+      uint32_t state = nodes[node]->first;
       addColumns(state);
+      for (auto [watcher, standing, where] : zip(watchers, nodes[node]->second, broken))
+        if (watcher.isViolated(standing, concreteOf(state)))
+          where.push_back(node);
       size_t before = actions.size();
-      bool hasRoom = states.size() < MaxStates && before < 10 * MaxStates && budget.exceeded() == Budget::Limit::None;
+      bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && budget.exceeded() == Budget::Limit::None;
       if (isViolation(system, states.place(state))) {
-        violations.push_back(state);
-      } else if (!hasRoom || !addSteps(state)) {
-        if (state == 0)
+        violations.push_back(node);
+      } else if (!hasRoom || !addSteps(*nodes[node])) {
+        if (node == 0)
           return nullptr;
-        open.push_back(state);
+        open.push_back(node);
         actions.resize(before);
         targets.resize(before);
       } else if (actions.size() == before && rest.contains(states.place(state))) {
-        ends.push_back(state);
+        ends.push_back(node);
       }
       rows.push_back(static_cast<uint32_t>(actions.size() - before));
     }
-    json::Array labels, variables;
+    json::Array labels, variables, breaches;
+    for (auto [watcher, where] : zip(watchers, broken))
+      breaches.push_back(json::Object{{"name", utf8(watcher.name)}, {"states", packed(where)}});
     for (const auto &[action, movers] : steps)
       labels.push_back(json::Object{{"action", action}, {"movers", movers}});
     for (const ProgramVariable &variable : system.variables)
@@ -112,6 +126,7 @@ public:
                                                {"targets", packed(targets)}}},
                         {"beginnings", beginnings},
                         {"open", packed(open)},
+                        {"broken", std::move(breaches)},
                         {"variables", std::move(variables)},
                         {"texts", json::Array(texts)},
                         {"columns", json::Array(map_range(columns, packed))}};
@@ -120,19 +135,57 @@ public:
 private:
   static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000;
 
+  /// A state of the table is one of the system, and where each watcher is.
+  using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
+
+  /// Adds a monitor that never moves but has the terms of all watchers, so that states keep the values that they read.
+  static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
+    if (watchers.empty())
+      return system;
+    Program &keeper = system.monitor.emplace().program;
+    keeper.locations.resize(2);
+    for (const Watcher &watcher : watchers)
+      for (const ProgramTransition &transition : watcher.programs->monitor->program.transitions)
+        for (VariableId id : transition.action.variablesRead()) {
+          TermContext &terms = *system.terms;
+          const ProgramVariable &variable = system.variables[id];
+          Term reads = terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable)));
+          keeper.transitions.push_back({1, ProgramAction::constraint(reads), 1, {}, {}});
+        }
+    return system;
+  }
+
+  uint32_t numberOf(Node node) {
+    auto [entry, isNew] = numbers.try_emplace(std::move(node), nodes.size());
+    if (isNew)
+      nodes.push_back(&entry->first);
+    return entry->second;
+  }
+
+  ConcreteState concreteOf(uint32_t state) const {
+    ConcreteState concrete{states.place(state), {}};
+    concrete.place.resize(width);
+    std::vector<int64_t> row = states.row(state);
+    for (VariableId id = 0; id < system.variables.size(); ++id)
+      concrete.values.push_back(states.isLive(states.place(state), id) ? layout.valueOf(id, row)
+                                                                       : leastValue(system.variables[id]));
+    return concrete;
+  }
+
   void addColumns(uint32_t state) {
     Place place = states.place(state);
     std::vector<int64_t> row = states.row(state);
-    columns.resize(place.size() + system.variables.size());
+    columns.resize(width + system.variables.size());
     auto column = columns.begin();
     auto add = [&](const std::string &text) { column++->push_back(texts.insert(text) - 1); };
-    for (auto [i, location] : enumerate(place))
+    for (auto [i, location] : enumerate(ArrayRef(place).take_front(width)))
       add(location == ErrorLocation ? "ERROR" : programAt(system, i).locations[location].name);
     for (VariableId id = 0; id < system.variables.size(); ++id)
       add(states.isLive(place, id) ? printValue(layout.valueOf(id, row), system.variables[id].enumeration.get()) : "");
   }
 
-  bool addSteps(uint32_t state) {
+  bool addSteps(const Node &node) {
+    uint32_t state = node.first;
     Place place = states.place(state);
     auto [known, isNew] = stepsAt.try_emplace(place);
     if (isNew)
@@ -151,12 +204,20 @@ private:
           text += " " + printValue(input, nullptr);
       }
       actions.push_back(steps.insert({utf8(text), moversOf(system, step, place)}) - 1);
-      targets.push_back(successor.state);
+      Node next{successor.state, {}};
+      Run::Step taken;
+      if (!watchers.empty())
+        taken.inPrograms = moveOf(system, step, successor.inputs);
+      for (auto [watcher, standing] : zip(watchers, node.second))
+        next.second.push_back(watcher.follow(standing, concreteOf(state), taken, concreteOf(successor.state)));
+      targets.push_back(numberOf(std::move(next)));
     });
     return isWhole && !states.hasOverflowed();
   }
 
-  const ProgramSystem &system;
+  const ProgramSystem system;
+  size_t width; ///< How many of its programs the page knows.
+  ArrayRef<Watcher> watchers;
   PlacesOfRest rest{system};
   FiniteStates states;
   RowLayout layout;
@@ -164,15 +225,17 @@ private:
   UniqueVector<std::pair<std::string, std::vector<std::string>>> steps;
   UniqueVector<std::string> texts;
   std::vector<uint32_t> rows, actions, targets, open, ends, violations;
-  std::vector<std::vector<uint32_t>> columns;
+  std::vector<std::vector<uint32_t>> columns, broken;
+  std::map<Node, uint32_t> numbers;
+  std::vector<const Node *> nodes;
 };
 
 } // namespace
 
-json::Value steppingOf(const ProgramSystem &system, const Budget &budget) {
+json::Value steppingOf(const ProgramSystem &system, const Budget &budget, ArrayRef<Watcher> watchers) {
   if (!all_of(system.variables, [](const ProgramVariable &v) { return FiniteStates::domainOf(v).has_value(); }))
     return nullptr;
-  return SteppingTable(system).run(budget);
+  return SteppingTable(system, watchers).run(budget);
 }
 
 } // namespace tenon

@@ -5,8 +5,10 @@
 #include "ComponentBuilder.h"
 
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
 #include "tenon/Program/Clean.h"
 #include "tenon/Program/Printer.h"
+#include "tenon/Sema/Conditions.h"
 
 #include "SystemChannels.h"
 #include "llvm/ADT/STLExtras.h"
@@ -301,6 +303,11 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
                             lowering.theDiagnostics()))
     return false;
   channels.followValues(lowered.monitor->program, *lowered.terms);
+  if (isTarget(property) || isInvariant(property, model)) {
+    lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
+    lowered.monitor->partial = true; // A search with it says nothing about the faults of the system by itself.
+    suitToMonitor(lowered);
+  }
   return true;
 }
 

@@ -195,4 +195,16 @@ std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &c
   return expectedToStdOptional(minimized(builder.build(constraint.name.text.str()), Equivalence::Strong, budget));
 }
 
+LtsRef asProperty(const Lts &monitor) {
+  LtsBuilder builder(monitor.alphabet());
+  builder.reserveStates(monitor.stateCount());
+  for (StateId s = 0; s < monitor.stateCount(); ++s)
+    for (const Transition &t : monitor.successors(s))
+      if (t.action != TauAction)
+        builder.addAction(s, t.action, t.target);
+      else if (t.target != s)
+        return nullptr;
+  return std::make_shared<const Lts>(builder.build(monitor.name()));
+}
+
 } // namespace tenon

@@ -36,8 +36,10 @@ enum class Place {
   Body,      ///< In that of a process: actions and local processes.
   Component, ///< Within the braces of a component.
   Formula,
-  Values, ///< In an index or a constant.
-  Labels, ///< In a set, a relabelling, a fluent.
+  Condition, ///< In an invariant, or in the brackets of a fluent or a target.
+  Type,      ///< In the declaration of a shared variable.
+  Values,    ///< In an index or a constant.
+  Labels,    ///< In a set, a relabelling, a fluent.
 };
 
 class Completer {
@@ -89,6 +91,7 @@ private:
   Place placeFromTokens() const;
   void offer(Place place);
   void offerGoal();
+  void offerCondition();
   void offerDefinitions();
 
   StringRef word(size_t back) const { return back < before.size() ? before[before.size() - 1 - back].text : ""; }
@@ -128,11 +131,13 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
   static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
                                      "fluent",  "assert",     "import",  "include",     "property", "deterministic",
                                      "minimal", "constraint", "compose", "ltl_property"};
-  static const StringSet<> Contextual = {"component", "observer", "channel", "struct", "operation", "given"};
+  static const StringSet<> Contextual = {"component", "observer", "channel", "struct",
+                                         "operation", "given",    "shared",  "invariant"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
   bool isGoalWord = token.text == "check" || token.text == "repair" || token.text == "interface";
-  return isGoalWord && (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
+  return (isGoalWord || token.text == "shared" || token.text == "invariant") &&
+         (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
 }
 
 /// The name of the function that the tokens begin with, or nothing. Only a type stands in front of it, on its line.
@@ -298,6 +303,15 @@ Place Completer::placeFromTokens() const {
   if (before.empty())
     return Place::Definition;
   StringRef first = before.front().text, last = word(0);
+  ArrayRef<TextToken> value =
+      ArrayRef(before).drop_until([](const TextToken &t) { return t.text == "=" || t.text == "reaches"; });
+  if (first == "invariant")
+    return value.empty() ? Place::Nowhere : Place::Condition;
+  if (first == "shared")
+    return value.empty() ? Place::Type : Place::Values;
+  auto count = [&](StringRef text) { return std::ranges::count(value, text, &TextToken::text); };
+  if ((first == "fluent" || first == "check") && count("[") > count("]"))
+    return value[1].text == "[" ? Place::Condition : Place::Values;
   if (first == "check" || first == "repair" || first == "interface")
     return Place::Goal;
   // What bracket is open?
@@ -352,6 +366,8 @@ void Completer::offerDefinitions() {
                             "include \"file.fsp\"",
                             "channel c : int;",
                             "component C { … }",
+                            "shared bool flag = false;",
+                            "invariant I = a.x <= b.y;",
                             "struct Packet { 0..9 id; }",
                             "operation bool swap(int, int);",
                             "given component C { … }",
@@ -368,12 +384,21 @@ void Completer::offerGoal() {
     addKinds(
         {SymbolKind::Composite, SymbolKind::Process, SymbolKind::Component, SymbolKind::Import, SymbolKind::Property});
   };
-  auto properties = [&] { addKinds({SymbolKind::Property, SymbolKind::Assertion, SymbolKind::Progress}); };
+  auto properties = [&] {
+    addKinds({SymbolKind::Property, SymbolKind::Assertion, SymbolKind::Invariant, SymbolKind::Progress});
+  };
   StringRef first = before.front().text, last = word(0);
-  if (last == "check" || last == "repair" || last == "interface" || last == "deadlockfree" || last == "in" ||
+  if (last == "reaches" || (before.size() > 3 && before[2].text == "reaches" && StringRef(".{,").contains(last))) {
+    if (last == "reaches")
+      addKinds({SymbolKind::Fluent, SymbolKind::Set}, '1');
+    return addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation});
+  }
+  if (last == "fair")
+    return addWords({"weak", "on", "off"});
+  if (last == "check" || last == "repair" || last == "interface" || goalKindNamed(last) || last == "in" ||
       last == "refines" || last == "simulates") {
     if (last == "check")
-      addWords({"deadlockfree"});
+      addWords({"deadlockfree", "errorfree", "stuckfree"});
     return systems();
   }
   if (last == "satisfies" || last == "for")
@@ -389,12 +414,28 @@ void Completer::offerGoal() {
   if (last == "expect")
     return addWords({"holds", "violated", "vacuous"});
   if (first == "check" && before.size() == 2)
-    return addWords({"satisfies", "refines", "simulates"});
+    return addWords({"satisfies", "reaches", "refines", "simulates"});
   if (first == "repair" && before.size() == 2)
     return addWords({"in"});
   if ((first == "repair" && before.size() == 4) || (first == "interface" && before.size() == 2))
     return addWords({"for"});
+  if (before.size() > 2 && before[2].text == "satisfies")
+    addWords({"fair"});
   addWords({"using", "expect"});
+}
+
+/// A variable of a component comes behind the name of the component, or behind its prefix, which is an action.
+void Completer::offerCondition() {
+  if (word(0) == ".") {
+    for (const KnownName &name : concat<const KnownName>(current, known))
+      if (name.kind == SymbolKind::DataVariable)
+        add(name.name, protocolKindsOf(name.kind).completion, name.parent + "  " + name.detail, '1');
+    return;
+  }
+  addKinds({SymbolKind::SharedVariable, SymbolKind::Variable, SymbolKind::Component}, '1');
+  addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
+  addKinds({SymbolKind::Action, SymbolKind::Channel}, '4');
+  addWords({"forall", "exists"});
 }
 
 void Completer::offer(Place place) {
@@ -423,20 +464,25 @@ void Completer::offer(Place place) {
              '5');
     return addWords({"when", "if", "then", "else", "idle", "atomic"});
   case Place::Component:
-    addKinds({SymbolKind::DataVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
+    addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
     addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
-    return addWords({"int",    "real",   "bool",   "bits",   "void",  "if",       "else",   "while",
-                     "for",    "do",     "select", "or",     "break", "continue", "return", "accept",
-                     "assume", "assert", "when",   "atomic", "idle",  "operation"});
+    return addWords({"int",    "real",   "bool",   "bits",   "void",  "if",        "else",   "while",
+                     "for",    "do",     "select", "or",     "break", "continue",  "return", "accept",
+                     "assume", "assert", "when",   "atomic", "idle",  "operation", "forall", "exists"});
   case Place::Formula:
     addKinds({SymbolKind::Fluent, SymbolKind::Assertion}, '1');
     addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Variable, SymbolKind::Parameter},
              '4');
     return addWords({"forall", "exists", "rigid", "X", "U", "W"});
+  case Place::Condition:
+    return offerCondition();
+  case Place::Type:
+    addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
+    return addWords({"int", "real", "bool", "bits"});
   case Place::Values:
-    addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable}, '1');
+    addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
     return addKinds({SymbolKind::Component}, '4');
   case Place::Labels:

@@ -44,7 +44,7 @@ static std::string titleOf(const Answer &result) {
     title += ", as expected";
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
     title += ", but expected: violated";
-  if (result.verdict == Verdict::Violated && result.counterexample)
+  if (result.counterexample)
     title += " after " + countOf(result.counterexample->trace.size(), "step");
   return title;
 }
@@ -100,12 +100,15 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   if (result.vacuous)
     entry["vacuous"] = true;
   bool isUnknown = result.verdict == Verdict::Unknown;
-  if (result.asWanted())
+  // The run to a target is what its goal asks for, so it is shown although nothing is wrong.
+  if (result.asWanted() && !(result.kind == CheckKind::Reachability && result.counterexample))
     return entry;
   json::Object diagnostic{{"range", std::move(where)},
-                          {"severity", isUnknown ? 3 : 1},
+                          {"severity", isUnknown || result.asWanted() ? 3 : 1},
                           {"source", "tenon check"},
-                          {"code", isUnknown ? "unknown" : "verdict"},
+                          {"code", isUnknown           ? "unknown"
+                                   : result.asWanted() ? "run"
+                                                       : "verdict"},
                           {"message", utf8(text)}};
   if (place.goal)
     diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*place.goal)}};

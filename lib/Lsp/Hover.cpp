@@ -99,7 +99,7 @@ static std::optional<DefinitionRef> definitionRef(const Model &model, const Symb
   return std::nullopt;
 }
 
-/// Which processes and components do an action, which properties mention it.
+/// Which processes and components do an action or use a shared variable, which properties mention it.
 static std::string usersOf(const SymbolTable &table, SymbolId action) {
   std::vector<std::string> doing, watching;
   for (const Occurrence &use : table.occurrencesOf(action))
@@ -109,7 +109,8 @@ static std::string usersOf(const SymbolTable &table, SymbolId action) {
         continue;
       bool isPart = symbol.kind == SymbolKind::Process || symbol.kind == SymbolKind::Component;
       bool isWatcher = symbol.kind == SymbolKind::Property || symbol.kind == SymbolKind::Fluent ||
-                       symbol.kind == SymbolKind::Assertion || symbol.kind == SymbolKind::Progress;
+                       symbol.kind == SymbolKind::Assertion || symbol.kind == SymbolKind::Invariant ||
+                       symbol.kind == SymbolKind::Progress;
       std::string name = "`" + symbol.name.str() + "`";
       if (isPart && !is_contained(doing, name))
         doing.push_back(name);
@@ -155,6 +156,7 @@ json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
   case SymbolKind::Action:
   case SymbolKind::Channel:
   case SymbolKind::Operation:
+  case SymbolKind::SharedVariable:
     more = usersOf(table, occurrence.symbol);
     break;
   case SymbolKind::Process:

@@ -108,6 +108,7 @@ ProtocolKinds protocolKindsOf(SymbolKind kind) {
     return {13, 18}; // Enum, Array
   case SymbolKind::Variable:
   case SymbolKind::DataVariable:
+  case SymbolKind::SharedVariable:
     return {6, 13}; // Variable
   case SymbolKind::Process:
   case SymbolKind::Component:
@@ -120,6 +121,7 @@ ProtocolKinds protocolKindsOf(SymbolKind kind) {
     return {9, 2}; // Module
   case SymbolKind::Property:
   case SymbolKind::Assertion:
+  case SymbolKind::Invariant:
   case SymbolKind::Spec:
   case SymbolKind::Progress:
     return {8, 11}; // Interface

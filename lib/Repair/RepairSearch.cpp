@@ -31,17 +31,9 @@ static RepairQuestion questionOf(const Answer &result) {
           result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
 }
 
-static bool asksTheSame(const RepairQuestion &a, const RepairQuestion &b) {
-  return a.kind == b.kind && a.system == b.system && a.property == b.property;
-}
-
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings) {
   std::vector<RepairQuestion> questions;
-  for (const Goal &goal : lowering.theModel().goals) {
-    bool isRepair = goal.kind == Goal::Kind::Repair;
-    questions.push_back({(isRepair ? goal.system : goal.subject).text.str(), "", goal.property.text.str(),
-                         isRepair ? Goal::Kind::Satisfies : goal.kind});
-  }
+  transform(lowering.theModel().goals, std::back_inserter(questions), RepairQuestion::of);
   if (questions.empty())
     transform(Checker(lowering, checkOptionsOf(settings)).run(), std::back_inserter(questions), questionOf);
   return questions;
@@ -53,8 +45,11 @@ static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lower
   Question asked(options, question.system, question.kind, question.property);
   const Model &model = lowering.theModel();
   for (const Goal *goal : model.goalsAbout(question.system, question.property))
-    if (goal->kind == question.kind)
-      asked.method = Question(options, *goal).method;
+    if (goal->kind == question.kind && goal->fairness == question.fairness) {
+      Question written(options, *goal);
+      asked.method = written.method;
+      asked.meaning = written.meaning;
+    }
   asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
   // The default checks know when an ERROR makes it pointless to search on for a deadlock.
   bool isDefault = question.kind == Goal::Kind::DeadlockFree
@@ -69,7 +64,7 @@ static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lower
       for (Answer &other : checker.ask(asked))
         if (other.counterexample)
           result = std::move(other);
-  erase_if(results, [&](const Answer &result) { return isDefault && !asksTheSame(questionOf(result), question); });
+  erase_if(results, [&](const Answer &result) { return isDefault && !question.asksTheSame(questionOf(result)); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
   // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
@@ -166,7 +161,7 @@ public:
     std::vector<RepairQuestion> all{question};
     append_range(all, questionsOf(original.lowering(), settings));
     for (const RepairQuestion &one : all) {
-      if (any_of(aims, [&](const Aim &aim) { return asksTheSame(aim.question, one); }))
+      if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
         continue;
       std::optional<Answer> answer = answerOf(one, original.lowering(), settings);
       if (!answer)
@@ -283,7 +278,7 @@ private:
   /// Whether one run to ERROR or to a deadlock is a counterexample.
   bool isTraceAim(const RepairQuestion &asked) const {
     const Model &model = original.theModel();
-    return asked.kind == Goal::Kind::DeadlockFree ||
+    return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
            (asked.kind == Goal::Kind::Satisfies &&
             (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property)));
   }
@@ -332,7 +327,7 @@ private:
     const Model &model = original.theModel();
     for (const Aim &aim : aims) {
       if (aim.before != Verdict::Violated || aim.question.system != question.system ||
-          aim.question.kind == Goal::Kind::Simulates)
+          aim.question.kind == Goal::Kind::Simulates || aim.question.kind == Goal::Kind::Reaches)
         continue;
       if (auto watched = model.findObserver(aim.question.property)
                              ? spaceFor(question.system, aim.question.property, original.lowering())
@@ -356,8 +351,9 @@ private:
     if (!aims.front().known.empty())
       result.why.push_back(question.system +
                            (question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
-                            : run->culprit == question.property       ? " violates " + run->culprit
-                                                                      : " comes to ERROR in " + run->culprit) +
+                            : run->condition || run->culprit == question.property
+                                ? " violates " + question.property
+                                : " comes to ERROR in " + run->culprit) +
                            " after " + describeRun(aims.front().known.front(), *settings.sema.labels));
     if (std::optional<std::string> race = run ? describeRace(run->trace) : std::nullopt)
       result.why.push_back(*race);
@@ -541,7 +537,7 @@ private:
       }
       for (auto [goal, own] : zip(loaded.theModel().goals, asked))
         if (StringRef text = spellingOf(goal.range), word = "violated";
-            asksTheSame(own, aim.question) && answer->verdict == Verdict::Holds &&
+            own.asksTheSame(aim.question) && answer->verdict == Verdict::Holds &&
             goal.expectation == Goal::Expectation::Violated && text.begin() >= loaded.text().begin() &&
             text.end() <= loaded.text().end())
           expectations.push_back(

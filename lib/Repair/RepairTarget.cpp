@@ -73,8 +73,9 @@ StringRef definitionName(StringRef componentName) {
 }
 
 bool isAboutSafety(const RepairQuestion &question, const Model &model) {
-  return question.kind == Goal::Kind::Satisfies && question.property != DefaultProgress &&
-         !model.findAssertion(question.property) && model.findProgressTests(question.property).empty();
+  return is_contained({Goal::Kind::Satisfies, Goal::Kind::ErrorFree}, question.kind) &&
+         question.property != DefaultProgress && !model.findAssertion(question.property) &&
+         model.findProgressTests(question.property).empty();
 }
 
 Error checkNames(const RepairQuestion &question, const Model &model) {

@@ -27,10 +27,12 @@ Mentions::Mentions(const LoadedModel &loaded) {
       own.insert(token.text);
     for (const ast::LocalProcess &local : process ? process->locals : component ? component->locals : std::nullopt)
       own.erase(local.name.name);
-    // An observer that looks at the variables of a component is not made of it.
-    for (const ast::Definition *other : loaded.theModel().findObserver(definition->name.name)
-                                            ? loaded.definitions()
-                                            : std::vector<const ast::Definition *>())
+    // An observer or fluent that looks at the variables of a component is not made of it.
+    const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);
+    for (const ast::Definition *other :
+         (fluent && fluent->condition) || loaded.theModel().findObserver(definition->name.name)
+             ? loaded.definitions()
+             : std::vector<const ast::Definition *>())
       if (isa<ast::ComponentDefinition>(other))
         own.erase(other->name.name);
     if (process || component)

@@ -1,10 +1,10 @@
 //===- Analyzer.h - The state of one semantic analysis --------------------===//
 //
-// One class, seven files: names and definitions (Sema.cpp), expressions and labels
+// One class, eight files: names and definitions (Sema.cpp), expressions and labels
 // (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
 // traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components,
-// observers and systems work on it.
+// (ResolveComponents.cpp), invariants and targets (Conditions.cpp), goals (ResolveGoals.cpp), specs and macros
+// (ResolveSpecs.cpp). Elaborators of components, observers and systems work on it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,6 +19,7 @@
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/EquivalenceClasses.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace tenon {
@@ -167,9 +168,23 @@ private:
   void checkSpecCondition(const Name &name);
   void resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite);
 
+  // Conditions.cpp
+  void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  void defineInvariant(const ast::InvariantDefinition &definition);
+  /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
+  bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
+  bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
+                    std::vector<LabelId> &labels);
+  void reportNoTarget(const ast::Identifier &name, llvm::StringRef system);
+  /// Reports the invariants and the fluents in brackets that are used where their variables are not.
+  void checkConditions();
+  void checkConditionsOf(const Goal &goal);
+  void refuseConditionsIn(const Name &name, llvm::StringRef what);
+
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
   void reportUndefinedProcess(const ast::Identifier &name);
+  void checkModifiers(const ast::GoalDefinition &definition);
   bool checkSystemName(const ast::Identifier &name);
   bool checkPropertyName(const ast::Identifier &name);
   bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);
@@ -203,6 +218,7 @@ private:
   llvm::StringMap<const ast::CompositeDefinition *> composites;
   llvm::StringMap<const ast::FluentDefinition *> fluents;
   llvm::StringMap<const ast::FormulaDefinition *> formulas;
+  llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
   llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.

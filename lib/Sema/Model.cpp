@@ -2,6 +2,8 @@
 
 #include "tenon/Sema/Model.h"
 
+#include "tenon/Sema/Conditions.h"
+
 namespace tenon {
 
 Value Value::ofLabel(LabelId label, const LabelTable &table) {
@@ -82,6 +84,10 @@ void Model::indexNames() {
     if (DefinitionRef &known = definitionsByName.try_emplace(definitionName(definition), definition).first->second;
         known.kind == DefinitionKind::Composite)
       known = definition;
+  // The process that stands for a target is no definition of the file.
+  for (uint32_t number = 0; number < processes.size(); ++number)
+    if (isTarget(processes[number].name.text))
+      definitionsByName.try_emplace(processes[number].name.text, DefinitionRef{DefinitionKind::Process, number});
   progressFamilies.clear();
   for (auto [number, test] : llvm::enumerate(progressTests))
     progressFamilies[llvm::StringRef(test.name).split('.').first].push_back(number);

@@ -6,6 +6,7 @@
 #include "DataTyper.h"
 
 #include "DataPlaces.h"
+#include "tenon/Sema/Conditions.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 
@@ -242,7 +243,7 @@ DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel 
 std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,
                                                   const Model &, DiagnosticEngine &diagnostics) {
   if (!observer.unbound)
-    return nullptr;
+    return bindConditions(observer, system, diagnostics);
   unsigned errors = diagnostics.errorCount();
   SystemNames names(system, diagnostics);
   DataTyper typer(names, diagnostics);

@@ -27,12 +27,16 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
         .note(observer->second->name.range, "it is defined here");
     return false;
   }
-  reportUndefinedProcess(name);
+  if (invariants.contains(name.name))
+    diagnostics.error(name.range, "'" + name.name + "' is an invariant, and no system")
+        .note("the system comes first: `check SYSTEM satisfies " + name.name + ";`");
+  else
+    reportUndefinedProcess(name);
   return false;
 }
 
 bool Analyzer::checkPropertyName(const ast::Identifier &name) {
-  if (observerDefinitions.contains(name.name))
+  if (observerDefinitions.contains(name.name) || invariants.contains(name.name))
     return true;
   auto process = processes.find(name.name);
   auto composite = composites.find(name.name);
@@ -60,20 +64,42 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
   }
   if (progressNames.contains(name.name))
     return true;
-  diagnostics.error(name.range, "no property, assertion or progress test named '" + name.name + "'" +
-                                    suggestion(diagnostics, name.name, propertyNames.keys(), observerDefinitions.keys(),
-                                               formulas.keys(), progressNames.keys()));
+  Diagnostic &error = diagnostics.error(
+      name.range, "no property, assertion or progress test named '" + name.name + "'" +
+                      suggestion(diagnostics, name.name, propertyNames.keys(), observerDefinitions.keys(),
+                                 invariants.keys(), formulas.keys(), progressNames.keys()));
+  if (fluents.contains(name.name))
+    error.note("'" + name.name + "' is a fluent: `reaches " + name.name +
+               "` asks whether it can be true, and `assert "
+               "Always = []" +
+               name.name + "` says that it always is");
   return false;
+}
+
+/// Refuses what stands behind a goal and can have no meaning for it.
+void Analyzer::checkModifiers(const ast::GoalDefinition &definition) {
+  using Kind = ast::GoalDefinition::GoalKind;
+  StringRef property = definition.property.name;
+  if (definition.expectation == ast::GoalDefinition::Expectation::Vacuous &&
+      (!is_contained({Kind::Satisfies, Kind::Refines, Kind::Repair}, definition.goal) || invariants.contains(property)))
+    diagnostics.error(definition.range, "this kind of goal is never vacuous")
+        .note(definition.goal == Kind::Reaches ? "`expect violated` says that no run gets there"
+              : invariants.contains(property)  ? "an invariant is about every state, so something is always checked"
+                                               : "`expect vacuous` is for `satisfies`, `refines` and `repair`");
+  SMRange where;
+  bool isSafety = invariants.contains(property) || isDefinedProcess(property, where) || composites.contains(property);
+  if (definition.fairness && (isSafety || progressNames.contains(property)) && !formulas.contains(property))
+    diagnostics.error(definition.fairness->range, "`fair` is for formulas, and '" + property + "' is none")
+        .note(isSafety ? "a finite run violates it whether it is fair or not, so leave `fair` out"
+                       : "a progress test always assumes fair choice; `assert " + property +
+                             " = []<>…` can be checked with any fairness");
 }
 
 void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   Goal goal;
   goal.kind = static_cast<Goal::Kind>(definition.goal);
   goal.expectation = static_cast<Goal::Expectation>(definition.expectation);
-  if (goal.expectation == Goal::Expectation::Vacuous &&
-      is_contained({Goal::Kind::DeadlockFree, Goal::Kind::Simulates, Goal::Kind::Interface}, goal.kind))
-    diagnostics.error(definition.range, "this kind of goal is never vacuous")
-        .note("`expect vacuous` is for `satisfies`, `refines` and `repair`");
+  checkModifiers(definition);
   if (definition.fairness)
     goal.fairness = definition.fairness->name == "weak" ? Goal::Fairness::Weak
                     : definition.fairness->name == "on" ? Goal::Fairness::On
@@ -89,7 +115,9 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:
   case ast::GoalDefinition::GoalKind::ErrorFree:
   case ast::GoalDefinition::GoalKind::StuckFree:
+    break;
   case ast::GoalDefinition::GoalKind::Reaches:
+    good &= defineTarget(definition, goal);
     break;
   case ast::GoalDefinition::GoalKind::Refines:
   case ast::GoalDefinition::GoalKind::Simulates:
@@ -130,14 +158,22 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   if (system && system->isFlat && !system->isAlone && goal.kind != Goal::Kind::Interface &&
       !checkCalls(*system, *model, diagnostics))
     return false;
-  const ObserverModel *observer = model->findObserver(definition.property.name);
+  // The names of targets are not indexed yet. If the goal's is an observer, it is the last one.
+  bool isLast = !model->observers.empty() && model->observers.back().name == goal.property.text;
+  const ObserverModel *observer = isLast ? &model->observers.back() : model->findObserver(goal.property.text);
   if (!observer)
-    return !observerDefinitions.contains(definition.property.name);
+    return !observerDefinitions.contains(goal.property.text) && !invariants.contains(goal.property.text);
+  if (!system && goal.kind != Goal::Kind::Interface) {
+    diagnostics.error(goal.property.range, "'" + name.name + "' has no components, and so no variables to look at")
+        .note(observer->unbound ? "a system of processes is checked against a `property` without constraints"
+                                : "for a system of processes, define a fluent by actions: `fluent F = <on, off>`");
+    return false;
+  }
   SystemModel plain;
   plain.name = name.name.str();
   plain.range = name.range;
   goal.observer = bindObserver(*observer, system ? *system : plain, *model, diagnostics);
-  if (goal.observer && system && goal.expectation != Goal::Expectation::Vacuous)
+  if (goal.observer && system && observer->unbound && goal.expectation != Goal::Expectation::Vacuous)
     checkObserverLabels(*goal.observer, *system, definition.property.range);
   return goal.observer != nullptr;
 }

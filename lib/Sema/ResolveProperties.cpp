@@ -165,6 +165,16 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
   return declaration;
 }
 
+/// Whether an index is a path or compares a name that is no index variable, which no label can.
+static bool mentionsVariables(const ast::Expr &index, const Scope &scope) {
+  return anyPart(index, [&](const ast::Expr &part) {
+    const auto *name = dyn_cast<ast::NameExpr>(&part);
+    Slot slot;
+    return isa<ast::PathExpr, ast::QuantifierExpr>(part) ||
+           (name && &part != &index && !llvm::isUpper(name->name.front()) && !scope.find(name->name, slot));
+  });
+}
+
 /// Null, with errors reported, where there is nothing to refer to.
 const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
   if (const auto *paren = dyn_cast<ast::ParenFormula>(&formula))
@@ -194,6 +204,11 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
   } else if (const auto *rigid = dyn_cast<ast::RigidFormula>(&formula)) {
     pattern->kind = FormulaPattern::Kind::Rigid;
     pattern->value = resolve(*rigid->value);
+  } else if (const ast::LabelPart &head = cast<ast::ActionFormula>(formula).label->parts.front();
+             head.kind == ast::LabelPart::Kind::Index && head.index.low && mentionsVariables(*head.index.low, scope)) {
+    diagnostics.error(head.range, "a formula has no conditions on variables, but it can have a fluent for one")
+        .note("write `fluent F = […]` beside it, and `F` here");
+    return nullptr;
   } else {
     Scope::Region region(scope);
     pattern->kind = FormulaPattern::Kind::Action;
@@ -232,6 +247,9 @@ const FormulaPattern *Analyzer::resolveFormulaName(const ast::NameFormula &formu
   Diagnostic &error =
       diagnostics.error(formula.name.range, "no fluent or assertion named '" + name + "'" +
                                                 suggestion(diagnostics, name, fluents.keys(), formulas.keys()));
+  if (invariants.contains(name))
+    error.note("'" + name + "' is an invariant, which is checked by itself; a formula can use `fluent " + name +
+               " = […]`");
   if (sets.contains(name))
     error.note("the actions of a set are written in braces: {" + name + "}");
   return nullptr;

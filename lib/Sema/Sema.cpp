@@ -64,6 +64,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // Formulas, components and goals may mention what is defined after them.
   model->indexNames();
   elaborateData(definitions);
+  defineConditions(definitions);
   order = 0;
   for (const ast::Definition *definition : definitions) {
     ++order;
@@ -76,6 +77,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   for (const ast::Definition *definition : definitions)
     if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
       defineSpec(*spec);
+  checkConditions();
   checkOverrides();
   if (options.values)
     copyValues(*options.values);
@@ -179,8 +181,9 @@ void Analyzer::collect(const ast::Definition &definition) {
   case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
-  case ast::Definition::Kind::Invariant:
     return;
+  case ast::Definition::Kind::Invariant:
+    return enter(invariants, cast<ast::InvariantDefinition>(&definition), "invariant");
   }
 }
 
@@ -214,7 +217,9 @@ void Analyzer::define(const ast::Definition &definition) {
   case ast::Definition::Kind::Menu:
     return defineMenu(cast<ast::MenuDefinition>(definition));
   case ast::Definition::Kind::Fluent:
-    return defineFluent(cast<ast::FluentDefinition>(definition));
+    if (const auto &fluent = cast<ast::FluentDefinition>(definition); !fluent.condition)
+      defineFluent(fluent);
+    return;
   case ast::Definition::Kind::Struct:
     return defineRecord(cast<ast::StructDefinition>(definition));
   case ast::Definition::Kind::Animation:

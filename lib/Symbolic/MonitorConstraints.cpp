@@ -204,7 +204,8 @@ bool checkMonitorConstraints(const ProgramSystem &system, DiagnosticEngine &diag
   bool hasConstraints = system.monitor && any_of(system.monitor->program.transitions, [](const ProgramTransition &t) {
                           return t.action.kind == ActionKind::Constraint;
                         });
-  return !hasConstraints || ConstraintChecker(system, diagnostics, budget).run();
+  return !hasConstraints || system.monitor->role != Monitor::Role::Property ||
+         ConstraintChecker(system, diagnostics, budget).run();
 }
 
 } // namespace tenon

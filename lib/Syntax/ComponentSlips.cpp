@@ -34,6 +34,8 @@ llvm::StringRef SyntaxErrorReporter::foreignAdvice(llvm::StringRef word) {
       .Cases("typedef", "record", "a record is `struct Packet { 0..9 id; bool last; }`")
       .Case("chan", "a channel is declared outside of components: `channel c : int buffer 3;`")
       .Cases("proctype", "active", "a process with variables is `component P { … }`")
+      .Cases("ltl", "never",
+             "a formula is `assert Served = [](ask -> <>enter)`, and a goal `check S satisfies Served;`")
       .Case("inline", "a function is `void f(int x) { … }`")
       .Case("d_step", "`atomic { … }` is one step")
       .Case("goto", "use a loop with `break` and `continue`, or the automaton form")
@@ -54,8 +56,9 @@ bool SyntaxErrorReporter::foreignWord() {
 bool SyntaxErrorReporter::misplacedConstruct() {
   if (at == first && llvm::is_contained({"int", "bool", "real", "byte"}, text(at)) && type(at + 1) == T::Lower &&
       type(at + 2) != T::LeftParen) {
-    error(at, "a variable must be declared in a component")
-        .note("others use it through operations: `component Cell { int x; operation int get() { return x; } }`");
+    error(at, "a variable must be declared in a component, or as `shared`")
+        .note("write `shared " + (text(at) == "byte" ? "0..255" : text(at)) + " " + text(at + 1) +
+              " …` for one that all components use");
   } else if (type(at) == T::Or && type(at + 1) == T::Crash && type(first) != T::Component) {
     error(at, "`or crash` can stand only at the end of a `component`");
   } else if (inside(P::RuleStatement) && text(at - 1) == "struct" && isUpper(at)) {

@@ -211,7 +211,7 @@ private:
       markShared(i);
     else if (text(i) == "idle" && isLocalHeader(i + 1))
       tokens.retype(i, T::Idle);
-    else if (size_t name = functionName(i);
+    else if (size_t name = i > 0 && text(i - 1) == "check" && text(i + 1) == "reaches" ? 0 : functionName(i);
              isOperation(i) || (name && is(closing(name + 1), {T::LeftBrace, T::Semicolon, T::When})))
       tokens.insertMark(i, T::FunctionMark);
   }

@@ -294,6 +294,8 @@ static llvm::StringRef headerNoun(size_t rule) {
     return "a fluent";
   case grammar::TenonParser::RuleFormulaDefinition:
     return "an assertion";
+  case grammar::TenonParser::RuleInvariantDefinition:
+    return "an invariant";
   case grammar::TenonParser::RuleMenuDefinition:
     return "a menu";
   case grammar::TenonParser::RuleAnimationDefinition:
@@ -371,8 +373,8 @@ bool SyntaxErrorReporter::goal() {
   if (!within({P::RuleGoalDefinition, P::RuleMethod}))
     return false;
   if (wants(T::Upper) || (at == first + 1 && type(first) == T::Check)) {
-    if (type(at) == T::Lower &&
-        is(at + 1, {T::Satisfies, T::Refines, T::Simulates, T::For, T::In, T::Semicolon, T::Expect, T::Using})) {
+    if (type(at) == T::Lower && is(at + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates, T::For, T::In,
+                                            T::Semicolon, T::Expect, T::Using, T::Fair})) {
       error(at, "the name of a process must begin with an upper-case letter, unlike " + quoted(at));
       retype(at, T::Upper);
       return true;
@@ -381,12 +383,6 @@ bool SyntaxErrorReporter::goal() {
         error(at, "expected the name of a process or property after " + quoted(at - 1) + ", found " + quoted(at));
     if (type(at - 1) == T::Satisfies && is(at, {T::Always, T::Eventually, T::Bang, T::LeftParen}))
       wrong.note("a formula gets a name first: `assert NAME = ...` beside the processes, then `satisfies NAME;`");
-    return true;
-  }
-  if (wants(T::Satisfies)) {
-    error(at, "expected `satisfies`, `refines` or `simulates`, found " + quoted(at))
-        .note("a check is written `check S satisfies P;`, `check P refines Q;`, `check Q simulates P;` or "
-              "`check deadlockfree S;`");
     return true;
   }
   if (wants(T::Holds)) {

@@ -368,7 +368,7 @@ bool SyntaxErrorReporter::formulaSlips() {
   if (!inside(P::RuleFormulaDefinition))
     return false;
   const char *aboutVariables =
-      "a `property` can test the variable of a component in a constraint: `[C.x == 1] -> ERROR`";
+      "a fluent in brackets is true where its condition on variables is: write `fluent F = [C.x == 1]`, and then `F`";
   for (size_t i = 0; type(at) == T::Dot && i + 1 < tokens.last(); ++i)
     if (type(i) == T::Component && text(i + 1) == text(at - 1)) {
       error(at - 1, "a formula names actions and fluents, not the variables of '" + text(at - 1) + "'")
@@ -387,10 +387,11 @@ bool SyntaxErrorReporter::formulaSlips() {
           .note("write `{" + text(at - 1) + "}` for the set, `{" + text(at - 1) + ".x}` for its labels with `.x`");
       return true;
     }
-    if (is(at, {T::EqualEqual, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual, T::Plus, T::Minus})) {
+    if (is(at, {T::EqualEqual, T::Equal, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual, T::Plus,
+                T::Minus})) {
       error(at, "values cannot be compared in a formula")
-          .note("`rigid (x == 1)` makes a formula of a value")
-          .note(aboutVariables);
+          .note(aboutVariables)
+          .note("`rigid (i == 1)` makes a formula of a constant or an index");
       return true;
     }
     if (type(at) == T::Lower || type(at) == T::LeftParen || (isUpper(at) && !isDefinitionStart(tokens, at))) {

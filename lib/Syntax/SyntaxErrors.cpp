@@ -142,7 +142,7 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   mended = false;
 
   // The order matters: what is certain comes first.
-  bool known = specSlips() || misspeltComparison() || component();
+  bool known = specSlips() || conditionSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||
@@ -181,7 +181,7 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   // The name of a component that lacks its braces does not begin a process.
   if (text(begin) == "component")
     i = std::max(i, begin + 2);
-  bool goal = isGoalStart(tokens, begin);
+  bool endsAtSemicolon = isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::Shared});
   if (hasStatements(type(begin))) {
     bool isClosed;
     size_t end = componentEnd(begin, isClosed);
@@ -191,7 +191,7 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   }
   for (i = std::max(i, begin + 1); !atEnd(i); ++i) {
     size_t before = type(i - 1);
-    if (isDefinitionStart(tokens, i) || (goal && before == T::Semicolon) ||
+    if (isDefinitionStart(tokens, i) || (endsAtSemicolon && before == T::Semicolon) ||
         (before == T::Dot && ((isUpper(i) && type(i + 1) == T::LeftParen) || headerEnd(i))))
       return i;
   }

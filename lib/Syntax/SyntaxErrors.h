@@ -128,6 +128,16 @@ private:
   bool beginsLine(size_t i) const;
   bool endsDefinition(size_t i) const;
 
+  // ConditionSlips.cpp
+  bool conditionSlips();
+  bool unmarkedDefinition();
+  bool isInCondition() const;
+  bool conditionOperator();
+  bool conditionEnd();
+  void reportGoalWord(size_t i);
+  bool goalWords();
+  bool targetSlips();
+
   // UnknownKeywords.cpp
   bool followsModifier(size_t i) const;
   bool isUnknownKeyword(size_t i) const;

@@ -15,10 +15,10 @@
 namespace tenon {
 
 static constexpr llvm::StringRef DefinitionKeywords[] = {
-    "const",      "range",     "set",       "property",       "progress",      "fluent",    "assert",
-    "constraint", "menu",      "animation", "minimal",        "deterministic", "compose",   "import",
-    "include",    "check",     "interface", "repair",         "channel",       "component", "observer",
-    "struct",     "operation", "given",     "controllerSpec", "controller",    "heuristic", "ltl_property"};
+    "const",          "range",      "set",       "property",      "progress", "fluent",   "assert",    "constraint",
+    "menu",           "animation",  "minimal",   "deterministic", "compose",  "import",   "include",   "check",
+    "interface",      "repair",     "channel",   "component",     "observer", "struct",   "operation", "given",
+    "controllerSpec", "controller", "heuristic", "ltl_property",  "shared",   "invariant"};
 
 /// What a definition that begins with this word is for in MTSA, or nothing.
 static llvm::StringRef purposeInMtsa(llvm::StringRef word) {

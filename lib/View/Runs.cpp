@@ -100,7 +100,12 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     addState();
   }
   json.attribute("components", std::move(components));
-  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget()));
+  // The page finds the state of a run by its locations and values, which say nothing of where a property is.
+  std::vector<Watcher> invariants;
+  if (!system.monitor)
+    invariants = watchersOf(result.system, systems.theLowering(), system.reading);
+  erase_if(invariants, [](const Watcher &one) { return one.programs->monitor->role != Monitor::Role::Invariant; });
+  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget(), invariants));
   json.attribute("states", std::move(states));
 }
 

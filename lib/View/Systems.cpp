@@ -7,6 +7,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Program/Printer.h"
+#include "tenon/Sema/Conditions.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -214,7 +215,8 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
 void Systems::writeMonitors(StringRef name, const Network *network, json::OStream &json) {
   std::set<std::string> properties;
   for (const Goal *goal : model().goalsAbout(name))
-    if (goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair)
+    if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair) &&
+        !isInvariant(goal->property.text, model()))
       properties.insert(goal->property.text.str());
   if (properties.empty())
     return;
@@ -260,7 +262,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       // The table has thousands of states of all components, which is too much for a large DEFAULT that nobody wants.
       constexpr size_t ManyParts = 32;
       if (data->components.size() <= ManyParts || model().findComposite(name) || asked.contains(name))
-        json.attribute("stepping", steppingOf(*data, lowering.theBudget()));
+        json.attribute("stepping", steppingOf(*data, lowering.theBudget(), watchersOf(name, lowering, reading)));
     } else if (parts) {
       writeNetwork(*parts, json);
       json.attribute("stepping", steppingOf(*parts));

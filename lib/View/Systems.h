@@ -14,8 +14,8 @@ namespace tenon {
 /// Lowers what a page shows of a model. What does not fit a limit is left out, with the reason.
 class Systems {
 public:
-  Systems(Lowering &lowering, Automata &automata, const ModelPageOptions &options)
-      : lowering(lowering), automata(automata), options(options) {}
+  Systems(Lowering &lowering, Automata &automata, const ModelPageOptions &options, ConstraintReading reading)
+      : lowering(lowering), automata(automata), options(options), reading(reading) {}
 
   /// `definitions` and `systems`. The systems that the results are about are written whatever they cost.
   void write(llvm::ArrayRef<Answer> results, llvm::json::OStream &json);
@@ -55,6 +55,7 @@ private:
   Lowering &lowering;
   Automata &automata;
   const ModelPageOptions &options;
+  ConstraintReading reading;
   llvm::StringSet<> asked;
   size_t nesting = 0; ///< The sum of the depths of the leaves that were written.
 };

@@ -81,6 +81,7 @@ private:
   bool composeAsSaved(size_t number, llvm::StringRef wanted);
   void showMoves();
   void showStep(size_t number);
+  void showBreach(Animation::Breach breach, llvm::StringRef before, llvm::StringRef after);
   void showState();
   void showTrace();
 
@@ -119,7 +120,8 @@ static constexpr const char *Help =
                   until one of the menu is possible, or 20
   random N [SEED] do N actions by chance
   menu [NAME|off] offer only the actions of a menu; without a name, list the menus
-  violation [N]   load the N-th counterexample that 'tenon check' finds (1), and go to its end
+  violation [N]   load the N-th counterexample that 'tenon check' finds (1), and go to its end; the runs of
+                  'reaches' goals come after the counterexamples
   save FILE       write the steps done, so that 'load' or standard input can do them again
   load FILE       do the steps of a file
   quit, q         end
@@ -175,7 +177,14 @@ void Console::showMoves() {
        << (move.leadsToError ? "  leads to ERROR" : "") << '\n';
   }
   size_t done = animation->trace().size();
-  if (!violated.empty() && done >= plan.size() && isOnPlan(plan.size()))
+  bool endsPlan = !violated.empty() && done >= plan.size() && isOnPlan(plan.size());
+  for (const Animation::Breach &breach : animation->breaches())
+    if (done == 0)
+      showBreach(breach, "", " is violated from the beginning");
+    else if (breach.steps < done && !(endsPlan && breach.property == violated))
+      os << "  " << breach.property << " is violated already, since "
+         << (breach.steps == 0 ? "the beginning" : "step " + std::to_string(breach.steps)) << '\n';
+  if (endsPlan)
     os << "  " << violated << (done == plan.size() ? " is violated: " + howViolated : " is violated already") << '\n';
   if (std::string outcome = animation->outcome(); !outcome.empty()) {
     os << "  " << outcome << '\n';
@@ -197,6 +206,18 @@ void Console::showStep(size_t number) {
   os << number + 1 << ": " << describe(step) << "  " << join(step.movers, ", ");
   for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
     os << (part.empty() ? "" : "  ") << part;
+  os << '\n';
+  for (const Animation::Breach &breach : animation->breaches())
+    if (breach.steps == number + 1)
+      showBreach(breach, "this step breaks ", "");
+}
+
+void Console::showBreach(Animation::Breach breach, StringRef before, StringRef after) {
+  os << "  " << before << breach.property << after;
+  if (breach.condition) {
+    locate(breach.condition->source, lowering);
+    os << ": " << breach.condition->describe();
+  }
   os << '\n';
 }
 
@@ -534,9 +555,13 @@ static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRe
     for (const Answer &result : results)
       if (why.empty() && result.verdict == Verdict::Unknown)
         why = "no violation of " + system.str() + " was found, but a check is undecided: " + result.reason;
+      else if (why.empty() && result.verdict == Verdict::Violated && result.kind == CheckKind::Reachability)
+        why = "no run of " + system.str() + " reaches " + result.property + ", so there is none to show";
       else if (why.empty() && result.verdict == Verdict::Violated)
         why = "the violation of " + system.str() + " is no single run; tenon check shows it";
     erase_if(results, [&](const Answer &result) { return !result.counterexample; });
+    // The runs that reach targets come last, so that the first one is a violation if there is any.
+    std::ranges::stable_sort(results, {}, [](const Answer &result) { return result.kind == CheckKind::Reachability; });
     if (!results.empty())
       return results;
   }
@@ -585,6 +610,8 @@ Error Console::loadViolation(StringRef text) {
   const Run &run = *result.counterexample;
   if (Error error = follow(run))
     return error;
+  if (result.kind == CheckKind::Reachability)
+    os << "  this run is no violation: it gets there\n";
   if (result.kind == CheckKind::Ltl && (run.cycle.empty() || !run.starving.empty())) {
     violated = result.property;
     howViolated = run.cycle.empty() ? "however the run goes on" : compactSet(run.starving) + " starves";

@@ -4,6 +4,7 @@
 
 #include "tenon/Emit/Report.h"
 #include "tenon/Interface/InterfaceGoals.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -20,7 +21,8 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
     return question;
   if (!model.findDefinition(options.property) && model.findAssertion(options.property))
     return problem("interfaces are for properties that are processes; '" + options.property + "' is an assertion");
-  if (options.engines.interface.method == InterfaceOptions::Method::MayMust && model.findObserver(options.property)) {
+  if (isInvariant(options.property, model) ||
+      (options.engines.interface.method == InterfaceOptions::Method::MayMust && model.findObserver(options.property))) {
     question.observer = options.property;
     return question;
   }
@@ -47,6 +49,11 @@ ExitCode runInterface(Session &session) {
   if (!question)
     return session.fail(question.takeError());
   InterfaceOptions how = options.engines.interface;
+  if (!question->observer.empty())
+    how.method = InterfaceOptions::Method::MayMust;
+  if (!question->observer.empty() && !options.given.empty())
+    return session.fail(
+        problem("--given is for properties that are processes, and '" + options.property + "' is none"));
   for (const std::string &list : options.alphabet)
     if (!workspace->frontend().expandLabels(list, "--alphabet", how.alphabet)) {
       session.printDiagnostics(*workspace);

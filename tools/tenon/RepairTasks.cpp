@@ -4,6 +4,7 @@
 #include "Session.h"
 
 #include "tenon/Repair/RepairSearch.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -45,24 +46,24 @@ static std::vector<StringRef> systemsOf(const Model &model) {
 static std::vector<StringRef> propertiesOf(const Model &model) {
   std::vector<StringRef> names;
   for (const ProcessModel &process : model.processes)
-    if (process.modifiers.property)
+    if (process.modifiers.property && !isTarget(process.name.text))
       addName(names, process.name.text);
   for (const CompositeModel &composite : model.composites)
     if (composite.modifiers.property)
       addName(names, composite.name.text);
   for (const ObserverModel &observer : model.observers)
-    addName(names, observer.name);
+    if (!isTarget(observer.name))
+      addName(names, observer.name);
   return names;
 }
 
-/// What `--property` says where no deadlock is wanted.
-static constexpr StringLiteral DeadlockFree = "deadlockfree";
-
 static RepairQuestion questionAbout(StringRef system, const Options &options, StringRef property) {
   RepairQuestion question{system.str(), options.component, property.str()};
-  if (property == DeadlockFree) {
-    question.kind = Goal::Kind::DeadlockFree;
+  if (std::optional<Goal::Kind> kind = goalKindNamed(property)) {
+    question.kind = *kind;
     question.property.clear();
+  } else if (isTarget(property)) {
+    question.kind = Goal::Kind::Reaches;
   }
   return question;
 }
@@ -82,7 +83,7 @@ static Error checkNames(const Model &model, const Options &options) {
   if (!isSystem)
     return missing("system", options.system, systemsOf(model));
   StringRef property = options.property;
-  bool isKnown = property.empty() || property == DeadlockFree || model.findObserver(property) ||
+  bool isKnown = property.empty() || goalKindNamed(property) || model.findObserver(property) ||
                  model.findDefinition(property) || model.findAssertion(property) ||
                  !model.findProgressTests(property).empty();
   if (!isKnown)
@@ -137,9 +138,7 @@ static std::vector<RepairTask> goalsFor(const Model &model, const Options &optio
 
 static bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
   return any_of(model.goals, [&](const Goal &goal) {
-    bool isRepair = goal.kind == Goal::Kind::Repair;
-    return goal.expectation == Goal::Expectation::Violated && goal.property.text == question.property &&
-           (isRepair ? goal.system : goal.subject).text == question.system && (isRepair || goal.kind == question.kind);
+    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
   });
 }
 
@@ -148,9 +147,7 @@ static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSetting
                                          ArrayRef<RepairTask> known) {
   std::vector<RepairTask> tasks;
   for (RepairQuestion &question : questionsOf(lowering, settings)) {
-    auto isSame = [&](const RepairTask &other) {
-      return other.question.kind == question.kind && other.question.statement() == question.statement();
-    };
+    auto isSame = [&](const RepairTask &other) { return other.question.asksTheSame(question); };
     question.component = options.component;
     if (fits(options.system, question.system) &&
         (fits(options.property, question.property) || fits(options.property, question.aim())) &&
@@ -187,10 +184,16 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Option
     return wrong;
   std::vector<RepairTask> tasks = goalsFor(model, options);
   bool hasRepairGoals = !tasks.empty(), isNamed = !options.system.empty() || !options.property.empty();
-  if (!options.system.empty() && !options.property.empty())
-    return hasRepairGoals ? tasks : completed(model, options);
-  // The only property of a file without goals is meant rather than its default checks.
-  if (model.goals.empty() && !options.system.empty() && propertiesOf(model).size() == 1)
+  if (!options.system.empty() && !options.property.empty()) {
+    // A formula means what its goal says.
+    for (const Goal *goal : hasRepairGoals ? std::nullopt : model.goalsAbout(options.system, options.property))
+      if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
+        tasks.emplace_back(RepairTask::of(*goal)).question.component = options.component;
+    return tasks.empty() ? completed(model, options) : tasks;
+  }
+  // The only property of a file without goals is meant rather than its default checks, unless it is among them.
+  if (model.goals.empty() && !options.system.empty() && propertiesOf(model).size() == 1 &&
+      !isInvariant(propertiesOf(model).front(), model))
     return completed(model, options);
   std::vector<RepairTask> checks = checksFor(lowering, settings, options, tasks);
   auto isInterface = [](const RepairTask &task) { return task.question.kind == Goal::Kind::Interface; };

@@ -4,6 +4,7 @@
 
 #include "tenon/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
@@ -31,7 +32,7 @@ static Error writeAssumptions(const Answer &result, StringRef file) {
 static Error checkQuestion(const Model &model, const Options &options) {
   if (Error unknown = checkSystemName(model, options.system))
     return unknown;
-  if (model.findObserver(options.property))
+  if (goalKindNamed(options.property) || model.findObserver(options.property))
     return Error::success();
   if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
     return Error::success(); // Any process specifies what may be done.
@@ -94,7 +95,9 @@ ExitCode runVerify(Session &session) {
   const Model &model = workspace->model();
   if (Error unknown = checkQuestion(model, options))
     return session.fail(std::move(unknown));
-  Question question = workspace->question(options.system, Goal::Kind::Satisfies, options.property);
+  std::optional<Goal::Kind> named = goalKindNamed(options.property);
+  Goal::Kind aim = isTarget(options.property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
+  Question question = workspace->question(options.system, aim, named ? "" : options.property);
   question.method.isBinding = question.method.engine != nullptr;
   question.method.mayDivide = question.method.engine == nullptr;
   if (!options.assumptionFile.empty()) {

@@ -34,7 +34,8 @@ enum class CheckKind {
   Controller,
   Compatibility,
   Reachability,
-  Stuck
+  Stuck,
+  Invariant
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.
@@ -168,8 +169,8 @@ struct Answer {
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
-  std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
-  std::optional<Run> counterexample;
+  std::string reason;                          ///< The reason for Unknown, or an optional remark on Violated.
+  std::optional<Run> counterexample;           ///< Where Reachability holds, this is the run that gets there.
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;

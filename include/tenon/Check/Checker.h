@@ -79,6 +79,18 @@ private:
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
   void addLimit(const Question &question);
 
+  // StateGoals.cpp
+  /// dispatch(), with what invariants and targets need before and after it.
+  void translate(const Question &question, std::optional<DefinitionRef> definition);
+  /// The `others` are invariants that will be asked in the same way. They share the search where that is cheaper.
+  void checkInvariant(const Question &question, std::optional<DefinitionRef> definition,
+                      std::vector<const ObserverModel *> others);
+  void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
+  void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
+  /// Makes the run of a result one of the system alone, without the property that stood for the question.
+  void unwatch(Answer &result, std::optional<DefinitionRef> definition);
+  void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
+
   // LivenessChecks.cpp
   /// Checks all `tests` on the network in one search. If there are none, it checks the default test.
   void checkProgress(const Question &question, const Network &network, llvm::ArrayRef<const ProgressTest *> tests,
@@ -99,6 +111,9 @@ private:
   std::optional<bool> compiles; ///< What compileEverything() has found.
   bool isOnlyTarget = false;    ///< The default checks of the file are about one system.
   std::vector<Answer> results;  ///< Of the question at hand.
+  bool asksAllGoals = false;
+  /// The answers about invariants that were found beside others and are not yet asked for, by system and name.
+  std::map<std::pair<std::string, std::string>, Answer> foundAhead;
   Stopwatch watch;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };

@@ -60,7 +60,7 @@ struct Question {
   bool isAboutClosedSystem() const { return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates; }
   llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
   /// The observer that the property names, bound to the system, if Sema has done that already.
-  std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }
+  std::shared_ptr<const BoundObserver> observer() const { return bound || !goal ? bound : goal->observer; }
 
   std::string system;
   std::optional<Goal::Kind> aim; ///< Without one, the default checks are asked.
@@ -68,14 +68,18 @@ struct Question {
   Method method;
   Meaning meaning;
   Expectation expectation = Expectation::None;
-  LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
-  const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
+  LtsRef assumption = nullptr;                     ///< The user gives it to a rule, which then looks for none.
+  const Goal *goal = nullptr;                      ///< Where the source asks this, if it does.
+  std::shared_ptr<const BoundObserver> bound = {}; ///< It takes the place of the observer that the property names.
   /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
   std::vector<std::vector<std::string>> sides;
 };
 
 /// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.
 llvm::StringRef systemOf(const Goal &goal);
+
+/// The kind of goal that `deadlockfree`, `errorfree` or `stuckfree` stands for, where a property could be named.
+std::optional<Goal::Kind> goalKindNamed(llvm::StringRef word);
 
 /// Whether a goal of the model about this system and property says `expect vacuous`.
 bool expectsVacuous(const Model &model, llvm::StringRef system, llvm::StringRef property);

@@ -44,6 +44,8 @@ enum class SymbolKind {
   Record,
   Member, ///< Of a record.
   Spec,
+  Invariant,
+  SharedVariable,
 };
 
 /// What a kind is called, in lower case.

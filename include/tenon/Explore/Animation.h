@@ -8,7 +8,7 @@
 #ifndef TENON_EXPLORE_ANIMATION_H
 #define TENON_EXPLORE_ANIMATION_H
 
-#include "tenon/Explore/Run.h"
+#include "tenon/Explore/Watchers.h"
 
 namespace tenon {
 
@@ -55,6 +55,16 @@ public:
   virtual llvm::Error setInitial(llvm::StringRef variable, llvm::StringRef value) = 0;
   /// Returns `ERROR` of a component, `END` or `deadlock`, or an empty string if the system can go on.
   virtual std::string outcome() const = 0;
+
+  /// Has these properties follow the steps. No step may have been taken yet.
+  virtual void watch(std::vector<Watcher> watchers) = 0;
+  struct Breach {
+    std::string property;
+    size_t steps = 0;                        ///< It was first violated after so many.
+    std::optional<Run::Condition> condition; ///< For an invariant.
+  };
+  /// The watchers that the steps so far have violated, the earliest first.
+  virtual const std::vector<Breach> &breaches() const = 0;
 
   /// The steps done as a run, which tells why it goes no further if it does not.
   virtual Run run() const = 0;

@@ -104,6 +104,18 @@ struct Run {
     SourcePlace source;
   };
 
+  /// The condition on variables that a run was looked for by, in its last state.
+  struct Condition {
+    enum class Outcome { Holds, Fails, Undefined };
+    Outcome outcome = Outcome::Holds; ///< A target holds, and an invariant does not.
+    std::string text;
+    std::vector<Valuation> values; ///< Those of the variables that it reads.
+    SourcePlace source;
+
+    /// As in: `x < 2` at line 4 is false, with x = 2.
+    std::string describe() const;
+  };
+
   std::vector<Step> trace;
   std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
@@ -111,6 +123,7 @@ struct Run {
   Ending ending = Ending::Open;
   std::string culprit; ///< Safety: the first component in ERROR.
   std::optional<Failure> failure;
+  std::optional<Condition> condition = {};
   std::vector<Leaf> leaves;
   std::vector<std::string> starving; ///< Temporal formulas: the actions and fluents that are waited for in vain.
   std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
@@ -143,10 +156,17 @@ Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Ste
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run);
 
+/// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
+/// ends where the monitor has taken a constraint, which becomes Run::condition.
+Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
+/// The same for a run of a network whose first component is a property. `system` has the other components.
+Run unwatchedRun(const Run &run, Network system);
+
 /// Gives runs of a model their lines, and the names of the local processes in which they are stuck. For these names,
 /// each process is expanded once more, unless it is very large.
 void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
 void locate(Run::Step &step, Lowering &lowering);
+void locate(SourcePlace &place, Lowering &lowering);
 
 } // namespace tenon
 

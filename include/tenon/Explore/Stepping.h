@@ -3,6 +3,7 @@
 #ifndef TENON_EXPLORE_STEPPING_H
 #define TENON_EXPLORE_STEPPING_H
 
+#include "tenon/Explore/Watchers.h"
 #include "tenon/Program/ProgramSystem.h"
 #include "tenon/Search/Compose.h"
 
@@ -25,7 +26,10 @@ llvm::json::Value steppingOf(const Network &network);
 ///   table      an automaton whose `labels` are steps, and whose first `beginnings` states are initial
 ///   open       the states whose steps are not listed
 ///   columns    for each component and then each of the `variables`, a number in `texts` for each state, packed
-llvm::json::Value steppingOf(const ProgramSystem &system, const Budget &budget);
+///   broken     for each watcher, its `name` and the `states` in which it is violated
+///
+/// A system with watchers has no monitor.
+llvm::json::Value steppingOf(const ProgramSystem &system, const Budget &budget, llvm::ArrayRef<Watcher> watchers = {});
 
 } // namespace tenon
 

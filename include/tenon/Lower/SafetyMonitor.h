@@ -31,6 +31,9 @@ bool isSafety(const Model &model, const TemporalFormula &formula, const Alphabet
 std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                  const Alphabet *occurring = nullptr);
 
+/// The monitor as a property process if the steps that it does not name leave it where it is, and else null.
+LtsRef asProperty(const Lts &monitor);
+
 /// The process that performs exactly the sequences of actions that are no bad prefix. Its alphabet
 /// is that of the formula, its fluents and `extension`; steps with other labels only decide whether a state can go on.
 std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &constraint, const Budget &budget);

@@ -193,6 +193,8 @@ std::string describeAction(const ProgramAction &action, llvm::StringRef text, co
 struct Monitor {
   Program program;
   bool partial = false; ///< An observer: what it does not list is blocked. Otherwise it goes to ERROR.
+  /// The monitor of an invariant or a target has one location, which it leaves only for ERROR, and it blocks nothing.
+  enum class Role : uint8_t { Property, Invariant, Target } role = Role::Property;
 };
 
 } // namespace tenon

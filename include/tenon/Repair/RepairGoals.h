@@ -36,8 +36,15 @@ struct RepairQuestion {
   /// A property, observer, assertion or progress test, or what the system refines or simulates. Empty: no ERROR.
   std::string property;
   Goal::Kind kind = Goal::Kind::Satisfies;
+  Goal::Fairness fairness = Goal::Fairness::Default;
 
-  /// What a repair is for, as in `repair Client for Encrypts`: a name, `deadlockfree`, or `refines Spec`.
+  /// What a goal asks, without a component. A `repair` goal asks that its system satisfies its property.
+  static RepairQuestion of(const Goal &goal);
+  /// Whether the two differ at most in their components.
+  bool asksTheSame(const RepairQuestion &other) const;
+
+  /// What a repair is for, as in `repair Client for Encrypts`: a name, `deadlockfree`, `refines Spec`,
+  /// `reaches Done` or `Served fair weak`.
   std::string aim() const;
   /// `Protocol satisfies Encrypts`
   std::string statement() const;

@@ -238,6 +238,7 @@ struct BoundObserver {
   std::vector<LabelId> alphabet;
 };
 
+struct UnboundConstraint;
 struct UnboundObserver;
 
 /// An observer, or a property with data, before it is bound to a system: bindObserver (SystemModel.h) makes a
@@ -247,6 +248,9 @@ struct ObserverModel {
   llvm::SMRange range; ///< Of the name in the definition.
   bool isProperty = false;
   std::shared_ptr<const UnboundObserver> unbound; ///< For bindObserver.
+  /// An invariant and the target of `reaches` have only these (Conditions.h).
+  std::vector<std::shared_ptr<const UnboundConstraint>> conditions = {};
+  bool isInvariant = false;
 };
 
 } // namespace tenon

@@ -25,7 +25,7 @@ class HandView extends RunView {
   heading() {
     const { page, result } = this;
     const links = page.data.runs.map((run, i) => run.system === result.system && canStep(run) &&
-      make("a", { href: `#branch/${i}/${run.steps.length}` }, `Counterexample: ${page.runTitle(i)}`)).filter(Boolean);
+      make("a", { href: `#branch/${i}/${run.steps.length}` }, `${page.isWitness(run) ? "Run" : "Counterexample"}: ${page.runTitle(i)}`)).filter(Boolean);
     return make("div", { class: "hand-heading" }, make("h2", {}, `${result.system}, step by step`), links.slice(0, 3), make("a", { href: "#overview" }, "Overview"));
   }
 
@@ -44,7 +44,7 @@ class HandView extends RunView {
       values: Object.fromEntries([...machine.valuesOf(move.target)].filter(([name, text]) => printValue(this.values[at].get(name)) !== text)) }));
     const culprit = this.components[names.indexOf("ERROR")], hadFocus = this.choices.contains(document.activeElement);
     const outcome = this.moves.length ? "" : culprit ? `${culprit.name} is in ERROR.` : machine.whyStuck(state);
-    this.choices.replaceChildren(make("h3", {}, "Choose the next action"), outcome
+    this.choices.replaceChildren(make("h3", {}, "Choose the next action"), ...this.breaches(), outcome
       ? make("p", { class: outcome === endedText ? "outcome good" : "outcome", role: "status" }, outcome)
       : make("div", { class: "actions" }, this.moves.slice(0, limit).map((move, i) => this.button(move, i)),
         this.moves.length > limit ? `and ${this.moves.length - limit} more` : null));
@@ -52,16 +52,29 @@ class HandView extends RunView {
     super.update();
   }
 
+  /** A sentence for each invariant or property that the steps so far have violated. */
+  breaches() {
+    this.broken = new Map();
+    this.reached.slice(0, this.at + 1).forEach((state, steps) => {
+      for (const name of this.machine.brokenIn(state)) if (!this.broken.has(name)) this.broken.set(name, steps);
+    });
+    const when = (name, steps) => (steps === 0 ? `${name} is violated from the beginning.`
+      : steps === this.at ? `This step breaks ${name}.` : `${name} is violated already, since step ${steps}.`);
+    return [...this.broken].map(([name, steps]) => make("p", { class: "outcome", role: "status" }, when(name, steps)));
+  }
+
   button(move, i) {
     const targets = this.cards.filter(({ component }) => move.movers.includes(component.name))
       .map((card) => `${card.component.name} → ${card.shownName(move.names[card.index])}`).join(", ");
     const hasTwin = this.moves.some((other) => other !== move && other.action === move.action && other.hidden === move.hidden);
     const changes = Object.entries(move.values).map(([name, text]) => `${name} = ${text}`).join(", ");
+    const breaks = this.machine.brokenIn(move.target).filter((name) => !this.broken.has(name));
     return make("button", { type: "button", class: "action", title: targets, click: () => this.take(move) },
       i < 9 ? make("kbd", {}, String(i + 1)) : null,
       make("span", { class: "what" }, make("code", {}, move.action, move.hidden ? ` (${move.hidden})` : null),
         hasTwin || !move.label ? make("span", { class: "who" }, targets) : null, changes ? make("span", { class: "changes" }, changes) : null,
-        move.names.includes("ERROR") ? make("span", { class: "unwanted" }, "leads to ERROR") : null));
+        move.names.includes("ERROR") ? make("span", { class: "unwanted" }, "leads to ERROR") : null,
+        breaks.length ? make("span", { class: "unwanted" }, `breaks ${breaks.join(", ")}`) : null));
   }
 
   /** The steps that were undone are forgotten. */

@@ -50,6 +50,11 @@ class NetworkMachine {
     return this.parts.map(({ automaton, i }) => automaton.numberOf(names[i]));
   }
 
+  /** Properties are among the components here, and go to ERROR. */
+  brokenIn() {
+    return [];
+  }
+
   whyStuck(state) {
     const own = this.parts.filter(({ monitor }) => !monitor);
     const isMet = ({ part, states }) => unpack(states).includes(state[own[part].i]);
@@ -65,6 +70,12 @@ class TableMachine {
     this.table = new Automaton(stepping.table);
     this.columns = stepping.columns.map(unpack);
     this.start = stepping.beginnings > 1 ? -1 : 0;
+    this.broken = (stepping.broken || []).map(({ name, states }) => ({ name, states: new Set(unpack(states)) }));
+  }
+
+  /** The names of the invariants and properties that are violated in a state. */
+  brokenIn(state) {
+    return this.broken.filter(({ states }) => states.has(state)).map(({ name }) => name);
   }
 
   moves(state) {

@@ -1,7 +1,8 @@
 // The page: contents, routes, keys.
 
 const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progress", ltl: "temporal", refinement: "refinement",
-  simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility" };
+  simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility",
+  reachability: "reaches", stuck: "no stuck thread", invariant: "invariant" };
 
 /** Texts that are there more than once get something that tells them apart: `more(i, position among the equal ones)`. */
 function numbered(texts, more) {
@@ -39,6 +40,9 @@ class Page {
       safety: property ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
       progress: property ? `Does ${property} go on happening in ${system}?` : `Does every action of ${system} go on happening?`,
       ltl: `Is ${property} true of ${system}?`,
+      invariant: `Does ${property} hold in every state of ${system}?`,
+      reachability: `Can ${system} reach ${property}?`,
+      stuck: `Is ${system} free of stuck threads?`,
       refinement: `Does ${system} do only what ${property} does?`,
       simulation: `Does ${property} simulate ${system}?`,
       interface: `Is there an environment in which ${system} ${property ? `satisfies ${property}` : "keeps out of ERROR"}?`,
@@ -62,6 +66,11 @@ class Page {
   /** What sets a result apart from others with the same question, if there are any. */
   distinction(number) {
     return this.shortTitle(number).slice(this.questions[number].length).replace(/^ · /, "");
+  }
+
+  /** Whether a run shows that a target is reached, and so is no counterexample. */
+  isWitness(run) {
+    return this.data.results[run.result].kind === "reachability";
   }
 
   runTitle(number) {
@@ -166,7 +175,7 @@ class Page {
     const element = make("section", {},
       make("h2", {}, this.titleOf(result), verdictBadge(wordOf(result))), this.remarksOf(result),
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
-        `Step through the counterexample${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
+        `Step through the ${this.isWitness(run) ? "run" : "counterexample"}${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
       (result.terminal_sets || []).map((set) => !set.states ? make("p", {}, "In the end this is missing: ", nameList(set.missing), ".") : make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
       result.controller?.source ? make("pre", {}, result.controller.source) : null,
       result.play ? playBlock(result) : result.tree ? [make("h3", {}, "What can be done and not followed"), treeList(result.tree)] : null,
@@ -199,7 +208,8 @@ class Page {
     const { data } = this;
     const groups = [["", [{ href: "#overview", text: "Overview" }]]];
     groups.push(["Verdicts", data.results.map((result, i) => ({ href: `#result/${i}`, text: this.shortTitle(i), verdict: wordOf(result) }))]);
-    groups.push(["Counterexamples", data.runs.map((run, i) => ({ href: `#run/${i}`, text: this.runTitle(i) }))]);
+    for (const [title, isWitness] of [["Counterexamples", false], ["Runs to targets", true]])
+      groups.push([title, data.runs.flatMap((run, i) => (this.isWitness(run) === isWitness ? [{ href: `#run/${i}`, text: this.runTitle(i) }] : []))]);
     groups.push(["Repairs", data.repairs.map((repair, i) => ({ href: `#repair/${i}`, text: this.repairTitle(repair), outcome: repairOutcome(repair) }))]);
     groups.push(["Systems", data.systems.map((system, i) => ({ href: `#system/${i}`, text: system.name }))]);
     groups.push(["Step by hand", data.systems.flatMap((system, i) => (canStep(system) ? [{ href: `#hand/${i}`, text: system.name }] : []))]);

@@ -82,7 +82,7 @@ class RunView {
       this.list.append(item(i + 1, this.stepContent(step, i)));
     });
     const outcome = this.outcome();
-    if (outcome) this.list.append(make("li", { class: "outcome" }, outcome));
+    if (outcome) this.list.append(make("li", { class: this.result.kind === "reachability" ? "outcome good" : "outcome" }, outcome));
     const details = [...(run.ending || []), ...(run.starving ? [`starving: ${run.starving.join(", ")}`] : [])];
     if (details.length) this.list.append(make("li", { class: "what" }, details.map((line) => make("span", { class: "who" }, line))));
     return make("div", { class: "steps-area" }, this.list);
@@ -98,8 +98,11 @@ class RunView {
   outcome() {
     const { run, result } = this;
     if (run.cycle !== undefined) return "… and so on, for ever";
+    if (result.kind === "reachability") return `${result.property} is reached${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`;
     if (this.page.isProgram) return result.reason ? sentence(result.reason) : null;
     if (run.culprit) return `${run.culprit} is in ERROR.`;
+    if (result.kind === "invariant") return `${result.property} is violated.`;
+    if (result.kind === "stuck") return "A thread is stuck from here on.";
     if (result.kind === "deadlock") return deadlockText;
     if (result.kind === "progress") return "The run ends here, and nothing more happens.";
     return null;

@@ -1,0 +1,28 @@
+//===- tenon/Lower/Targets.h - Systems in which only a target counts ------===//
+//
+// The engines look for ERROR. To find a target with them, its property goes to ERROR there (Sema/Conditions.h), and the
+// system loses all other ways to ERROR. As ERROR ends a run, that changes nothing about what can be reached.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_TARGETS_H
+#define TENON_LOWER_TARGETS_H
+
+#include "tenon/Lower/Lower.h"
+#include "tenon/Program/ProgramSystem.h"
+
+namespace tenon {
+
+/// Makes the components suit the role of the monitor. Under an invariant or a target, they accept everywhere. Under a
+/// target, a step that would go to ERROR is impossible, unless it is itself an action of the target. Locations and
+/// transitions keep their numbers, so that each run is one of the system as it was. The time is linear.
+void suitToMonitor(ProgramSystem &system);
+
+/// Does the same for a network, without priority, that `property` is to watch, and for its operands. States keep their
+/// numbers. A component with data may still fail in an action of the target, because its LTS does not tell that from
+/// doing the action.
+void blockFailures(Network &network, const Lts &property, llvm::MutableArrayRef<Operand> operands = {});
+
+} // namespace tenon
+
+#endif // TENON_LOWER_TARGETS_H

@@ -1,0 +1,73 @@
+//===- UnwatchedRuns.cpp - Runs without what has watched them -------------===//
+
+#include "Recorder.h"
+
+#include "tenon/Lower/StateNames.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder) {
+  using Outcome = Run::Condition::Outcome;
+  Outcome outcome = monitor.role == Monitor::Role::Target                  ? Outcome::Holds
+                    : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
+                                                                           : Outcome::Undefined;
+  Run::Condition condition{outcome, quoteOf(constraint.range), {}, {constraint.range}};
+  std::vector<Valuation> all = recorder.values();
+  std::vector<VariableId> read = constraint.action.variablesRead();
+  for (VariableId id : std::set(read.begin(), read.end()))
+    condition.values.push_back(all[id]);
+  return condition;
+}
+
+Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
+  std::vector<DataValue> initial;
+  initial.reserve(run.initialValues.size());
+  for (const Valuation &valuation : run.initialValues)
+    initial.push_back(valuation.value);
+  const ProgramSystem &own = *system;
+  Recorder recorder(std::move(system), std::move(initial));
+  std::optional<Run::Condition> condition;
+  for (const Run::Step &step : run.trace) {
+    ConcreteMove move = step.inPrograms;
+    if (move.movers.front().first == own.components.size()) {
+      const ProgramTransition &taken = transitionAt(*run.programs, move.movers.front());
+      if (taken.range.isValid())
+        condition = conditionOf(*run.programs->monitor, taken, recorder);
+      break;
+    }
+    erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });
+    for (const SystemStep &candidate : stepsFrom(own, recorder.state().place))
+      if (auto after =
+              candidate.movers == move.movers ? successorOf(recorder.state(), candidate, move.inputs) : std::nullopt) {
+        recorder.add(candidate, move.inputs, std::move(*after));
+        break;
+      }
+    assert(std::ssize(recorder.run().trace) == &step - run.trace.data() + 1 && "a monitor adds no step");
+  }
+  bool fails = is_contained(recorder.state().place, ErrorLocation);
+  Run result = recorder.endedBy(fails ? Run::Ending::Error : Run::Ending::Open);
+  result.condition = std::move(condition);
+  return result;
+}
+
+Run unwatchedRun(const Run &run, Network system) {
+  Recorder recorder(std::make_shared<const Network>(std::move(system)));
+  for (const Run::Step &watched : run.trace) {
+    Step step{watched.inNetwork.label, watched.inNetwork.visibleLabel, {}};
+    for (auto [mover, target] : zip(watched.inNetwork.movers, watched.inNetwork.targets))
+      if (mover != 0) {
+        step.movers.push_back(mover - 1);
+        step.targets.push_back(target);
+      }
+    if (step.movers.empty())
+      break;
+    recorder.add(step);
+  }
+  return recorder.endedBy(isInError(recorder.configuration()) ? Run::Ending::Error : Run::Ending::Open);
+}
+
+} // namespace tenon

@@ -1,0 +1,111 @@
+//===- Targets.cpp - Systems in which only a target counts ----------------===//
+
+#include "tenon/Lower/Targets.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The condition on the variables and inputs of an action under which it takes the monitor to ERROR.
+static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  std::vector<Term> message, ways;
+  if (action.kind == ActionKind::Write)
+    message = action.sent;
+  for (const StepInput &input : action.inputs)
+    message.push_back(input.name);
+  if (action.kind == ActionKind::Read)
+    append_range(message, action.sent);
+  LabelId seen = system.visible(action.label);
+  for (const ProgramTransition &watched : system.monitor->program.transitions)
+    if (Term picks = watched.action.guardAfter;
+        seen != LabelTable::Tau && watched.action.label == seen && watched.to == ErrorLocation)
+      ways.push_back(picks && !action.communicates() ? picks : withInputs(terms, picks, message));
+  return terms.orOf(ways);
+}
+
+/// Makes an action wait unless the condition, which may be null, holds.
+static void require(ProgramAction &action, Term condition, TermContext &terms) {
+  if (!condition || condition == terms.boolean(true))
+    return;
+  Term &guard = mentionsInputs(condition) ? action.guardAfter : action.guard;
+  guard = guard ? terms.andOf({guard, condition}) : condition;
+  action.isCompound |= action.kind != ActionKind::Constraint && action.kind != ActionKind::Event;
+}
+
+static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  bool checksRanges = action.isCompound;
+  for (const ProgramAction::Store &store : action.stores)
+    if (const ProgramVariable &target = system.variables[store.variable]; target.low && !checksRanges) {
+      require(action, withinRange(terms, target, store.value, store.index != nullptr), terms);
+      action.isCompound = true;
+    }
+  require(action, std::exchange(action.defined, nullptr), terms);
+  require(action, std::exchange(action.definedAfter, nullptr), terms);
+  action.causes = {};
+}
+
+void suitToMonitor(ProgramSystem &system) {
+  if (!system.monitor || system.monitor->role == Monitor::Role::Property)
+    return;
+  for (Program &program : system.components)
+    for (ProgramLocation &location : program.locations)
+      location.accepting = true;
+  if (system.monitor->role != Monitor::Role::Target)
+    return;
+  for (ProgramTransition &transition : system.monitor->program.transitions) {
+    // A fluent that is true initially gives a silent step, and a monitor moves alone only by constraints.
+    if (transition.action.kind == ActionKind::Event && transition.action.label == LabelTable::Tau)
+      transition.action = ProgramAction::constraint(system.terms->boolean(true));
+    blockFailuresOf(transition.action, system);
+  }
+  for (Program &program : system.components) {
+    if (program.initial == ErrorLocation) { // The system has no run at all.
+      program.initial = static_cast<Location>(program.locations.size());
+      program.locations.emplace_back().name = "Failed";
+      Program &monitor = system.monitor->program;
+      monitor.transitions.clear();
+      monitor.events.clear();
+    }
+    for (ProgramTransition &transition : program.transitions) {
+      blockFailuresOf(transition.action, system);
+      if (transition.to != ErrorLocation)
+        continue;
+      Term hits = hitsTarget(transition.action, system);
+      require(transition.action, hits, *system.terms);
+      if (hits == system.terms->boolean(false))
+        transition.to = transition.from;
+    }
+  }
+}
+
+void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
+  LtsRef seen = network.seenPartOf(property);
+  DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // The old one is kept, so that its address stays its own.
+  auto block = [&](Component &component) {
+    const Lts &lts = *component.lts;
+    if (!lts.hasError())
+      return;
+    auto &[before, after] = blocked[&lts];
+    if (!before) {
+      LtsBuilder builder(lts.alphabet());
+      builder.copy(lts, [&](StateId, const Transition &t) {
+        bool stays = t.target != ErrorState ||
+                     (t.action != TauAction && seen->alphabet().contains(lts.alphabet().label(t.action)));
+        return stays ? std::optional(t.target) : std::nullopt;
+      });
+      builder.copyMarks(lts);
+      before = component.lts;
+      after = std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
+    }
+    component.lts = after;
+  };
+  for_each(network.components, block);
+  for (Operand &operand : operands)
+    for_each(operand.components, block);
+}
+
+} // namespace tenon

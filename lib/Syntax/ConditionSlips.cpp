@@ -1,0 +1,227 @@
+//===- ConditionSlips.cpp - Slips in conditions on variables, and in their goals ===//
+
+#include "SyntaxErrors.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+namespace tenon {
+
+bool SyntaxErrorReporter::conditionSlips() {
+  return unmarkedDefinition() || conditionOperator() || conditionEnd() || goalWords() || targetSlips();
+}
+
+/// A definition whose first word has not become a keyword, because what follows it is wrong.
+bool SyntaxErrorReporter::unmarkedDefinition() {
+  if (inside(P::RuleStatement) && type(at - 1) == T::Lower &&
+      (text(at - 1) == "invariant" || text(at - 1) == "shared") && !beginsLine(at) &&
+      is(at - 2, {T::LeftBrace, T::RightBrace, T::Semicolon})) {
+    Diagnostic &found = error(at - 1, quoted(at - 1) + " begins a definition outside of components");
+    if (text(at - 1) == "invariant")
+      found.note("there it names variables with their component: `invariant Safe = " + definitionName() +
+                 ".x > 0;`; here, `assert(x > 0);` is tested where it stands");
+    return true;
+  }
+  if (at != first || type(at) != T::Lower)
+    return false;
+  if (text(at) == "invariant" && isUpper(at + 1) && is(at + 2, {T::LeftBracket, T::LeftParen})) {
+    error(at + 2, "an invariant has no indices or parameters")
+        .note("write `invariant " + text(at + 1) + " = forall [i:0..1] (…);`");
+  } else if (text(at) == "invariant" && isUpper(at + 1) && type(at + 2) != T::Dot) {
+    error(at + 2, "expected `=` and a condition after " + quoted(at + 1) + ", found " + quoted(at + 2));
+  } else if (text(at) == "invariant" && type(at + 1) != T::Equal) {
+    error(at + 1, "an invariant has a name").note("write `invariant Safe = …;`");
+  } else if (text(at) == "shared" && type(at + 1) == T::Lower && type(at + 2) == T::Lower) {
+    unknownType(at + 1);
+    retype(at, T::Shared);
+  } else if (text(at) == "shared" && type(at + 1) == T::Lower) {
+    error(at + 1, "expected a type before " + quoted(at + 1)).note("write `shared 0..3 " + text(at + 1) + " = 0;`");
+  } else if (text(at) == "check" && type(at + 1) == T::Lower) {
+    reportGoalWord(at + 1);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool SyntaxErrorReporter::isInCondition() const {
+  if (inside(P::RuleReachTarget))
+    return type(first + 3) == T::LeftBracket && at > first + 3;
+  return inside(P::RuleInvariantDefinition) ||
+         (inside(P::RuleFluentDefinition) && !inside(P::RuleIndexSpec) &&
+          (inside(P::RuleDataExpr) || (wants(T::RightBracket) && within({P::RuleFluentDefinition}))));
+}
+
+/// The operators of formulas, of Promela and of TLA+.
+bool SyntaxErrorReporter::conditionOperator() {
+  if (!isInCondition())
+    return false;
+  auto isPair = [&](size_t i, size_t left, size_t right) {
+    return type(i) == left && type(i + 1) == right && adjacent(i);
+  };
+  auto replaces = [&](size_t i, size_t count, llvm::StringRef meant) {
+    error(llvm::SMRange(place(i).Start, place(i + count - 1).End),
+          "write `" + meant + "` instead of `" + text(i, i + count) + "`");
+    return true;
+  };
+  if (is(at, {T::Always, T::Eventually}) || (is(at, {T::Until, T::WeakUntil}) && !beginsLine(at)) ||
+      (type(at - 1) == T::Next && type(at) == T::Lower)) {
+    size_t wrong = type(at) == T::Lower ? at - 1 : at;
+    Diagnostic &found = error(wrong, "a condition is about one state, and cannot have the operator " + quoted(wrong));
+    if (type(at) == T::Always && type(first) == T::Invariant && type(at - 1) == T::Equal)
+      found.note("an invariant holds in every state anyway, so leave it out");
+    else
+      found.note("name the parts, as in `fluent F = [t.x == 1]`, and write a formula: `assert A = [](F -> <>G)`");
+    return true;
+  }
+  if (type(at) == T::Arrow || isPair(at, T::Equal, T::Greater)) {
+    error(at, "a condition has no operator for implication").note("write `!(a) || b` for \"if a, then b\"");
+    return true;
+  }
+  if (type(at) == T::Iff || (type(at) == T::Equal && !isHeader(tokens, at - 1)))
+    return replaces(at, 1, "==");
+  if (isPair(at - 1, T::Slash, T::Backslash))
+    return replaces(at - 1, 2, "&&");
+  if (isPair(at, T::Backslash, T::Slash))
+    return replaces(at, 2, "||");
+  if (type(at) == T::Hash && !wants(T::Lower))
+    return replaces(at, 1, "!=");
+  if (type(at) == T::Backslash && (text(at + 1) == "A" || text(at + 1) == "E"))
+    return replaces(at, 2, text(at + 1) == "A" ? "forall [i:0..1] (…)" : "exists [i:0..1] (…)");
+  if ((text(at) == "and" || text(at) == "or") && !wants(T::Lower))
+    return replaces(at, 1, text(at) == "and" ? "&&" : "||");
+  if (text(at - 1) == "not" && (type(at) == T::Lower || isUpper(at)))
+    return replaces(at - 1, 1, "!");
+  if (type(at) == T::At && type(at + 1) == T::Lower) {
+    error(at, "a condition sees the variables of a component, but not where it is")
+        .note("declare `bool " + text(at + 1) + " = false;` at its top, set it there, and write `." + text(at + 1) +
+              "`");
+    return true;
+  }
+  return type(at) == T::Colon && type(at + 1) == T::Lower && adjacent(at - 1) && adjacent(at) && replaces(at, 1, ".");
+}
+
+bool SyntaxErrorReporter::conditionEnd() {
+  if (within({P::RuleFluentDefinition}) && type(at - 1) == T::Equal && !atEnd(at)) {
+    error(at, "expected `<` or `[` after `=`, found " + quoted(at))
+        .note("a fluent is defined by actions, as in `<enter, leave>`, or by a condition in brackets, as in `[t.x == "
+              "1]`");
+    return true;
+  }
+  if (at == first && previous == T::Fluent && type(at) == T::Initially && type(at - 1) == T::RightBracket) {
+    error(at, "a fluent in brackets has no `initially`").note("it is true in the first state if its condition is");
+    return true;
+  }
+  bool isTarget = type(first) == T::Check && type(first + 2) == T::Reaches;
+  if (!isTarget && !is(first, {T::Invariant, T::Shared}))
+    return false;
+  llvm::StringRef what = isTarget ? "a goal" : type(first) == T::Invariant ? "an invariant" : "a declaration";
+  // A full stop takes the name that begins the next definition for a member.
+  for (size_t dot : {at, at - 1, at - 2})
+    if (dot > first && type(dot) == T::Dot && (atEnd(dot + 1) || beginsLine(dot + 1))) {
+      error(dot, what + " ends with `;`, not with `.`");
+      retype(dot, T::Semicolon);
+      return true;
+    }
+  // So does `||` with the name of the next composite.
+  size_t end = type(at) == T::Equal && isDefinitionStart(tokens, at - 2) && type(at - 2) == T::BarBar ? at - 2 : at;
+  if ((end == at && !wants(T::Semicolon)) || !(atEnd(end) || isDefinitionStart(tokens, end) || beginsLine(end)))
+    return false;
+  error(placeAfter(end - 1), "expected `;` at the end of " + what);
+  insert(end, T::Semicolon);
+  return true;
+}
+
+/// Token `i` stands where the word that says what a check is about could.
+void SyntaxErrorReporter::reportGoalWord(size_t i) {
+  static constexpr llvm::StringRef Before[] = {"deadlockfree", "errorfree", "stuckfree"};
+  static constexpr llvm::StringRef Between[] = {"satisfies", "reaches", "refines", "simulates"};
+  bool isFirst = i == first + 1;
+  if (isFirst && llvm::is_contained(Between, text(i))) {
+    error(i, "expected the name of a system before " + quoted(i)).note("write `check S " + text(i) + " …;`");
+    return;
+  }
+  if (!isFirst && llvm::is_contained(Before, text(i))) {
+    error(i, quoted(i) + " comes before the system").note("write `check " + text(i) + " " + text(i - 1) + ";`");
+    return;
+  }
+  std::string meant = isFirst ? suggestion(text(i), Before) : suggestion(text(i), Between);
+  std::replace(meant.begin(), meant.end(), '\'', '`');
+  error(i, (isFirst ? "expected the name of a system, `deadlockfree`, `errorfree` or `stuckfree`, found "
+                    : "expected `satisfies`, `reaches`, `refines` or `simulates`, found ") +
+               quoted(i) + meant)
+      .note("a check is written `check S satisfies P;`, `check S reaches a;`, `check P refines Q;`, `check Q simulates "
+            "P;` or `check deadlockfree S;`");
+}
+
+bool SyntaxErrorReporter::goalWords() {
+  if (!within({P::RuleGoalDefinition, P::RuleMethod}) && !(within({P::RuleReachTarget}) && wants(T::Semicolon)))
+    return false;
+  auto has = [&](size_t word) {
+    for (size_t i = first; i < at; ++i)
+      if (type(i) == word)
+        return true;
+    return false;
+  };
+  if (is(at, {T::Fair, T::Using}) && (at <= first + 2 || has(T::Expect) || type(at - 1) == T::Satisfies)) {
+    error(at, quoted(at) + " stands between the property and `expect`")
+        .note("write `check S satisfies P fair weak using direct expect holds;`");
+  } else if (type(first) == T::Check && at <= first + 2 && !isUpper(first + 1) &&
+             !is(first + 1, {T::DeadlockFree, T::ErrorFree, T::StuckFree})) {
+    if (!is(first + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates}))
+      return false;
+    reportGoalWord(first + 1);
+  } else if (type(first) == T::Check && at == first + 2 && isUpper(first + 1)) {
+    reportGoalWord(at);
+  } else if (type(at - 1) == T::Fair) {
+    error(at, "expected `weak`, `on` or `off` after `fair`, found " + quoted(at));
+  } else if (type(at) == T::Lower && type(at + 1) == T::Fair && has(T::Satisfies)) {
+    error(at, "`fair` comes first").note("write `fair weak`, `fair on` or `fair off`");
+  } else if (text(at) == "weak" && isUpper(at - 1) && has(T::Satisfies)) {
+    error(at, "expected `fair` before `weak`");
+    insert(at, T::Fair);
+  } else if (is(at, {T::Fair, T::Using}) && has(type(at))) {
+    error(at, quoted(at) + " is written twice");
+  } else if (type(at) == T::Fair && !has(T::Satisfies)) {
+    error(at, "`fair` is only for `check S satisfies FORMULA`")
+        .note(type(first) == T::Repair ? "write that goal, and `tenon repair` works for it under its fairness"
+                                       : "this goal does not depend on fairness, so leave it out");
+  } else if (type(at) == T::Using &&
+             (has(T::DeadlockFree) || has(T::Refines) || has(T::Simulates) || has(T::Interface))) {
+    error(at, "this kind of goal has no `using`").note("`--method` chooses the method for all goals of a file");
+  } else if (is(at - 1, {T::For, T::Satisfies}) && is(at, {T::DeadlockFree, T::ErrorFree, T::StuckFree})) {
+    error(at, quoted(at) + " is a goal, and no property")
+        .note("write `check " + text(at) + " " + text(at - 2) + ";`, which `tenon repair` also works for");
+  } else if (type(at - 1) == T::Satisfies && type(at) == T::LeftBracket) {
+    error(at, "a condition gets a name first").note("write `invariant NAME = …;`, and then `satisfies NAME;`");
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool SyntaxErrorReporter::targetSlips() {
+  if (type(first) != T::Check || type(first + 2) != T::Reaches || isInCondition() ||
+      !within({P::RuleGoalDefinition, P::RuleReachTarget, P::RuleActionLabel}))
+    return false;
+  for (size_t i = first + 3; i < at; ++i)
+    if (is(i, {T::Using, T::Expect}))
+      return false;
+  if (at == first + 3 && (atEnd(at) || is(at, {T::Semicolon, T::Using, T::Expect}))) {
+    error(at, "expected an action, a fluent or `[condition]` after `reaches`, found " + quoted(at));
+  } else if (at != first + 3 && is(at, {T::LeftParen, T::Bang, T::Question}) && adjacent(at - 1)) {
+    error(at, "the values of a message or call are written as indices here")
+        .note("write `" + text(first + 3, at) + "[1]`, or `" + text(first + 3, at) + "` for any values");
+  } else if (at == first + 3 || (type(at) == T::Dot && type(at + 1) == T::Lower && adjacent(at)) ||
+             is(at, {T::EqualEqual, T::Equal, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual, T::Plus,
+                     T::Minus, T::AmpAmp, T::BarBar})) {
+    error(at, "`reaches` takes one action, set or fluent, or a condition on variables in brackets")
+        .note("write `reaches [t.x == 1 && !t.done]` for variables, or `reaches {a, b}` for one of several actions");
+  } else {
+    return false;
+  }
+  return true;
+}
+
+} // namespace tenon
