@@ -10,6 +10,7 @@
 #include "tenon/Lower/Targets.h"
 #include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Lower/Probes.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -106,8 +107,19 @@ static bool hasPlainProperty(const Question &question, const Model &model) {
   return question.aim == Goal::Kind::ErrorFree || model.findDefinition(question.property);
 }
 
+static bool hasConditions(const Question &question, const Model &model) {
+  const ObserverModel *observer = model.findObserver(question.property);
+  return observer && !observer->conditions.empty();
+}
+
 /// The rules need a property. Where only ERROR is asked for, it is one without actions.
-static LtsRef propertyOf(const Question &question, const Network &network, Lowering &lowering) {
+static Expected<LtsRef> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (hasConditions(question, model)) {
+    const SystemModel &system = *model.findSystem(question.system);
+    auto bound = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
+    return bound ? addProbes(network, operands, *bound, system, lowering) : nullptr;
+  }
   if (question.aim != Goal::Kind::ErrorFree)
     return lowering.property(*lowering.theModel().findDefinition(question.property), network);
   LtsBuilder builder(network.table);
@@ -115,15 +127,17 @@ static LtsRef propertyOf(const Question &question, const Network &network, Lower
   return std::make_shared<const Lts>(builder.build("errorfree"));
 }
 
-/// Nullopt, if there are no errors in the diagnostics, at a limit.
-static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lowering &lowering,
+/// Nullopt, if there are no errors in the diagnostics, at a limit. It fails with an obstacle.
+static Expected<std::optional<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
                                                     const VerifyOptions &options) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
   std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   std::optional<std::vector<Operand>> operands;
   if (network)
     operands = operandsOf(lowering, *network, system);
-  LtsRef monitor = operands ? propertyOf(question, *network, lowering) : nullptr;
+  LtsRef monitor;
+  if (Error obstacle = operands ? propertyOf(question, *network, *operands, lowering).moveInto(monitor) : Error::success())
+    return obstacle;
   if (!monitor)
     return std::nullopt;
   if (isTarget(question.property))
@@ -160,12 +174,13 @@ public:
       return "nobody has asked to divide the system";
     if (takesData(task))
       return "";
-    if (task.lowering->theModel().findObserver(question->property))
+    bool isProbed = hasConditions(*question, task.lowering->theModel()) && options.rule != Rule::Simulation;
+    if (!isProbed && task.lowering->theModel().findObserver(question->property))
       return "the property has constraints on data";
     bool namesProperty = question->aim == Goal::Kind::Satisfies || question->aim == Goal::Kind::Repair;
     bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
     if ((!namesProperty && (!isAboutStates || options.rule == Rule::Simulation)) ||
-        !hasPlainProperty(*question, task.lowering->theModel()))
+        (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
     return data ? whyNotExplicit(*data) : "";
@@ -181,7 +196,9 @@ public:
       std::optional<Answer> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
-    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, own);
+    std::optional<WatchedSystem> system;
+    if (Error obstacle = watchedSystemOf(question, lowering, own).moveInto(system))
+      return obstacle;
     if (!system)
       return Finding();
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
@@ -196,6 +213,8 @@ public:
       return Finding();
     }
     nameAssumptions(*result, system->network);
+    if (hasConditions(question, lowering.theModel()) && !result->assumptions.empty())
+      result->notes.emplace_back("in an assumption, `probe[N]` shows the variables of component N, counted from 0");
     Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
     return Finding{std::move(*result), limit};
   }
@@ -225,7 +244,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
       (data && !whyNotExplicit(*data).empty()))
     return true;
-  std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
+  std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
   if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
     lowering.setLimit(Budget::Limit::None);
   if (!system)

@@ -24,14 +24,8 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
   }
   if (question.aim == Goal::Kind::Reaches)
     return checkReaches(question, definition);
-  if (observer && observer->isInvariant && question.isAboutClosedSystem()) {
-    std::vector<const ObserverModel *> others;
-    for (const Goal *goal : asksAllGoals ? model.goalsAbout(question.system) : std::nullopt)
-      if (goal > question.goal && goal->kind == Goal::Kind::Satisfies && isInvariant(goal->property.text, model) &&
-          goal->method.text == question.goal->method.text && goal->expectation != Goal::Expectation::Violated)
-        others.push_back(model.findObserver(goal->property.text));
-    return checkInvariant(question, definition, std::move(others));
-  }
+  if (observer && observer->isInvariant && question.isAboutClosedSystem())
+    return checkInvariant(question, definition);
   dispatch(question, definition);
   if (!question.aim)
     checkDefaultInvariants(question, definition);
@@ -44,6 +38,36 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
     result.property = result.counterexample->culprit;
     result.reason.clear();
   }
+}
+
+Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRef> definition) {
+  size_t before = results.size();
+  dispatch(question, definition);
+  if (results.size() == before || !results.back().counterexample)
+    return results.size() == before ? nullptr : &results.back();
+  // A rule sees variables through probes, whose run is none of the system.
+  const Model &model = lowering.theModel();
+  bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
+  if (!isProbed)
+    unwatch(results.back(), definition);
+  // Only the programs tell an action that leads to ERROR from one that fails before it is done.
+  const Run &run = *results.back().counterexample;
+  if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
+    return &results.back();
+  Question exact = question;
+  exact.method = {options.engines->searchOfPrograms()};
+  Answer first = std::move(results.back());
+  results.pop_back();
+  Answer *second = askWatched(exact, definition);
+  assert(!(isProbed && second && second->verdict == Verdict::Holds) && "probes show only states that are reached");
+  if (second && second->counterexample) {
+    first.counterexample = std::move(second->counterexample);
+    first.certified = second->certified;
+    first.reason = second->reason;
+    first.seconds += second->seconds;
+    *second = std::move(first);
+  }
+  return second;
 }
 
 void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
@@ -67,72 +91,21 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
 // Invariants
 //===----------------------------------------------------------------------===//
 
-/// One observer with the constraint of each invariant, in their order. Returns null after an error.
-static std::shared_ptr<const BoundObserver> bindTogether(ArrayRef<const ObserverModel *> invariants,
-                                                         const SystemModel &system, DiagnosticEngine &diagnostics) {
-  ObserverModel together = *invariants.front();
-  for (const ObserverModel *other : invariants.drop_front())
-    append_range(together.conditions, other->conditions);
-  return bindConditions(together, system, diagnostics);
-}
-
-void Checker::checkInvariant(const Question &question, std::optional<DefinitionRef> definition,
-                             std::vector<const ObserverModel *> others) {
-  const SystemModel &system = *lowering.theModel().findSystem(question.system);
-  const ObserverModel *own = lowering.theModel().findObserver(question.property);
-  auto keyOf = [&](const ObserverModel *invariant) { return std::pair(question.system, invariant->name); };
-  // One search of finite data sees all states anyway. A solver or a rule may have it easier with each by itself.
-  bool shares = whyInfinite(system).empty() && !question.method.isBinding;
-  std::vector<const ObserverModel *> open{own};
-  copy_if(others, std::back_inserter(open), [&](const ObserverModel *other) {
-    return shares && !is_contained(open, other) && !foundAhead.contains(keyOf(other));
-  });
-  if (!shares)
-    foundAhead.erase(keyOf(own));
-  while (!foundAhead.contains(keyOf(own))) {
-    Question together = question;
-    together.bound = bindTogether(open, system, lowering.theDiagnostics());
-    size_t before = results.size();
-    if (together.bound)
-      dispatch(together, definition);
-    if (results.size() == before)
-      return;
-    Answer result = std::move(results.back());
-    results.pop_back();
-    result.kind = CheckKind::Invariant;
-    std::vector<const ObserverModel *> settled = open;
-    if (const std::optional<Run> &run = result.counterexample) {
-      if (auto last = run->trace.empty() ? std::pair(0U, 0U) : run->trace.back().inPrograms.movers.front();
-          last.first == system.leaves.size())
-        settled = {open[last.second]};
-      unwatch(result, definition);
-    }
-    for (const ObserverModel *invariant : settled) {
-      if (result.verdict != Verdict::Unknown || settled.size() == 1)
-        foundAhead.try_emplace(keyOf(invariant), result).first->second.property = invariant->name;
-      llvm::erase(open, invariant);
-    }
-    if (open.empty())
-      open = {own};
-  }
-  Answer result = std::move(foundAhead.extract(keyOf(own)).mapped());
-  double seconds = result.seconds;
-  add(question, std::move(result));
-  results.back().seconds += seconds;
-  for (auto &[key, later] : foundAhead)
-    later.seconds = 0;
+void Checker::checkInvariant(const Question &question, std::optional<DefinitionRef> definition) {
+  if (Answer *result = askWatched(question, definition); result && result->kind != CheckKind::Repair)
+    result->kind = CheckKind::Invariant;
 }
 
 void Checker::checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition) {
-  std::vector<const ObserverModel *> invariants =
-      invariantsOf(question.system, lowering.theModel(), lowering.theDiagnostics().sourceManager());
-  while (!invariants.empty() && !results.empty()) {
+  for (const ObserverModel *invariant :
+       invariantsOf(question.system, lowering.theModel(), lowering.theDiagnostics().sourceManager())) {
+    if (results.empty())
+      return;
     Question asked = question;
     asked.aim = Goal::Kind::Satisfies;
-    asked.property = invariants.front()->name;
-    invariants.erase(invariants.begin());
-    checkInvariant(asked, definition, invariants);
-    if (Answer &result = results.back();
+    asked.property = invariant->name;
+    checkInvariant(asked, definition);
+    if (const Answer &result = results.back();
         result.kind == CheckKind::Invariant && result.counterexample && !result.counterexample->condition) {
       results.pop_back();
       addUnknown(asked, CheckKind::Invariant, "",
@@ -156,21 +129,7 @@ void Checker::requireInvariantsToFit(ArrayRef<std::optional<DefinitionRef>> syst
 //===----------------------------------------------------------------------===//
 
 void Checker::checkReaches(const Question &question, std::optional<DefinitionRef> definition) {
-  dispatch(question, definition);
-  if (!results.empty() && results.back().counterexample)
-    unwatch(results.back(), definition);
-  // Only the programs tell an action that leads to ERROR from one that fails before it is done.
-  if (const Run *run = results.empty() || !results.back().counterexample ? nullptr : &*results.back().counterexample;
-      run && run->network && run->ending == Run::Ending::Error && lowering.theModel().hasData(question.system)) {
-    results.pop_back();
-    Question exact = question;
-    exact.method = {&*find_if(options.engines->engines(),
-                              [](const Engine &engine) { return engine.input == Engine::Input::Programs; })};
-    dispatch(exact, definition);
-    if (!results.empty() && results.back().counterexample)
-      unwatch(results.back(), definition);
-  }
-  if (results.empty())
+  if (!askWatched(question, definition))
     return;
   Answer &result = results.back();
   result.kind = CheckKind::Reachability;

@@ -29,8 +29,10 @@
 namespace tenon {
 
 struct ControlTask;
+struct GraphView;
 struct LeafAction;
 struct ProgramOptions;
+struct SystemGraph;
 
 /// One operand of a composite, with the components of the network that it consists of.
 struct Operand {
@@ -57,11 +59,19 @@ public:
   /// The unit of a component of a network is the outermost nested composite around it that hides or whose labels are
   /// merged, or else the component itself. The result of a default check is named after it.
   std::string unitOf(const Network &network, llvm::StringRef component) const;
+  /// The network of a system with finite data, whose programs `extend` may change while they have their own variables.
+  std::optional<Network> extendedNetwork(const SystemModel &system, llvm::function_ref<void(ProgramSystem &)> extend);
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
   std::optional<Network> defaultNetwork();
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
   LtsRef ltsNamed(llvm::StringRef name);
   std::optional<Network> networkNamed(llvm::StringRef name);
+
+  /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
+  /// each.
+  bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
+  /// Runs lowerToGraph() on a system with finite data.
+  std::shared_ptr<const SystemGraph> graph(const SystemModel &system, const GraphView &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.
@@ -190,7 +200,7 @@ private:
   std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                                llvm::DenseSet<const CompositeModel *> whole);
   std::optional<DividedNetwork> dataNetwork(const SystemModel &system);
-  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits);
+  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits, llvm::function_ref<void(ProgramSystem &)> extend = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
   bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.
@@ -217,6 +227,7 @@ private:
   llvm::StringSet<> tasksInProgress;
   std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
+  llvm::StringMap<uint64_t> largeSystems; ///< The greatest limit that hasSmallParts() has denied.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   ChannelValues channelValues;                                 ///< The channel values of all networks so far.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
