@@ -142,11 +142,11 @@ private:
            (!model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget));
   }
 
-  /// The positions of leaves. Buffers belong to no side, and stay as they are.
+  /// The positions of leaves. Buffers and shared variables belong to no side, and stay as they are.
   std::vector<size_t> leavesWith(function_ref<bool(const SystemLeaf &)> test) const {
     std::vector<size_t> found;
     for (auto [i, leaf] : enumerate(system.leaves))
-      if (!(leaf.component && leaf.component->isBuffer) && test(leaf))
+      if (!(leaf.component && (leaf.component->isBuffer || leaf.component->isShared)) && test(leaf))
         found.push_back(i);
     return found;
   }
@@ -208,7 +208,12 @@ private:
   /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
-    trial.components = joinParts(system, with, lowering)->components; // The alphabets have been accepted before.
+    std::optional<ProgramSystem> joined = joinParts(system, with, lowering);
+    if (!joined)
+      return {};
+    trial.components = std::move(joined->components);
+    trial.hidden = joined->hidden; // The steps that use shared variables have rules of their own.
+    trial.seenAs = joined->seenAs;
     ProgramCheckOptions how;
     how.jobs = options.jobs;
     how.maxSets = maxSets;
@@ -293,7 +298,8 @@ private:
     std::vector<VariableId> ids;
     for (const ProgramVariable &variable : assumption->variables) {
       auto same = find_if(part.variables, [&](const ProgramVariable &other) {
-        return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort;
+        return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort &&
+               other.isShared == variable.isShared;
       });
       // Compound steps test the ranges that they were written with.
       if (same == part.variables.end() ||

@@ -44,10 +44,11 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
   if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; }))
     return;
   StringSet<> meant;
-  DenseSet<const char *> places; // A buffer has the place of its reader, and goes with it.
+  DenseSet<const char *> places; // A buffer or shared variable has the place of a user, and goes with it.
   for (const SystemLeaf &leaf : system.leaves)
     if (const char *place = leaf.range.Start.getPointer();
-        isLeafNamed(leaf, name, model) || (leaf.component && leaf.component->isBuffer && places.contains(place))) {
+        isLeafNamed(leaf, name, model) ||
+        (leaf.component && (leaf.component->isBuffer || leaf.component->isShared) && places.contains(place))) {
       meant.insert(leaf.name);
       places.insert(place);
     }

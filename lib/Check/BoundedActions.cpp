@@ -45,7 +45,8 @@ static std::optional<DenseSet<LabelId>> recurringUntilIdle(const Lts &lts) {
 
 static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  Program program = lowerComponent(component, lowering.theModel(), terms);
+  Program program =
+      withOpenAccesses(lowerComponent(component, lowering.theModel(), terms), *lowering.theModel().labels, terms);
   if (findInfiniteVariable(program.variables) ||
       none_of(program.locations, [](const ProgramLocation &location) { return location.idle; }))
     return {};
@@ -53,9 +54,14 @@ static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lower
   std::optional<DenseSet<LabelId>> recurring = lts ? recurringUntilIdle(*lts) : std::nullopt;
   if (!recurring)
     return {};
+  DenseSet<LabelId> done = labelsDoneBy(*lts, /*isProperty=*/false), bounded;
+  for (DenseSet<LabelId> *labels : {&done, &*recurring}) // An action in a step with shared variables has become a call.
+    for (LabelId label : DenseSet<LabelId>(*labels))
+      if (LabelId action = 0;
+          lowering.theModel().labels->lookup(lowering.theModel().labels->text(label).split('#').first, action))
+        labels->insert(action);
   // In a component that stays active, an action that never happens is more likely a fault than a bound of zero.
   bool staysActive = any_of(component.alphabet, [&](LabelId label) { return recurring->contains(label); });
-  DenseSet<LabelId> done = labelsDoneBy(*lts, /*isProperty=*/false), bounded;
   for (LabelId label : component.alphabet)
     if (!recurring->contains(label) && (done.contains(label) || !staysActive))
       bounded.insert(label);

@@ -463,6 +463,11 @@ private:
         parts.push_back(step.index);
     } else if (isa<ast::CallExpr, ast::ListExpr>(e)) {
       parts = isa<ast::CallExpr>(e) ? cast<ast::CallExpr>(e).arguments : cast<ast::ListExpr>(e).items;
+    } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
+      replace(EditKind::Operator, text.take_front(strlen("forall")), quantifier->universal ? "exists" : "forall", all);
+      parts = {quantifier->operand};
+      for (const ast::IndexSpec &index : quantifier->indices)
+        parts.insert(parts.end(), {index.low, index.high});
     } else if (isa<ast::ParenExpr>(e)) {
       parts = {&unwrapped(e)};
     }
@@ -875,7 +880,7 @@ private:
 std::vector<ModelEdit> editsOf(const EditWords &words) {
   std::deque<Outline> system;
   for (const ast::Definition *definition : words.system)
-    system.emplace_back(*definition);
+    system.emplace_back(*definition, words.system);
   std::vector<ModelEdit> edits;
   // A composition may take an edited copy of a process that itself has to stay.
   bool copies = any_of(words.editable, IsaPred<ast::CompositeDefinition>);

@@ -11,8 +11,13 @@ bool isErrorBody(const ast::ProcessBody *body) {
   return reference && reference->target.name == "ERROR";
 }
 
-Outline::Outline(const ast::Definition &definition) : definition(definition) {
+Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definition *> system) : definition(definition) {
   Scope scope;
+  for (const ast::Definition *other :
+       isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition) ? system : std::nullopt)
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(other))
+      add(shared->declaration, scope);
+  expressions.clear(); // Their initial values are not part of this definition.
   auto begin = [&](const auto &own) {
     for (const ast::Parameter &parameter : own.parameters) {
       add(parameter.defaultValue, {});

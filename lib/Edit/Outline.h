@@ -9,7 +9,8 @@ namespace tenon {
 
 /// A definition of any kind as flat lists. All texts point into the source.
 struct Outline {
-  explicit Outline(const ast::Definition &definition);
+  /// The shared variables among `system` are in scope in components and functions.
+  Outline(const ast::Definition &definition, llvm::ArrayRef<const ast::Definition *> system);
 
   struct Variable {
     llvm::StringRef name, type; ///< `0..N`, `R`, `bool`; empty for a parameter.

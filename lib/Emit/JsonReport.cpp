@@ -69,7 +69,8 @@ static json::Value valueOf(const DataValue &value, const NamedType *enumeration)
 void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
   json.object([&] {
     for (const Valuation &value : values)
-      json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
+      if (!value.isScratch)
+        json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
   });
 }
 

@@ -41,7 +41,7 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
 /// What keeps a transition of a program from happening.
 static std::string obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                               const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
-  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
+  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau || action.isAccess())
     return "its condition";
   std::vector<std::string> late, ready;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
@@ -54,6 +54,10 @@ static std::string obstacleTo(const ProgramAction &action, uint32_t own, const P
       continue;
     bool isReady = any_of(other.from(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
+    if (other.isShared && !isReady)
+      return "its condition";
+    if (other.isShared)
+      continue;
     if (other.isBuffer && action.communicates() && !isReady)
       return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
                                               : "a message in " + other.name + ", which is empty";
@@ -111,7 +115,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       leaf.obstacle = "its condition";
       leaf.source.range = location.range;
     }
-    bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary);
+    bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary || program.isShared);
     if (leaves.size() == before && !onlyServes)
       leaves.push_back(std::move(leaf));
   }

@@ -5,6 +5,9 @@
 #include "tenon/Program/FiniteValues.h"
 #include "tenon/Support/LabelMaps.h"
 
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
 #include <set>
 
 using namespace llvm;
@@ -46,13 +49,18 @@ ConcreteState leastInitialState(const ProgramSystem &system) {
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from) {
   std::vector<std::string> names;
   for (auto mover : step.movers)
-    if (!transitionAt(system, mover).isBystander)
+    if (!transitionAt(system, mover).isBystander && !programAt(system, mover.first).isShared)
       names.push_back(programAt(system, mover.first).name);
   // A monitor that does not list what happens falls into ERROR without a transition.
   if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
       !is_contained(names, system.monitor->program.name))
     names.push_back(system.monitor->program.name);
   return names;
+}
+
+bool providesShared(const Component &component) {
+  const ComponentOrigin *origin = component.origin.get();
+  return origin && origin->leaf && origin->system->components[*origin->leaf].isShared;
 }
 
 Recorder::Recorder(std::shared_ptr<const Network> network) : states(network->components.size(), Lts::initial()) {
@@ -85,6 +93,7 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   const ProgramVariable &variable = variables[id];
   const Program &owner = programAt(*recorded.programs, variable.component);
   Valuation result{variable.name, state.values[id], variable.enumeration, owner.isLibrary};
+  result.isScratch = variable.isScratch;
   if (!owner.isBuffer)
     return result;
   result.isInner = variable.name == owner.name + ".twice"; // The step says that it has duplicated its message.
@@ -109,23 +118,55 @@ std::string Recorder::nameOf(uint32_t program) const {
   return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
 }
 
+/// What a step reads of the shared variables, such as ` (reads turn = 1)`. It is empty if it reads none.
+static std::string describeReads(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
+  constexpr size_t FewReads = 4;
+  std::vector<Term> used{step.guard};
+  for (const SystemStep::Update &update : step.updates)
+    used.push_back(update.value);
+  SetVector<std::string, std::vector<std::string>, std::set<std::string>> reads;
+  for (Term term : used)
+    for (Term part : subtermsOf(term)) {
+      Term whole = part->op() == TermOp::Select ? part->operand(0) : part;
+      if (whole->op() != TermOp::Variable || part->sort().kind == SortKind::Array || mentionsInputs(part) ||
+          !system.variables[whole->variable()].isShared)
+        continue;
+      const ProgramVariable &variable = system.variables[whole->variable()];
+      std::string name = variable.name;
+      if (whole != part) {
+        DataValue index = valueIn(state, {}, part->operand(1));
+        if (index.scalar().numerator < 0 || index.scalar().numerator >= static_cast<int64_t>(variable.sort.length))
+          continue;
+        name += "[" + printValue(index) + "]";
+      }
+      reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.enumeration.get()));
+    }
+  return reads.empty() ? ""
+                       : " (reads " + join(reads.getArrayRef().take_front(FewReads), ", ") +
+                             (reads.size() > FewReads ? ", ...)" : ")");
+}
+
 /// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
 /// those that change or that it assigns on every path.
 void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described) {
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
   described.text = describeMessage(system, step, messageOf(now, step, inputs));
+  if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; }))
+    described.text = describeStep(system, step) + describeReads(system, step, now);
+  if (transitionAt(system, step.movers.front()).action.isAccess())
+    described.hiddenAction.clear();
   std::set<VariableId> set;
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const Program &program = programAt(system, mover.first);
-    if (transition.range.isValid())
+    if (transition.range.isValid() && !program.isShared)
       described.statements.push_back(
           {nameOf(mover.first),
            {transition.range},
            program.isLibrary || program.isBuffer || mover.first == system.components.size()});
     for (const ProgramAction::Store &store : transition.action.stores)
-      if (!step.updates.empty() &&
+      if (!step.updates.empty() && !system.variables[store.variable].isScratch &&
           (!transition.action.isCompound || now.values[store.variable] != after.values[store.variable] ||
            !is_contained(variablesOf(store.value), store.variable)))
         set.insert(store.variable);
@@ -143,6 +184,8 @@ void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteS
   described.action = describeStep(*recorded.programs, step);
   described.movers = moversOf(*recorded.programs, step, now.place);
   describe(step, inputs, std::move(after), described);
+  if (described.text == described.action)
+    described.text.clear();
 }
 
 void Recorder::add(const Step &step) {
@@ -156,7 +199,8 @@ void Recorder::add(const Step &step) {
     if (mover < states.size()) {
       own.movers.push_back(mover);
       own.targets.push_back(target);
-      described.movers.push_back(network.components[mover].name);
+      if (!providesShared(network.components[mover]))
+        described.movers.push_back(network.components[mover].name);
     }
   // What is known so far stays true if the programs cannot follow, as when one of them begins in ERROR.
   if (recorded.programs && !takeInPrograms(own, described))
@@ -296,6 +340,16 @@ std::optional<Run::Failure> Recorder::failure() const {
   return std::nullopt;
 }
 
+/// A step that fails in the provider of shared variables is the fault of the component whose statement it is.
+static std::optional<uint32_t> userOfFailedProvider(const ProgramSystem &system, const SystemStep &step) {
+  for (auto provider : step.movers)
+    if (programAt(system, provider.first).isShared && step.target[provider.first] == ErrorLocation)
+      for (auto user : step.movers)
+        if (transitionAt(system, user).range.Start == transitionAt(system, provider).range.Start)
+          return user.first;
+  return std::nullopt;
+}
+
 Run Recorder::endedBy(Run::Ending ending) const {
   Run run = recorded;
   run.ending = ending;
@@ -305,7 +359,10 @@ Run Recorder::endedBy(Run::Ending ending) const {
   if (ending != Run::Ending::Error)
     return run;
   run.failure = failure();
-  if (run.network)
+  if (std::optional<uint32_t> user =
+          last && run.programs ? userOfFailedProvider(*run.programs, last->step) : std::nullopt)
+    run.culprit = nameOf(*user);
+  else if (run.network)
     run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
   else
     run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or the monitor.

@@ -77,6 +77,9 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);
 
+/// Whether it is the provider of shared variables, which people are not shown.
+bool providesShared(const Component &component);
+
 } // namespace tenon
 
 #endif // TENON_LIB_EXPLORE_RECORDER_H

@@ -311,8 +311,35 @@ static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &questio
   return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
 }
 
+/// An interface speaks of actions and calls, so it cannot say what others may do to a variable. Reports if they could.
+static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(model.definitionName(question.component));
+  for (const ComponentModel &other : model.components) {
+    auto isOther = [&](const SystemLeaf &leaf) {
+      return leaf.component && leaf.component->range.Start == other.range.Start;
+    };
+    if (!data || other.shared.empty() || any_of(data->leaves, isOther))
+      continue;
+    for (const SystemLeaf &leaf : data->leaves)
+      for (const VariableModel &variable : leaf.component ? ArrayRef(leaf.component->shared) : std::nullopt)
+        if (is_contained(map_range(other.shared, std::mem_fn(&VariableModel::name)), variable.name)) {
+          lowering.theDiagnostics()
+              .error(variable.range, "'" + data->name + "' has no interface: it shares the variable '" + variable.name +
+                                         "' with '" + other.declaredName +
+                                         "', and an interface has only actions and calls")
+              .note(other.range, "ask for the interface of a composition that has this component, too, or put the "
+                                 "variable into a component with operations");
+          return true;
+        }
+  }
+  return false;
+}
+
 std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                     const InterfaceOptions &options) {
+  if (sharesVariables(lowering, question))
+    return std::nullopt;
   if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
     return findDataInterface(lowering, question, options);
   return InterfaceTask(lowering, question, options).find();
@@ -320,6 +347,8 @@ std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion 
 
 std::optional<Answer> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                      const InterfaceOptions &options) {
+  if (sharesVariables(lowering, question))
+    return std::nullopt;
   if (isOpenComposite(lowering, question)) {
     lowering.theDiagnostics().error(
         SMRange(), "--given cannot be used for a composite that shares operations with its environment");

@@ -17,19 +17,21 @@ class AtomicRunner {
 public:
   AtomicRunner(const Model &model, const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                TermContext &terms, std::optional<Diagnostic> &problem)
-      : model(model), stateVariables(static_cast<VariableId>(component.variables.size())), variables(variables),
+      : model(model), ownVariables(static_cast<VariableId>(component.variables.size())),
+        stateVariables(ownVariables + static_cast<VariableId>(component.shared.size())), variables(variables),
         terms(terms), problem(problem),
         expressions(terms, variables, [this](const VariableRef &variable) { return idOf(variable.variable); }) {}
 
   std::vector<AtomicStep> steps(const DataAction &action, const DataExpr *test, bool outcome) {
     Way start;
     start.now.failure = start.before.failure = never;
+    running = action.range;
     std::vector<AtomicStep> all;
     for (Way &way : run(action, start)) {
       if (Term condition = test ? valueOf(*test, way) : nullptr)
         assume(way, outcome ? condition : terms.notOf(condition));
       if (!problem)
-        all.push_back(finished(way));
+        checkShared(all.emplace_back(finished(way)));
     }
     return all;
   }
@@ -52,8 +54,11 @@ private:
   };
   using Ways = std::vector<Way>;
 
-  VariableId idOf(uint32_t number) const {
-    return number < FirstTemporary ? number : stateVariables + number - FirstTemporary;
+  VariableId idOf(uint32_t number) {
+    if (number < FirstShared || number >= FirstTemporary)
+      return number < FirstShared ? number : stateVariables + number - FirstTemporary;
+    sharedUses.try_emplace(ownVariables + number - FirstShared, running);
+    return ownVariables + number - FirstShared;
   }
   Term simplified(Term term) const { return simplifiedByRanges(term, variables, terms); }
   Diagnostic &refuse(SMRange where, const Twine &message) {
@@ -434,7 +439,22 @@ private:
     return std::move(way.step);
   }
 
+  /// The use of shared variables becomes a call, and a step has only one.
+  void checkShared(const AtomicStep &step) {
+    std::vector<VariableId> used =
+        step.action.communicates() && !sharedUses.empty() ? step.action.variablesRead() : std::vector<VariableId>();
+    append_range(used, map_range(step.action.stores, std::mem_fn(&ProgramAction::Store::variable)));
+    auto shared = find_if(used, [&](VariableId id) { return id >= ownVariables; });
+    if (step.action.communicates() && shared != used.end())
+      refuse(step.communication->range, Twine("a step that uses a shared variable cannot also ") +
+                                            (step.action.isOperation() ? "call an operation" : "communicate"))
+          .note(sharedUses.lookup(*shared),
+                "it uses '" + variables[*shared].name + "' here, within the same `atomic` or `when`")
+          .note("make them two steps, and keep the value in a variable of the component between them");
+  }
+
   const Model &model;
+  VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
   TermContext &terms;
@@ -442,7 +462,8 @@ private:
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   DenseMap<std::pair<Term, Term>, Term> elements;
-  SMRange running; ///< The innermost statement that is being run.
+  DenseMap<VariableId, SMRange> sharedUses; ///< The first statement that uses each shared variable.
+  SMRange running;                          ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
 };
 

@@ -25,8 +25,8 @@ struct AtomicStep {
 FailureCauses::Cause causeOf(const Statement &assertion);
 
 /// The steps of an action, after which `test` has to have the value `outcome` unless it is null. `variables` are those
-/// of the component, followed by its temporaries. There are no steps if `problem` is set: a way has two communications,
-/// or a loop has no bound.
+/// of the component, followed by the shared ones that it uses and its temporaries. It sets `problem` if a way has two
+/// communications, or one and a shared variable, or if a loop has no bound.
 std::vector<AtomicStep> atomicSteps(const DataAction &action, const DataExpr *test, bool outcome, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem);

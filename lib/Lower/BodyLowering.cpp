@@ -1,4 +1,4 @@
-//===- BodyLowering.cpp - The C-like form to an automaton -----------------===//
+//===- BodyLowering.cpp - Statements to an automaton ----------------------===//
 
 #include "ComponentBuilder.h"
 
@@ -13,9 +13,13 @@ namespace {
 class BodyLowering {
 public:
   BodyLowering(const ComponentModel &source, const Model &model, TermContext &terms, std::optional<Diagnostic> &problem)
-      : component(source), builder(source, model, terms, problem) {}
+      : component(source), builder(source, model, terms, problem) {
+    failure.labels = {LabelTable::Tau};
+  }
 
   Program run() {
+    if (component.isAutomaton)
+      return runAutomaton();
     Point start = builder.newPoint();
     finish = builder.newPoint();
     builder.setEnd(finish);
@@ -28,6 +32,40 @@ private:
   struct LoopTargets {
     Point breakTo, continueTo;
   };
+
+  Program runAutomaton() {
+    for (const ComponentState &state : component.states) {
+      Point point = builder.newPoint();
+      builder.suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
+      builder.setAccepting(point, state.accepting);
+      if (state.isEnd)
+        builder.setEnd(point);
+      if (state.isIdle)
+        builder.setIdle(point);
+    }
+    for (Point point = 0; point < component.states.size(); ++point)
+      for (const ComponentTransition &transition : component.states[point].transitions)
+        if (Point to = transition.target == ErrorTarget ? ErrorPoint : transition.target;
+            transition.action.kind == DataAction::Kind::Sequence)
+          lowerSequence(*transition.action.body, point, to);
+        else
+          builder.addAction(point, transition.action, to);
+    return builder.build(component.states.empty() ? ErrorPoint : 0);
+  }
+
+  /// The points between its steps are marked as the state that it leaves.
+  void lowerSequence(const Statement &steps, Point from, Point to) {
+    llvm::SaveAndRestore covers(isInIdleCall, component.states[from].isIdle);
+    builder.setChoice(from);
+    Point first = builder.newPoint();
+    std::optional<Point> end = lower(steps, from);
+    for (Point last = builder.newPoint(); first < last; ++first)
+      builder.setAccepting(first, component.states[from].accepting);
+    if (end && to == ErrorPoint)
+      builder.addAction(*end, failure, to);
+    else if (end)
+      builder.pass(*end, to);
+  }
 
   std::optional<Point> lower(const Statement &statement, Point at) {
     switch (statement.kind) {
@@ -56,8 +94,15 @@ private:
       return jump(at, exits().targetOf(statement.kind, at));
     case Statement::Kind::Call:
       return lowerCall(statement, at);
+    case Statement::Kind::Assume:
+      return lowerAssume(statement, at);
+    case Statement::Kind::Test:
+    case Statement::Kind::All:
+    case Statement::Kind::Any:
+    case Statement::Kind::Not:
+      break;
     }
-    llvm_unreachable("all kinds are listed");
+    llvm_unreachable("the parts of a condition are lowered by branch()");
   }
 
   ComponentBuilder::Exits exits() const {
@@ -98,12 +143,54 @@ private:
     return next;
   }
 
-  std::optional<Point> lowerIf(const Statement &statement, Point at) {
+  /// Adds the steps that test a condition, and go on at `yes` or `no`. Without such a point, they wait instead, and
+  /// `waits` gets the points at which they do.
+  void branch(const Statement &test, Point at, std::optional<Point> yes, std::optional<Point> no,
+              llvm::SmallVectorImpl<Point> &waits) {
+    if (test.kind == Statement::Kind::Not)
+      return branch(*test.children.front(), at, no, yes, waits);
+    if (test.kind == Statement::Kind::All || test.kind == Statement::Kind::Any) {
+      for (const StatementRef &part : llvm::ArrayRef(test.children).drop_back()) {
+        Point next = builder.newPoint();
+        bool needsAll = test.kind == Statement::Kind::All;
+        branch(*part, std::exchange(at, next), needsAll ? next : yes, needsAll ? no : next, waits);
+      }
+      return branch(*test.children.back(), at, yes, no, waits);
+    }
+    if (std::optional<Point> end = test.before ? lower(*test.before, at) : at)
+      at = *end;
+    else
+      return;
     mayWait(at);
-    builder.suggestName(at, "If", statement.range);
+    builder.suggestName(at, "If", test.range);
+    if (yes)
+      builder.addTest(at, test, false, *yes);
+    if (no)
+      builder.addTest(at, test, true, *no);
+    if (!yes || !no)
+      waits.push_back(at);
+  }
+
+  llvm::SmallVector<Point> addCondition(const Statement &statement, llvm::StringRef name, Point at, Point yes,
+                                        std::optional<Point> no) {
+    llvm::SaveAndRestore covers(isInIdleCall, isInIdleCall || (statement.test && builder.isIdle(at)));
+    builder.suggestName(at, name, statement.range);
+    llvm::SmallVector<Point> waits;
+    branch(statement.test ? *statement.test : statement, at, yes, no, waits);
+    return waits;
+  }
+
+  std::optional<Point> lowerAssume(const Statement &statement, Point at) {
+    Point next = builder.newPoint();
+    for (Point waiting : addCondition(statement, "Assume", at, next, std::nullopt))
+      if (waiting != at && !statement.children.empty())
+        builder.addAction(waiting, statement.children.front()->action, next);
+    return next;
+  }
+
+  std::optional<Point> lowerIf(const Statement &statement, Point at) {
     Point then = builder.newPoint(), otherwise = builder.newPoint();
-    builder.addTest(at, statement, false, then);
-    builder.addTest(at, statement, true, otherwise);
+    addCondition(statement, "If", at, then, otherwise);
     std::optional<Point> ends[] = {lower(*statement.children[0], then), otherwise};
     if (statement.children.size() > 1)
       ends[1] = lower(*statement.children[1], otherwise);
@@ -145,7 +232,7 @@ private:
     Point body = head;
     if (statement.testFirst && statement.condition) {
       body = builder.newPoint();
-      addLoopTest(statement, head, body, after);
+      addCondition(statement, "While", head, body, after);
     }
     {
       auto restore = llvm::make_scope_exit([this, outer = loop] { loop = outer; });
@@ -157,15 +244,8 @@ private:
       if (std::optional<Point> end = lower(*statement.children[1], next))
         builder.pass(*end, head);
     if (!testsAtHead)
-      addLoopTest(statement, next, head, after);
+      addCondition(statement, "While", next, head, after);
     return after;
-  }
-
-  void addLoopTest(const Statement &statement, Point at, Point again, Point after) {
-    mayWait(at);
-    builder.suggestName(at, "While", statement.range);
-    builder.addTest(at, statement, false, again);
-    builder.addTest(at, statement, true, after);
   }
 
   void mayWait(Point at) {
@@ -197,6 +277,7 @@ private:
   const ComponentModel &component;
   ComponentBuilder builder;
   Point finish = 0;
+  DataAction failure; ///< The step from the end of a sequence to ERROR.
   std::optional<LoopTargets> loop;
   std::optional<Point> returnTo;
   bool isInIdleCall = false;

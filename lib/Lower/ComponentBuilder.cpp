@@ -14,10 +14,13 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   Program program;
   program.name = component.name;
   program.isBuffer = component.isBuffer;
-  program.isLibrary = !component.isBuffer && model.library.contains(component.declaredName);
-  for (const VariableModel &declared : component.variables) {
+  program.isShared = component.isShared;
+  program.isLibrary = !component.isBuffer && !component.isShared && model.library.contains(component.declaredName);
+  for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
+    variable.isScratch = declared.isScratch;
+    variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)
       variable.initial = constantOf(terms, {variable.sort, *declared.initial});
     program.variables.push_back(std::move(variable));
@@ -205,7 +208,8 @@ void ComponentBuilder::addAction(Point from, const DataAction &source, Point to,
   case DataAction::Kind::Call:
   case DataAction::Kind::Reply:
   case DataAction::Kind::Atomic:
-    llvm_unreachable("these are within atomic actions");
+  case DataAction::Kind::Sequence:
+    llvm_unreachable("these have bodies, or are within them");
   }
   DefinedTerm condition = expressions.lower(*source.value);
   action = ProgramAction::constraint(condition.value);
@@ -234,6 +238,10 @@ static std::string negatedText(const DataExpr &condition) {
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 
+static std::string testText(const DataExpr &condition, bool negated) {
+  return "[" + (negated ? negatedText(condition) : sourceText(condition.range)) + "]";
+}
+
 /// The negated test of an `assert` is the step by which it fails.
 static void noteAssertion(ProgramAction &action, const Statement *test, bool negated, TermContext &terms) {
   if (test && negated && test->kind == Statement::Kind::Assert)
@@ -245,8 +253,11 @@ void ComponentBuilder::addTest(Point from, const Statement &statement, bool nega
   const DataExpr &condition = *statement.condition;
   if (statement.action.body) {
     points[leaderOf(from)].hasTransitions = true;
-    for (const AtomicStep &step : stepsOf(statement.action, &condition, !negated))
+    for (const AtomicStep &step : stepsOf(statement.action, &condition, !negated)) {
       transitions.push_back(transitionOf(from, step, statement.action, to));
+      if (!step.communication)
+        transitions.back().text = testText(condition, negated);
+    }
     return;
   }
   DefinedTerm lowered = expressions.lower(condition);
@@ -291,8 +302,8 @@ void ComponentBuilder::addAfterArguments(Point from, std::vector<StatementRef> p
   for (const AtomicStep &step : stepsOf(whole, condition, !source.negated)) {
     transitions.push_back(transitionOf(from, step, whole, source.exits.targetOf(step.exit, source.to)));
     noteAssertion(transitions.back().action, source.test, source.negated, terms);
-    if (onlyTests)
-      transitions.back().text = "[" + (source.negated ? negatedText(*condition) : sourceText(condition->range)) + "]";
+    if (condition && !step.communication)
+      transitions.back().text = testText(*condition, source.negated);
   }
 }
 

@@ -30,6 +30,7 @@ public:
   void suggestName(Point point, llvm::StringRef name, llvm::SMRange range);
   void setAccepting(Point point, bool accepting) { points[leaderOf(point)].accepting = accepting; }
   void setIdle(Point point) { points[leaderOf(point)].idle = true; }
+  bool isIdle(Point point) const { return points[leaderOf(point)].idle; }
   void setEnd(Point point) { points[leaderOf(point)].end = true; }
   /// More than one branch begins here: control never comes back to a point that is merged with this one.
   void setChoice(Point point) { points[leaderOf(point)].isChoice = true; }
@@ -110,7 +111,7 @@ private:
   std::vector<ProgramTransition> transitions; ///< Between points.
 };
 
-/// The automaton of a C-like body.
+/// The program of a component, in either form.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                   std::optional<Diagnostic> &problem);
 

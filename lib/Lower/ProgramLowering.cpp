@@ -17,29 +17,10 @@ using namespace tenon;
 // Components
 //===----------------------------------------------------------------------===//
 
-static Program lowerAutomaton(const ComponentModel &component, const Model &model, TermContext &terms,
-                              std::optional<Diagnostic> &problem) {
-  ComponentBuilder builder(component, model, terms, problem);
-  for (const ComponentState &state : component.states) {
-    Point point = builder.newPoint();
-    builder.suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
-    builder.setAccepting(point, state.accepting);
-    if (state.isEnd)
-      builder.setEnd(point);
-    if (state.isIdle)
-      builder.setIdle(point);
-  }
-  for (Point point = 0; point < component.states.size(); ++point)
-    for (const ComponentTransition &transition : component.states[point].transitions)
-      builder.addAction(point, transition.action, transition.target == ErrorTarget ? ErrorPoint : transition.target);
-  return builder.build(component.states.empty() ? ErrorPoint : 0);
-}
-
 Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                               const ProgramOptions &options) {
   std::optional<Diagnostic> unheard;
-  Program program = (component.isAutomaton ? lowerAutomaton : lowerBody)(component, model, terms,
-                                                                         options.problem ? *options.problem : unheard);
+  Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
@@ -150,7 +131,8 @@ void tenon::gatherVariables(ProgramSystem &system) {
       for (ProgramTransition &transition : program.transitions)
         transition.action.renumber(*system.terms, [&](VariableId id) { return id + offset; });
     for (ProgramVariable &variable : std::exchange(program.variables, {})) {
-      variable.name = program.name + "." + variable.name;
+      if (!program.isShared)
+        variable.name = program.name + "." + variable.name;
       variable.component = static_cast<uint32_t>(number);
       system.variables.push_back(std::move(variable));
     }
@@ -180,6 +162,7 @@ bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const D
 /// Of the variables of a component, and of what it receives, the first that has too many values.
 static const VariableModel *findInfinite(const ComponentModel &component) {
   std::vector<const VariableModel *> all;
+  llvm::append_range(all, llvm::make_pointer_range(component.shared));
   llvm::append_range(all, llvm::make_pointer_range(component.variables));
   for (uint32_t number : component.received)
     all.push_back(&component.variable(number));
@@ -194,17 +177,23 @@ bool Lowering::checkFinite(const ComponentModel &component) {
     diagnostics
         .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
                                     "' has no transition system: its data has too many values")
-        .note(variable->range, "'" + variable->name + "' is of type " + toString(variable->type.element()) +
-                                   "; at most 65536 values can be enumerated")
+        .note(variable->range, (variable->isScratch ? "this" : "'" + variable->name + "'") + " is of type " +
+                                   toString(variable->type.element()) + "; at most 65536 values can be enumerated")
         .note(
             "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
   return !variable;
 }
 
+/// A scratch variable is known by the expression whose value it holds.
+static std::string shownName(const VariableModel &variable, const SystemLeaf &leaf) {
+  bool isShared = llvm::is_contained(llvm::make_pointer_range(leaf.component->shared), &variable);
+  return variable.isScratch ? sourceText(variable.range) : isShared ? variable.name : leaf.name + "." + variable.name;
+}
+
 std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
-      return "'" + leaf.name + "." + variable->name + "' has too many values (" + toString(variable->type.element()) +
+      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.element()) +
              "); it takes a range or a few bits";
   return {};
 }

@@ -3,6 +3,7 @@
 #include "SystemChannels.h"
 
 #include "DataTerms.h"
+#include "SharedAccesses.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/FiniteValues.h"
@@ -377,6 +378,9 @@ std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering
     applyRules(number, result.components[number], images[number], *result.terms);
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
+  auto isChannel = [&](LabelId label) { return channels.contains(channelOf(label)); };
+  if (!connectShared(result, system, isChannel, lowering.theDiagnostics()))
+    return std::nullopt;
   return result;
 }
 

@@ -163,6 +163,10 @@ std::optional<bool> decide(Term term, IntervalAnalysis &analysis) {
 
 } // namespace
 
+TermBounds tenon::boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables) {
+  return IntervalAnalysis(variables).of(term);
+}
+
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   IntervalAnalysis analysis(variables);
   llvm::DenseMap<Term, Term> results;

@@ -405,7 +405,7 @@ std::string tenon::printProgram(const Program &program, llvm::ArrayRef<ProgramVa
   for (const ProgramVariable &variable : variables) {
     llvm::StringRef name = variable.name;
     name.consume_front(program.name + ".");
-    bool isOwn = variable.component == number;
+    bool isOwn = variable.component == number && !variable.isShared;
     names.push_back(isOwn ? chosen.choose(name, false) : variable.name);
     if (isOwn)
       declarations.push_back(printDeclaration(variable, names.back()));

@@ -179,6 +179,8 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
     return nameOf(store.variable) + (store.index ? "[" + print(store.index) + "]" : "");
   };
   std::string label = labels.text(action.label).str();
+  if (action.isAccess())
+    return text.empty() ? "atomic" : text.str();
   if (action.isOperation())
     return label + "(" + text.str() + ")";
   if (action.isCompound && action.label == LabelTable::Tau)

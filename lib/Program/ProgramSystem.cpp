@@ -72,6 +72,9 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
     }
+  for (const Program &provider : system.components)
+    profile.needsMark |=
+        provider.isShared && llvm::any_of(provider.events, [&](LabelId rule) { return has(program.events, rule); });
   return profile;
 }
 
@@ -458,7 +461,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
   const Program &program = isMonitor ? system.monitor->program : system.components[component];
   const ProgramTransition &transition = program.transitions[position];
   ProgramAction action = transition.action;
-  if (has(system.hidden, action.label))
+  if (has(system.hidden, action.label) && !action.isAccess())
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
@@ -491,7 +494,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
+  if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
   std::vector<std::string> values;
   if (action.message)

@@ -156,7 +156,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   for (const ast::Definition *definition : loaded.definitions()) {
     StringRef name = definition->name.name;
     if (parts.contains(name) || specification.contains(name) ||
-        isa<ast::ChannelDefinition, ast::FunctionDefinition>(definition))
+        isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
       words.system.push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
         !is_contained(loaded.frontend().files().back().definitions, definition) ||

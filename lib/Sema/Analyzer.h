@@ -1,10 +1,10 @@
 //===- Analyzer.h - The state of one semantic analysis --------------------===//
 //
-// One class, seven files: names and definitions (Sema.cpp), expressions and labels
+// One class, eight files: names and definitions (Sema.cpp), expressions and labels
 // (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
 // traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components,
-// observers and systems work on it.
+// (ResolveComponents.cpp), shared variables (SharedVariables.cpp), goals (ResolveGoals.cpp), specs and macros
+// (ResolveSpecs.cpp). Elaborators of components, observers and systems work on it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,6 +13,7 @@
 
 #include "DataSyntax.h"
 #include "Scope.h"
+#include "SharedVariables.h"
 
 #include "tenon/Sema/Sema.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -141,6 +142,7 @@ private:
                                   DataTyper &typer);
   /// As DataNames::member(), for constants, parameters and index variables.
   std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
+  bool isInSomeSet(llvm::StringRef name) const;
   bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
   void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
@@ -159,12 +161,25 @@ private:
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
   /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);
-  static bool isObserver(const ast::ProcessDefinition &definition) {
-    return definition.modifiers.observer || (definition.modifiers.property && hasData(definition));
+  bool isObserver(const ast::ProcessDefinition &definition) const {
+    return definition.modifiers.observer ||
+           (definition.modifiers.property &&
+            hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
 
+  // SharedVariables.cpp
+  void collectShared(const ast::SharedDefinition &definition);
+  void defineShared(const ast::SharedDefinition &definition);
+  bool checkSharedName(const ast::Identifier &name);
+  /// Whether the name means a shared variable, unless a component or a quantifier has one of its own.
+  bool isShared(llvm::StringRef name) const {
+    Slot slot;
+    return shared->contains(name) && !scope.find(name, slot);
+  }
+
   // ResolveSpecs.cpp
+
   void defineMacro(const ast::MacroDefinition &definition);
   const Expression *resolveCall(const ast::CallExpr &call);
   void defineSpec(const ast::SpecDefinition &definition);
@@ -185,7 +200,8 @@ private:
   Evaluator evaluator;
 
   Table constants, ranges, sets, records;
-  llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
+  llvm::StringMap<const ast::FunctionStatement *> functions;                           ///< Those outside of components.
+  std::shared_ptr<SharedDeclarations> shared = std::make_shared<SharedDeclarations>(); ///< Conditions keep it.
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.

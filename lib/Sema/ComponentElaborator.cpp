@@ -6,6 +6,7 @@
 #include "UnsetLocals.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -59,6 +60,32 @@ const ComponentElaborator::Symbol *ComponentElaborator::findSymbol(StringRef nam
     if (symbol.name == name)
       return &symbol;
   return nullptr;
+}
+
+std::optional<ComponentElaborator::Symbol> ComponentElaborator::findVariable(const ast::Identifier &name) {
+  if (const Symbol *own = findSymbol(name.name))
+    return *own;
+  if (!isShared(name.name))
+    return std::nullopt;
+  const SharedDeclaration &declared = analyzer.shared->find(name.name)->second;
+  if (isOffering)
+    diagnostics.error(name.range, "the body of an operation cannot use the shared variable '" + name.name + "'")
+        .note("make it a variable of this component, or write a function with an `atomic` block instead");
+  if (isOffering || declared.variables.empty())
+    return Symbol{name.name, declared.range, 0, nullptr, {}, false, /*isBroken=*/true};
+  auto position = static_cast<uint32_t>(
+      find_if(component.shared, [&](const VariableModel &known) { return declaredNameOf(known) == name.name; }) -
+      component.shared.begin());
+  if (position == component.shared.size())
+    append_range(component.shared, declared.variables);
+  if (std::pair both(sharedInStep.value_or(position), position); isAtomic) {
+    sharedInStep = both.first;
+    if (!is_contained(component.sharedTogether, both))
+      component.sharedTogether.push_back(both);
+  }
+  extend(name.range);
+  analyzer.model->hasIdle = true;
+  return Symbol{name.name, declared.range, FirstShared + position, nullptr, *declared.variables.front().declared};
 }
 
 void ComponentElaborator::addSymbol(const Symbol &symbol) {
@@ -143,55 +170,17 @@ std::optional<DataType> ComponentElaborator::declaredType(const ast::Declaration
   return analyzer.arrayOf(analyzer.resolveType(declaration.type, typer), item.sizes, typer);
 }
 
-/// How many braces are open at the first value.
-static size_t depthOf(const DataType &type) {
-  return type.isArray() ? 1 + depthOf(type.element()) : type.isCompound() ? 1 + depthOf(type.named->types.front()) : 0;
-}
-
-/// One value can stand for all elements of an array.
-DataExprRef ComponentElaborator::initializer(const ast::Expr &e, const DataType &type, StringRef name) {
-  size_t depth = 0;
-  const ast::Expr *first = &e;
-  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
-    first = cast<ast::ListExpr>(first)->items.front();
-  if (type.isArray() && isData(*first) && isa<ast::NameExpr, ast::PathExpr>(first)) {
-    DataExprRef value = typer.type(*first);
-    if (!value)
-      return nullptr;
-    depth += depthOf(value->type);
-  }
-  if (!type.isArray() || depth >= depthOf(type))
-    return typer.typeAs(e, type, "variable '" + name + "'");
-  DataExprRef element = initializer(e, type.element(), name);
-  if (!element)
-    return nullptr;
-  std::vector<DataExprRef> scalars;
-  for (uint32_t i = 0; i < type.size; ++i)
-    append_range(scalars, scalarsOf(element));
-  return DataTyper::make(DataOp::Aggregate, type.valueType(), e.range, std::move(scalars));
-}
-
 void ComponentElaborator::declareGlobal(const ast::Declaration &declaration) {
   for (const ast::Declarator &item : declaration.items) {
     StringRef name = item.name.name;
     std::optional<DataType> type = declaredType(declaration, item);
     DataTarget place = addVariable(&item, item.name, type, false);
-    DataExprRef value = type && item.initial ? initializer(*item.initial, *type, name) : nullptr;
+    DataExprRef value = type && item.initial ? typer.initializer(*item.initial, *type, name) : nullptr;
     if (!value)
       continue;
-    for (auto [scalar, wanted] : zip(scalarsOf(value), type->scalars())) {
-      const DynamicAPInt &number = scalar->constant.numerator;
-      if (!scalar->isConstant())
-        diagnostics.error(item.initial->range, "the initial value of '" + name + "' has to be a constant")
-            .note(definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
-                                         : "assign it in a statement: `" + name + " = …;`");
-      else if (wanted.hasBounds() && (number < wanted.low || number > wanted.high))
-        diagnostics.error(scalar->range,
-                          "the initial value of '" + name + "' is outside of its range " + toString(wanted));
-      else
-        continue;
-      break;
-    }
+    typer.checkInitial(value, *type, item,
+                       definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
+                                              : "assign it in a statement: `" + name + " = …;`");
     initialize(component.variables, place, value);
   }
 }
@@ -252,8 +241,9 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
         error.note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
       return;
     }
-  std::string meant = suggestion(diagnostics, name, map_range(symbols, std::mem_fn(&Symbol::name)),
-                                 map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)));
+  std::string meant =
+      suggestion(diagnostics, name, map_range(symbols, std::mem_fn(&Symbol::name)),
+                 map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
   // A name that is misspelt is mended where it stands, one that is not declared at one place.
   if (meant.empty() && !undeclared.insert(name).second)
     return;
@@ -266,8 +256,9 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
       if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
         for (const ast::Declarator &declarator : declare->declaration.items)
           if (declarator.name.name == name) {
-            error.note(declarator.name.range, "this one is of component '" + other.second->name.name +
-                                                  "'; components share no variables, only channels");
+            error.note(declarator.name.range,
+                       "this one is of component '" + other.second->name.name +
+                           "'; declare it `shared`, outside of the components, if both are to use it");
             return;
           }
   }
@@ -277,11 +268,11 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
 }
 
 DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
-  if (const Symbol *symbol = findSymbol(name.name)) {
+  if (std::optional<Symbol> symbol = findVariable(name)) {
     if (symbol->isBroken)
       return nullptr;
     if (!symbol->isValue)
-      return valueAt(wholeOf(symbol->variable, symbol->type, name.range));
+      return load(wholeOf(symbol->variable, symbol->type, name.range));
     if (!symbol->isArgument)
       return symbol->value;
     auto value = std::make_shared<DataExpr>(*symbol->value);
@@ -296,7 +287,7 @@ DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
 }
 
 DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
-  const Symbol *symbol = findSymbol(path.root.name);
+  std::optional<Symbol> symbol = findVariable(path.root);
   const ast::PathStep &first = path.steps.front();
   if (!symbol) {
     if (first.index) {
@@ -311,7 +302,7 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
     } else {
       diagnostics
           .error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component")
-          .note("components share no variables: send the value over a channel, or call an operation");
+          .note("declare it `shared`, outside of the components, or send the value over a channel");
     }
     return nullptr;
   }
@@ -321,7 +312,7 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
   for (const ast::PathStep &step : path.steps)
     if (!typer.descend(place, step, path.root.name))
       return nullptr;
-  return valueAt(place);
+  return load(place);
 }
 
 //===----------------------------------------------------------------------===//
@@ -331,7 +322,7 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
 void ComponentElaborator::refuseOthers(const ast::LabelElement &label) {
   diagnostics
       .error(label.range, "component '" + definition.name.name + "' cannot change a variable of another component")
-      .note("components share no variables: send the value over a channel, or call an operation");
+      .note("declare it `shared`, outside of the components, or send the value over a channel");
 }
 
 std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &label, const DataType *wanted) {
@@ -346,14 +337,14 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
       diagnostics.error(label.range, "a variable is needed here");
     return std::nullopt;
   }
-  const Symbol *symbol = findSymbol(first.name);
+  std::optional<Symbol> symbol = findVariable({first.name, first.range});
   if (!symbol) {
     bool isOthers = label.parts.size() > 1 && label.parts[1].kind == ast::LabelPart::Kind::Name;
     Slot slot;
     if (isOthers)
       diagnostics
           .error(label.range, "component '" + definition.name.name + "' cannot change a variable of another component")
-          .note("components share no variables: send the value over a channel, or call an operation");
+          .note("declare it `shared`, outside of the components, or send the value over a channel");
     else if (const Scope::Variable *index = analyzer.scope.find(first.name, slot))
       diagnostics.error(first.range, "'" + first.name + "' is an index, which cannot be changed")
           .note(index->range, "it is declared here");
@@ -411,23 +402,30 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
       parts += (parts.empty() ? "" : ", ") + known.name;
   if (!parts.empty())
     error.note("its channels have indices: " + parts);
-  else if (findSymbol(text))
+  else if (findSymbol(text) || isShared(text))
     error.note("it is a variable; a channel is declared outside of components, `channel c : int;`");
   else
     error.note("a channel is declared with the type of its values: `channel " + text + " : int;`");
   return std::nullopt;
 }
 
-bool ComponentElaborator::read(uint32_t number, const ast::LabelElement &where, DataAction &action) {
+bool ComponentElaborator::read(uint32_t number, const ast::LabelElement &where, DataAction &action,
+                               const DataAction *same) {
   action.kind = DataAction::Kind::Read;
   if (const auto &buffer = analyzer.model->channels[number].buffer)
     number = buffer->writes.front();
   action.channel = number;
   component.reads.push_back(number);
-  const ChannelModel &source = analyzer.model->channels[number];
-  std::optional<DataTarget> target = place(where, &source.type);
+  ChannelModel source = analyzer.model->channels[number]; // A call in an index can add channels.
+  std::optional<DataTarget> target = same ? same->target : place(where, &source.type);
   if (!target)
     return false;
+  if (isSharedPlace(*target) && !isAtomic) {
+    DataTarget received = scratch(target->type, target->range);
+    prelude->after = makeAction(makeAtomic(prelude->range, {makeAssign(*target, valueAt(received), prelude->range)}));
+    target = withParts(received);
+    ++spread;
+  }
   receive(action.target = *target);
   DataType from = source.type.valueType(), to = target->type.valueType();
   bool widens = from.kind == DataType::Kind::Int && to.kind == DataType::Kind::Real && !from.isArray() && !to.isArray();
@@ -440,7 +438,7 @@ bool ComponentElaborator::read(uint32_t number, const ast::LabelElement &where, 
   return false;
 }
 
-bool ComponentElaborator::write(uint32_t number, const ast::Expr &value, DataAction &action) {
+bool ComponentElaborator::write(uint32_t number, const ast::Expr &value, DataAction &action, const DataAction *same) {
   action.kind = DataAction::Kind::Write;
   action.channel = number;
   component.writes.push_back(number);
@@ -450,8 +448,10 @@ bool ComponentElaborator::write(uint32_t number, const ast::Expr &value, DataAct
                                         channel.buffer->declaredName + "'");
   if (channel.message || channel.buffer || isa<ast::ListExpr>(value))
     extend(action.range);
-  action.value = typer.typeAs(value, channel.type, "channel '" + channel.name + "'");
-  warnOutside(action.value, channel.type);
+  std::string what = "channel '" + channel.name + "'";
+  DataType type = channel.type; // A call in the value can add channels.
+  action.value = same ? typer.convert(same->value, type, what) : typer.typeAs(value, type, what);
+  warnOutside(action.value, type);
   return action.value != nullptr;
 }
 
@@ -471,7 +471,9 @@ bool ComponentElaborator::isConstraint(const ast::Expr &e) {
 }
 
 size_t ComponentElaborator::constraint(const ast::Expr &e) {
-  constraints.push_back(typer.condition(e, "a constraint"));
+  SaveAndRestore atomic(isAtomic, true);
+  constraintPreludes.push_back(
+      preludeOf(e.range, &e, /*isLocal=*/true, [&] { constraints.push_back(typer.condition(e, "a constraint")); }));
   return constraints.size() - 1;
 }
 
@@ -518,8 +520,22 @@ bool ComponentElaborator::communicate(LabelId label, const ast::Action &action, 
   std::optional<uint32_t> number = channel(label, action.label->range);
   if (!number)
     return false;
-  return action.kind == ast::Action::Kind::Read ? read(*number, *action.place, result)
-                                                : write(*number, *action.value, result);
+  bool good = false;
+  auto pass = [&](DataAction &one) {
+    return good = action.place ? read(*number, *action.place, one) : write(*number, *action.value, one);
+  };
+  Operands operands = indicesOf(action.place);
+  operands.push_back(action.value);
+  if (!hasAccess(operands) && !(action.place && isShared(action.place->parts.front().name)))
+    return pass(result);
+  result = actionOf(action, [&] {
+    return inOrder(action.range, operands, /*isLocal=*/false, [&] {
+      DataAction one;
+      one.range = action.range;
+      return pass(one) ? Flow{makeAction(one)} : Flow();
+    });
+  });
+  return good;
 }
 
 bool ComponentElaborator::assign(const ast::Action &action, DataAction &result) {
@@ -537,7 +553,8 @@ bool ComponentElaborator::assign(const ast::Action &action, DataAction &result) 
 
 bool ComponentElaborator::isData(const ast::Expr &e) {
   const auto *name = dyn_cast<ast::NameExpr>(&e);
-  return (name && (findSymbol(name->name) || typer.findQuantified(name->name))) || isDataOnly(e);
+  return (name && (findSymbol(name->name) || typer.findQuantified(name->name) || isShared(name->name))) ||
+         isDataOnly(e);
 }
 
 void ComponentElaborator::takeStates() {
@@ -554,11 +571,26 @@ void ComponentElaborator::takeStates() {
       DataAction action = transition.action;
       if (transition.guard)
         extend(action.range);
+      std::vector<StatementRef> first;
+      bool isCompound = false;
+      auto prepare = [&](size_t number) {
+        append_range(first, constraintPreludes[number].within);
+        isCompound |= constraintPreludes[number].usesShared || !first.empty();
+      };
+      for (const Transition &tested : action.isElse ? ArrayRef(state.transitions) : ArrayRef(transition)) {
+        if (tested.guard)
+          prepare(*tested.guard);
+        if (tested.isConstraint && !tested.action.isElse)
+          prepare(tested.number);
+      }
       if (transition.isConstraint)
         action.value = conditionOf(transition, state, constraints);
       else if (transition.guard)
-        action = makeAtomic({transition.start, action.range.End},
-                            {makeAssume(constraints[*transition.guard]), makeAction(action)});
+        first.push_back(makeAssume(constraints[*transition.guard]));
+      if (isCompound || !first.empty()) {
+        first.push_back(makeAction(action));
+        action = makeAtomic({transition.guard ? transition.start : action.range.Start, action.range.End}, first);
+      }
       result.transitions.push_back({std::move(action), transition.target});
     }
   }

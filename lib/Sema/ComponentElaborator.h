@@ -29,6 +29,8 @@ public:
     return component.variable(variable.variable).type;
   }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  DataExprRef onlyIf(DataExprRef &condition, bool when, llvm::function_ref<DataExprRef()> operand) override;
+  DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) override;
   std::optional<llvm::StringRef> member(llvm::StringRef name) override {
     return findSymbol(name) ? std::nullopt : analyzer.memberNamed(name);
   }
@@ -66,6 +68,18 @@ private:
     const DataTarget *result; ///< What takes the value; null if it is dropped.
     bool returned = false;
   };
+  /// What has to happen before the step of a statement can use the values of its expressions.
+  struct Prelude {
+    llvm::SMRange range;       ///< What its steps show.
+    llvm::SMLoc last = {};     ///< Where the read or call begins that can be part of the statement's own step.
+    llvm::SMLoc lastCall = {}; ///< Up to this call of a function, the component's variables can change.
+    size_t quantifiers = 0;    ///< How many variables of quantifiers are bound around it.
+    std::vector<StatementRef> steps = {};  ///< Before the statement's own step.
+    std::vector<StatementRef> within = {}; ///< At the beginning of that step.
+    StatementRef after = {};
+    bool usesShared = false; ///< Its own step does.
+  };
+  using Operands = llvm::SmallVector<const ast::Expr *, 4>;
   /// A statement, and whether what stands behind it can be reached through it.
   struct Flow {
     StatementRef statement;
@@ -74,6 +88,11 @@ private:
 
   // ComponentElaborator.cpp: declarations, names, actions.
   const Symbol *findSymbol(llvm::StringRef name) const;
+  bool isShared(llvm::StringRef name) const {
+    return analyzer.isShared(name) && !findSymbol(name) && !typer.findQuantified(name);
+  }
+  /// As findSymbol(), but it also finds shared variables.
+  std::optional<Symbol> findVariable(const ast::Identifier &name);
   bool declareSymbol(const Symbol &symbol);
   /// No type: the declaration has an error.
   DataTarget addVariable(const void *declaration, const ast::Identifier &name, const std::optional<DataType> &type,
@@ -81,7 +100,7 @@ private:
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
   void declareGlobal(const ast::Declaration &declaration);
   DataTarget addTemporary(const std::string &name, const DataType &type, llvm::SMRange range);
-  DataExprRef initializer(const ast::Expr &e, const DataType &type, llvm::StringRef name);
+
   void extend(llvm::SMRange where) {
     if (!component.extended.isValid())
       component.extended = where;
@@ -99,8 +118,9 @@ private:
 
   std::string nameOfPlace(const DataTarget &target) const;
   std::optional<uint32_t> channel(LabelId label, llvm::SMRange range);
-  bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action);
-  bool write(uint32_t channel, const ast::Expr &value, DataAction &action);
+  /// `same` is the action for another value of an index, if the place or value must not be evaluated once more.
+  bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action, const DataAction *same = nullptr);
+  bool write(uint32_t channel, const ast::Expr &value, DataAction &action, const DataAction *same = nullptr);
   void warnIfOfChannel(llvm::StringRef action, llvm::SMRange range);
   void warnOutside(const DataExprRef &value, const DataType &type);
 
@@ -113,11 +133,14 @@ private:
   bool compound(const ast::Action &action, DataAction &result) override;
   bool isData(const ast::Expr &e) override;
   void takeStates();
+  /// The action of an automaton is one step, unless it uses shared variables or has calls within expressions.
+  DataAction actionOf(const ast::Action &action, llvm::function_ref<Flow()> body);
 
   // ComponentStatements.cpp
   Flow block(llvm::ArrayRef<const ast::Statement *> items, llvm::SMRange range, bool isOutermost = false);
   Flow statement(const ast::Statement &statement);
   Flow declare(const ast::Declaration &declaration);
+  Flow assignInitial(const ast::Declarator &item, const DataTarget &target);
   Flow conditional(const ast::IfStatement &statement);
   Flow loop(const ast::LoopStatement &statement);
   Flow select(const ast::SelectStatement &statement);
@@ -127,7 +150,8 @@ private:
   Flow simple(const ast::SimpleStatement &step, llvm::SMRange range);
   Flow plainLabel(const ast::SimpleStatement &step);
   Flow communication(const ast::SimpleStatement &step);
-  Flow assignment(const ast::SimpleStatement &step);
+  /// `call` is the whole value, if it stores its result by itself.
+  Flow assignment(const ast::SimpleStatement &step, const ast::CallExpr *call);
 
   // ComponentSteps.cpp: what is one step although it does several things.
   /// The labels that a statement names where the condition holds; null is always.
@@ -139,7 +163,9 @@ private:
   std::vector<LabelCase> casesOf(const ast::LabelElement &label);
   Flow oneOf(llvm::ArrayRef<LabelCase> cases, llvm::SMRange range,
              llvm::function_ref<bool(llvm::ArrayRef<LabelId>, DataAction &)> describe);
-  Flow atomically(llvm::SMRange range, const DataExprRef &guard, llvm::function_ref<Flow()> body);
+  Flow atomically(llvm::SMRange range, llvm::function_ref<Flow()> body);
+  /// Waits for a condition, within a step.
+  StatementRef assumption(const ast::Expr &e, const llvm::Twine &what);
   Flow guarded(const ast::WhenStatement &statement);
   Flow mark(Statement::Kind kind, llvm::SMRange range);
   void offer(const ast::FunctionStatement &operation);
@@ -147,14 +173,39 @@ private:
   bool isOperation(const ast::LabelElement &callee) const;
   Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
                      const DataTarget *result);
-  /// The call of an operation that a condition is, negates or compares.
-  const ast::CallExpr *testedCall(const ast::Expr &e) const;
-  std::pair<const ast::CallExpr *, DataExprRef> testedResult; ///< While such a condition is typed.
-  /// The condition of `if` or a loop. If it tests the result of an operation, `call` becomes that call.
-  DataExprRef test(const ast::Expr &e, const llvm::Twine &what, DataAction &call);
   void receive(const DataTarget &target);
 
+  // ComponentOrder.cpp: expressions that take steps.
+  static Operands indicesOf(const ast::LabelElement *label);
+  static Operands operandsOf(const ast::Expr &e);
+  /// Whether the outermost part is a read of a shared variable, or a call that takes steps.
+  bool isAccess(const ast::Expr &e);
+  const ast::Expr *lastAccess(llvm::ArrayRef<const ast::Expr *> operands);
+  bool hasAccess(llvm::ArrayRef<const ast::Expr *> operands) { return lastAccess(operands) != nullptr; }
+  const ast::Expr *lastCall(llvm::ArrayRef<const ast::Expr *> operands, bool ofComponent);
+  /// Runs `type`, which types the operands. With `isLocal`, their user only computes, and so can share its step with
+  /// the last access.
+  Prelude preludeOf(llvm::SMRange range, llvm::ArrayRef<const ast::Expr *> operands, bool isLocal,
+                    llvm::function_ref<void()> type);
+  /// The statement that `own` makes, behind its prelude.
+  Flow inOrder(llvm::SMRange range, llvm::ArrayRef<const ast::Expr *> operands, bool isLocal,
+               llvm::function_ref<Flow()> own);
+  void addStep(StatementRef step);
+  DataTarget scratch(const DataType &type, llvm::SMRange range, size_t unusedSince = SIZE_MAX);
+  /// The value of a place at this point of an expression.
+  DataExprRef load(const DataTarget &place);
+  DataExprRef valueOfCall(const ast::CallExpr &call);
+  /// A Statement::Kind::Test, or a tree of them; null after an error.
+  StatementRef test(const ast::Expr &e, const llvm::Twine &what);
+  StatementRef singleTest(const ast::Expr &e, const llvm::Twine &what);
+  StatementRef junctionTest(const ast::BinaryExpr &e, const llvm::Twine &what);
+  StatementRef quantifierTest(const ast::QuantifierExpr &e, const llvm::Twine &what);
+  static std::optional<bool> outcomeOf(const Statement &test);
+  /// Gives an If or a Loop its condition.
+  static void setTest(Statement &statement, const StatementRef &test);
+
   // ComponentFunctions.cpp
+
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
   const ast::FunctionStatement *findFunction(const ast::LabelElement &callee);
   /// How many of the symbols its body sees.
@@ -170,9 +221,9 @@ private:
   /// The statements of a function whose parameters are in scope.
   Flow bodyOf(const ast::FunctionStatement &function, const DataTarget *result, bool mustReturn);
   bool isSingleNumber(const ast::TypeName &type) const;
-  /// A call that is a statement of its own, or the whole value of an assignment.
+  /// The statements of a call. The function's actions get the prefixes `owners`.
   Flow callStatement(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments,
-                     llvm::SMRange range, const DataTarget *result);
+                     llvm::SMRange range, const DataTarget *result, std::vector<LabelCase> owners);
   /// The parameters that are `substituted` stand for their values. The others are variables.
   Flow inlineBody(const ast::FunctionStatement &function, llvm::ArrayRef<DataExprRef> values,
                   llvm::ArrayRef<bool> substituted, llvm::SMRange range, const DataTarget *result);
@@ -183,7 +234,7 @@ private:
   std::function<void()> checkpoint();
   const ast::CallExpr *statementCall(const ast::Expr &e);
   bool isExpression(const ast::FunctionStatement &function);
-  bool isExpression(llvm::ArrayRef<const ast::Statement *> items, llvm::StringSet<> &own);
+  bool isExpression(llvm::ArrayRef<const ast::Statement *> items);
   DataExprRef evaluate(llvm::ArrayRef<const ast::Statement *> items, const ast::FunctionStatement &function,
                        const DataType &result);
   void checkFunction(const ast::FunctionStatement &function);
@@ -206,6 +257,14 @@ private:
   llvm::SmallVector<Call *, 4> calls;
   size_t outermostSymbols = 0;          ///< Those that functions see too.
   std::vector<DataExprRef> constraints; ///< Of the automaton, by number.
+  std::vector<Prelude> constraintPreludes;
+  Prelude *prelude = nullptr; ///< Of the statement at work. It is null where only constants can stand.
+  std::vector<DataTarget> scratchInUse;
+  std::vector<uint32_t> scratchLog;     ///< Each scratch variable that was handed out, in order.
+  size_t spread = 0;                    ///< Counts the accesses and nested calls that were not within one step.
+  std::optional<uint32_t> sharedInStep; ///< The first shared variable that the atomic step at work uses.
+  /// The variable that takes the `int` of a call within an expression, and the range of what has been returned.
+  std::pair<const DataTarget *, std::optional<DataType>> narrowed;
   std::vector<LabelId> labels;
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
   llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.

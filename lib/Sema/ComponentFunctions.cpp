@@ -1,7 +1,7 @@
 //===- ComponentFunctions.cpp - Functions: calls are inlined --------------===//
 //
-// A function that only computes a value becomes an expression where it is called. Any other may be called in a
-// statement of its own, `f(x);` or `y = f(x);`, and its statements stand there. Passing arguments takes no step.
+// A function that only computes a value becomes an expression where it is called. The statements of any other stand
+// where it is called, or in the prelude of an expression. Passing arguments takes no step.
 //
 //===----------------------------------------------------------------------===//
 
@@ -127,15 +127,16 @@ ComponentElaborator::Flow ComponentElaborator::invoke(const ast::LabelElement &c
   const ast::FunctionStatement *function = findFunction(callee);
   if (!function)
     return {};
-  SaveAndRestore within(prefixes,
-                        callee.parts.size() > 1 ? casesOf({callee.range, callee.parts.drop_back()}) : prefixes);
-  return callStatement(*function, arguments, range, result);
+  return callStatement(*function, arguments, range, result,
+                       callee.parts.size() > 1 ? casesOf({callee.range, callee.parts.drop_back()}) : prefixes);
 }
 
 ComponentElaborator::Flow ComponentElaborator::bodyOf(const ast::FunctionStatement &function, const DataTarget *result,
                                                       bool mustReturn) {
   Call context{&function, result, false};
   calls.push_back(&context);
+  if (result == narrowed.first)
+    narrowed.second.reset();
   unsigned errors = diagnostics.errorCount();
   Flow body = block(function.body->items, function.body->range);
   calls.pop_back();
@@ -149,7 +150,7 @@ ComponentElaborator::Flow ComponentElaborator::bodyOf(const ast::FunctionStateme
 
 ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::FunctionStatement &function,
                                                              ArrayRef<const ast::Expr *> arguments, SMRange range,
-                                                             const DataTarget *result) {
+                                                             const DataTarget *result, std::vector<LabelCase> owners) {
   ast::Identifier where{function.name.name, range};
   if (!checkArguments(function.name, function.formals.size(), range, arguments.size()))
     return {};
@@ -167,6 +168,9 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
   }
   if (!enter(function, where))
     return {};
+  SaveAndRestore within(prefixes, std::move(owners));
+  SaveAndRestore unseen(typer.quantified, {});
+  SaveAndRestore own(prelude, static_cast<Prelude *>(nullptr));
   Flow flow = substitutesArguments ? writeOut(function, values, range, result)
                                    : inlineBody(function, values, {}, range, result);
   active.pop_back();
@@ -294,13 +298,18 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
     return {jump, false};
   }
   std::optional<DataType> type = analyzer.resolveType(call.function->result, typer);
-  DataExprRef value = type ? typer.typeAs(*statement.value, *type, "the result of '" + name + "'") : nullptr;
-  if (!value || !call.result)
-    return {jump, false};
-  value = typer.convert(value, call.result->type, nameOfPlace(*call.result));
-  return {
-      makeStatement(Statement::Kind::Block, statement.range, {makeAssign(*call.result, value, statement.range), jump}),
-      false};
+  const DataTarget *result = call.result;
+  Flow flow = inOrder(statement.range, statement.value, /*isLocal=*/true, [&]() -> Flow {
+    DataExprRef value = type ? typer.typeAs(*statement.value, *type, "the result of '" + name + "'") : nullptr;
+    if (!value || !result)
+      return {jump};
+    if (result == narrowed.first)
+      narrowed.second = typer.rangeOf(*value, narrowed.second);
+    value = typer.convert(value, result->type, nameOfPlace(*result));
+    return {
+        makeStatement(Statement::Kind::Block, statement.range, {makeAssign(*result, value, statement.range), jump})};
+  });
+  return {flow.statement, false};
 }
 
 /// Every function is read once by itself, so that those nobody calls are checked too.
@@ -338,69 +347,62 @@ bool ComponentElaborator::isExpression(const ast::FunctionStatement &function) {
   auto [entry, isNew] = expressionFunctions.try_emplace(&function, false);
   if (!isNew)
     return entry->second;
-  StringSet<> own;
+  SaveAndRestore outerSymbols(symbols);
+  SaveAndRestore unseen(typer.quantified, {});
+  symbols.resize(std::min(symbols.size(), visibleIn(function)));
   bool result = isSingleNumber(function.result);
   for (const ast::Formal &formal : function.formals) {
     result &= isSingleNumber(formal.type);
-    own.insert(formal.name.name);
+    addSymbol({formal.name.name, formal.name.range, 0, nullptr, {}, /*isValue=*/true});
   }
-  result = result && isExpression(function.body->items, own);
+  active.push_back(&function);
+  result = result && isExpression(function.body->items);
+  active.pop_back();
   expressionFunctions[&function] = result;
   return result;
 }
 
-bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items, StringSet<> &own) {
+/// The function's own names are in scope as values.
+bool ComponentElaborator::isExpression(ArrayRef<const ast::Statement *> items) {
+  // A function that calls itself is reported where it is evaluated.
+  auto computes = [&](const ast::Expr *e) {
+    const ast::Expr *access = lastAccess(e);
+    const auto *call = dyn_cast_or_null<ast::CallExpr>(access);
+    return !access || (call && is_contained(active, functionOf(*call->label)));
+  };
   return all_of(items, [&](const ast::Statement *item) {
-    if (isa<ast::ReturnStatement, ast::EmptyStatement>(item))
-      return true;
+    if (const auto *returned = dyn_cast<ast::ReturnStatement>(item))
+      return computes(returned->value);
     if (const auto *block = dyn_cast<ast::BlockStatement>(item))
-      return isExpression(block->items, own);
+      return isExpression(block->items);
     if (const auto *conditional = dyn_cast<ast::IfStatement>(item))
       return all_of(conditional->branches,
                     [&](const ast::IfStatement::Branch &branch) {
-                      return !testedCall(*branch.condition) && isExpression(branch.body, own);
+                      return computes(branch.condition) && isExpression(branch.body);
                     }) &&
-             (!conditional->otherwise || isExpression(conditional->otherwise, own));
+             (!conditional->otherwise || isExpression(conditional->otherwise));
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
       return isSingleNumber(declare->declaration.type) &&
              all_of(declare->declaration.items, [&](const ast::Declarator &declarator) {
-               own.insert(declarator.name.name);
-               return declarator.initial && declarator.sizes.empty() && !statementCall(*declarator.initial);
+               bool isValue = declarator.initial && declarator.sizes.empty() && computes(declarator.initial);
+               addSymbol({declarator.name.name, declarator.name.range, 0, nullptr, {}, /*isValue=*/true});
+               return isValue;
              });
     const auto *step = dyn_cast<ast::StepStatement>(item);
     if (!step || !is_contained({ast::SimpleStatement::Kind::Assign, ast::SimpleStatement::Kind::Step}, step->step.kind))
-      return false;
+      return isa<ast::EmptyStatement>(item);
     const ast::LabelElement &target = *step->step.target;
-    return target.parts.size() == 1 && own.contains(target.parts.front().name) &&
-           (!step->step.value || !statementCall(*step->step.value));
+    const Symbol *symbol = target.parts.size() == 1 ? findSymbol(target.parts.front().name) : nullptr;
+    return symbol && symbol->isValue && computes(step->step.value);
   });
 }
 
 DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
-  if (&call == testedResult.first)
-    return testedResult.second;
-  if (isOperation(*call.label)) {
-    std::string written = call.callee.name.str() + "(…)";
-    diagnostics
-        .error(call.range,
-               "a call of the operation '" + call.callee.name + "' is a step, and cannot stand within an expression")
-        .note("write `x = " + written +
-              ";` first; `if`, loops, `assert` and `assume` can test or compare one result directly");
-    return nullptr;
-  }
+  if (statementCall(call))
+    return valueOfCall(call);
   const ast::FunctionStatement *function = findFunction(*call.label);
   if (!function || !checkArguments(function->name, function->formals.size(), call.callee.range, call.arguments.size()))
     return nullptr;
-  if (!isExpression(*function)) {
-    diagnostics
-        .error(call.callee.range, "'" + call.callee.name +
-                                      "' does more than compute a value, and cannot be called "
-                                      "within an expression")
-        .note(definition.isAutomaton ? "call it in an action of its own, or within `atomic { … }`"
-                                     : "call it in a statement of its own: `" + call.callee.name +
-                                           "(…);` or `x = " + call.callee.name + "(…);`");
-    return nullptr;
-  }
   std::vector<Symbol> formals;
   bool good = true;
   for (const auto &[argument, formal] : zip(call.arguments, function->formals)) {

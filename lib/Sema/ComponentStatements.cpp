@@ -31,7 +31,7 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
     const auto *declares = dyn_cast<ast::DeclareStatement>(item);
     // Declarations end with the first one that takes a step.
     if (declaring && declares && none_of(declares->declaration.items, [&](const ast::Declarator &declarator) {
-          return declarator.initial && statementCall(*declarator.initial);
+          return hasAccess(declarator.initial);
         })) {
       declareGlobal(declares->declaration);
       outermostSymbols = symbols.size();
@@ -54,6 +54,7 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
 
 ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &statement) {
   using Kind = ast::Statement::Kind;
+  SaveAndRestore own(prelude, static_cast<Prelude *>(nullptr));
   switch (statement.kind()) {
   case Kind::Block:
     return block(cast<ast::BlockStatement>(statement).items, statement.range);
@@ -78,8 +79,7 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
   case Kind::Step:
     return simple(cast<ast::StepStatement>(statement).step, statement.range);
   case Kind::Atomic:
-    return atomically(statement.range, nullptr,
-                      [&] { return this->statement(*cast<ast::AtomicStatement>(statement).body); });
+    return atomically(statement.range, [&] { return this->statement(*cast<ast::AtomicStatement>(statement).body); });
   case Kind::When:
     return guarded(cast<ast::WhenStatement>(statement));
   case Kind::Idle: {
@@ -111,21 +111,28 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
     // Its own initializer must not mention it: take it out of scope meanwhile.
     Symbol own = symbols.back();
     symbols.pop_back();
-    SMRange range(item.name.range.Start, item.initial->range.End);
-    if (const ast::CallExpr *call = statementCall(*item.initial)) {
-      if (Flow flow = invoke(*call->label, call->arguments, call->range, &target); flow.statement)
-        result->children.push_back(flow.statement);
-    } else if (DataExprRef value = initializer(*item.initial, *type, item.name.name)) {
-      warnOutside(value, *type);
-      if (type->isArray() && !type->isCompound()) // It takes a step for each element.
-        for (auto [element, scalar] : zip(scalarsOf(target), scalarsOf(value)))
-          result->children.push_back(makeAssign(element, scalar, range));
-      else
-        result->children.push_back(makeAssign(target, value, range));
-    }
+    if (StatementRef steps = assignInitial(item, target).statement)
+      result->children.push_back(steps);
     symbols.push_back(own);
   }
   return {result, true};
+}
+
+ComponentElaborator::Flow ComponentElaborator::assignInitial(const ast::Declarator &item, const DataTarget &target) {
+  SMRange range(item.name.range.Start, item.initial->range.End);
+  if (const ast::CallExpr *call = statementCall(*item.initial))
+    return inOrder(range, operandsOf(*call), /*isLocal=*/false,
+                   [&] { return invoke(*call->label, call->arguments, call->range, &target); });
+  return inOrder(range, item.initial, /*isLocal=*/true, [&]() -> Flow {
+    DataExprRef value = typer.initializer(*item.initial, target.type, item.name.name);
+    warnOutside(value, target.type);
+    if (!value || !target.type.isArray() || target.type.isCompound())
+      return {makeAssign(target, value, range)};
+    std::vector<StatementRef> steps; // It takes a step for each element.
+    for (auto [element, scalar] : zip(scalarsOf(target), scalarsOf(value)))
+      steps.push_back(makeAssign(element, scalar, range));
+    return {makeStatement(Statement::Kind::Block, range, steps)};
+  });
 }
 
 //===----------------------------------------------------------------------===//
@@ -135,16 +142,14 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
 ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatement &statement) {
   // Innermost first: `else if` is an `if` within `else`.
   struct Branch {
-    DataExprRef condition;
+    StatementRef test;
     Flow body;
-    DataAction call;
   };
   std::vector<Branch> branches;
   for (const ast::IfStatement::Branch &branch : statement.branches) {
-    DataAction call;
-    DataExprRef condition = test(*branch.condition, "the condition of 'if'", call);
+    StatementRef condition = test(*branch.condition, "the condition of 'if'");
     Block region(*this);
-    branches.push_back({condition, this->statement(*branch.body), call});
+    branches.push_back({condition, this->statement(*branch.body)});
   }
   Flow rest;
   bool hasRest = statement.otherwise != nullptr;
@@ -154,18 +159,17 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
   }
   for (size_t i = branches.size(); i-- > 0;) {
     Branch &branch = branches[i];
-    if (!branch.condition)
+    if (!branch.test)
       continue;
-    if (branch.condition->isConstant()) {
-      if (branch.condition->constant.numerator != 0) {
+    if (std::optional<bool> outcome = outcomeOf(*branch.test)) {
+      if (*outcome) {
         rest = branch.body;
         hasRest = true;
       }
       continue;
     }
     std::shared_ptr<Statement> result = makeStatement(Statement::Kind::If, statement.branches[i].head);
-    result->condition = branch.condition;
-    result->action = branch.call;
+    setTest(*result, branch.test);
     result->children.push_back(branch.body.statement ? branch.body.statement
                                                      : makeStatement(Statement::Kind::Block, statement.range));
     if (hasRest && rest.statement)
@@ -220,12 +224,11 @@ ComponentElaborator::Flow ComponentElaborator::loop(const ast::LoopStatement &st
   std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Loop, statement.head);
   result->testFirst = statement.form != ast::LoopStatement::Form::DoWhile;
   StringRef word = statement.form == ast::LoopStatement::Form::For ? "for" : "while";
-  if (statement.condition)
-    result->condition = test(*statement.condition, "the condition of '" + word + "'", result->action);
-  bool failed = statement.condition && !result->condition;
-  bool never = result->condition && result->condition->isConstant() && result->condition->constant.numerator == 0;
-  if (result->condition && result->condition->isConstant() && !never)
-    result->condition = nullptr;
+  StatementRef condition =
+      statement.condition ? test(*statement.condition, "the condition of '" + word + "'") : nullptr;
+  bool failed = statement.condition && !condition, never = condition && outcomeOf(*condition) == false;
+  if (condition && outcomeOf(*condition) != true)
+    setTest(*result, condition);
 
   unsigned errorsBefore = diagnostics.errorCount();
   Loop context;
@@ -286,26 +289,34 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
 }
 
 ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &statement) {
-  DataAction call;
-  DataExprRef condition =
-      test(*statement.condition, statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given", call);
-  if (!condition)
+  const ast::Expr &e = *statement.condition;
+  StringRef what = statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given";
+  StatementRef tested = test(e, what);
+  if (!tested)
     return {};
-  auto afterCall = [&](const StatementRef &claim) -> Flow {
-    return {testedCall(*statement.condition) ? makeAction(makeAtomic(statement.range, {makeAction(call), claim}))
-                                             : claim,
-            true};
+  auto claimOf = [&](const DataExprRef &condition) -> StatementRef {
+    std::shared_ptr<Statement> result =
+        makeStatement(statement.isAssert ? Statement::Kind::Assert : Statement::Kind::Action, statement.range);
+    result->action.kind = statement.isAssert ? result->action.kind : DataAction::Kind::Constraint;
+    result->action.range = statement.range;
+    (statement.isAssert ? result->condition : result->action.value) = condition;
+    return result;
   };
-  if (statement.isAssert) {
-    std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Assert, statement.range);
-    result->condition = condition;
-    return afterCall(result);
+  if (tested->kind == Statement::Kind::Test && (statement.isAssert || !tested->before)) {
+    StatementRef last = claimOf(tested->condition);
+    if (tested->action.body)
+      last = makeAction(makeAtomic(statement.range, {makeAction(tested->action), last}));
+    return {tested->before ? makeStatement(Statement::Kind::Block, statement.range, {tested->before, last}) : last};
   }
-  DataAction action;
-  action.kind = DataAction::Kind::Constraint;
-  action.range = statement.range;
-  action.value = condition;
-  return afterCall(makeAction(std::move(action)));
+  std::shared_ptr<Statement> result =
+      makeStatement(statement.isAssert ? Statement::Kind::If : Statement::Kind::Assume, statement.range);
+  setTest(*result, tested);
+  if (statement.isAssert)
+    result->children = {makeStatement(Statement::Kind::Block, statement.range),
+                        makeAction(makeAtomic(statement.range, {claimOf(DataTyper::constantBool(false, e.range))}))};
+  else if (!lastCall(&e, /*ofComponent=*/false)) // Values that were read earlier must not keep it waiting.
+    result->children = {atomically(statement.range, [&] { return Flow{assumption(e, what)}; }).statement};
+  return {result};
 }
 
 //===----------------------------------------------------------------------===//
@@ -314,25 +325,25 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
 
 ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement &step, SMRange range) {
   using Kind = ast::SimpleStatement::Kind;
-  switch (step.kind) {
-  case Kind::Label:
-    return plainLabel(step);
-  case Kind::Read:
-  case Kind::Write:
-    return communication(step);
-  case Kind::Assign:
-  case Kind::Step:
-    return assignment(step);
-  case Kind::Call:
-    return invoke(*step.target, step.arguments, range, nullptr);
-  }
-  llvm_unreachable("all kinds of step are covered");
+  bool assigns = step.kind == Kind::Assign || step.kind == Kind::Step;
+  bool isLocal = assigns && !isShared(step.target->parts.front().name);
+  const ast::CallExpr *call = isLocal && step.value && !step.op ? statementCall(*step.value) : nullptr;
+  Operands operands = indicesOf(step.target);
+  append_range(operands, indicesOf(step.place));
+  append_range(operands, call ? operandsOf(*call) : Operands{step.value});
+  append_range(operands, step.arguments);
+  return inOrder(step.range, operands, isLocal && !call, [&] {
+    return assigns                    ? assignment(step, call)
+           : step.kind == Kind::Label ? plainLabel(step)
+           : step.kind == Kind::Call  ? invoke(*step.target, step.arguments, range, nullptr)
+                                      : communication(step);
+  });
 }
 
 ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleStatement &step) {
   const ast::LabelPart &first = step.target->parts.front();
   if (first.kind == ast::LabelPart::Kind::Name) {
-    if (findSymbol(first.name)) {
+    if (findSymbol(first.name) || isShared(first.name)) {
       diagnostics.error(step.target->range, "a variable is no statement")
           .note("an assignment is written `" + first.name + " = …;`");
       return {};
@@ -360,14 +371,21 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
     for (LabelCase &one : cases)
       if (!isDeclared(one))
         one.labels.clear();
+  bool takesSteps =
+      reads ? hasAccess(indicesOf(step.place)) || isShared(step.place->parts.front().name) : hasAccess(step.value);
+  std::optional<DataAction> first;
   return oneOf(cases, step.range, [&](ArrayRef<LabelId> found, DataAction &action) {
     if (found.size() != 1) {
       diagnostics.error(step.target->range, "a statement communicates on one channel")
           .note("`select { … or … }` chooses between several");
       return false;
     }
-    if (std::optional<uint32_t> number = channel(found.front(), step.target->range))
-      return reads ? read(*number, *step.place, action) : write(*number, *step.value, action);
+    if (std::optional<uint32_t> number = channel(found.front(), step.target->range)) {
+      const DataAction *same = takesSteps && first ? &*first : nullptr;
+      bool good = reads ? read(*number, *step.place, action, same) : write(*number, *step.value, action, same);
+      first = action;
+      return good;
+    }
     if (reads)
       place(*step.place);
     else if (!isa<ast::ListExpr>(step.value))
@@ -376,7 +394,7 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
   });
 }
 
-ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleStatement &step) {
+ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleStatement &step, const ast::CallExpr *call) {
   std::optional<DataTarget> target = place(*step.target);
   if (!target) {
     if (step.value && !isa<ast::ListExpr>(step.value) && !statementCall(*step.value))
@@ -384,18 +402,19 @@ ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleState
     return {};
   }
   DataType type = target->type;
-  if (step.value && !step.op)
-    if (const ast::CallExpr *call = statementCall(*step.value))
-      return invoke(*call->label, call->arguments, step.range, &*target);
+  if (call)
+    return invoke(*call->label, call->arguments, step.range, &*target);
   DataExprRef value;
-  if (step.kind == ast::SimpleStatement::Kind::Step) {
-    value =
-        typer.binary(*step.op, step.opRange, valueAt(*target), DataTyper::constantInt(DynamicAPInt(1), step.opRange));
-  } else if (step.op) {
-    DataExprRef operand = typer.type(*step.value);
-    value = operand ? typer.binary(*step.op, step.opRange, valueAt(*target), operand) : nullptr;
+  if (step.op) {
+    DataExprRef old = load(*target);
+    value = step.value ? typer.type(*step.value) : DataTyper::constantInt(DynamicAPInt(1), step.opRange);
+    value = value ? typer.binary(*step.op, step.opRange, old, value) : nullptr;
   } else {
     value = typer.type(*step.value, &type);
+  }
+  if (isSharedPlace(*target)) {
+    prelude->usesShared = true;
+    spread += isAtomic ? 0 : 1;
   }
   value = typer.convert(value, type, nameOfPlace(*target));
   warnOutside(value, type);

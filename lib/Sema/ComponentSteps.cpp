@@ -14,16 +14,17 @@ using namespace llvm;
 
 namespace tenon {
 
-ComponentElaborator::Flow ComponentElaborator::atomically(SMRange range, const DataExprRef &guard,
-                                                          function_ref<Flow()> body) {
+ComponentElaborator::Flow ComponentElaborator::atomically(SMRange range, function_ref<Flow()> body) {
   extend(range);
+  // An automaton joins guards, constraints and actions later, so all that these use counts as one step's.
+  if (!isAtomic && !definition.isAutomaton)
+    sharedInStep.reset();
   SaveAndRestore within(isAtomic, true);
   Flow flow = body();
-  return {makeAction(makeAtomic(range, {makeAssume(guard), flow.statement})), flow.completes};
+  return {makeAction(makeAtomic(range, {flow.statement})), flow.completes};
 }
 
 ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement &statement) {
-  DataExprRef guard = typer.condition(*statement.condition, "the condition of 'when'");
   if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
            ast::EmptyStatement>(statement.step)) {
     diagnostics
@@ -32,9 +33,16 @@ ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement 
         .note(isa<ast::IdleStatement>(statement.step)      ? "`idle` comes first: `idle when (…) …`"
               : isa<ast::DeclareStatement>(statement.step) ? "declare the variable before it"
                                                            : "`when (…) atomic { … }` makes one step of several");
-    return this->statement(*statement.step);
   }
-  return atomically(statement.range, guard, [&] { return this->statement(*statement.step); });
+  return atomically(statement.range, [&] {
+    StatementRef guard = assumption(*statement.condition, "the condition of 'when'");
+    Flow step = this->statement(*statement.step);
+    return Flow{makeStatement(Statement::Kind::Block, statement.range, {guard, step.statement}), step.completes};
+  });
+}
+
+StatementRef ComponentElaborator::assumption(const ast::Expr &e, const Twine &what) {
+  return inOrder(e.range, &e, /*isLocal=*/true, [&] { return Flow{makeAssume(typer.condition(e, what))}; }).statement;
 }
 
 ComponentElaborator::Flow ComponentElaborator::mark(Statement::Kind kind, SMRange range) {
@@ -49,8 +57,10 @@ ComponentElaborator::Flow ComponentElaborator::mark(Statement::Kind kind, SMRang
 bool ComponentElaborator::compound(const ast::Action &action, DataAction &result) {
   using Kind = ast::SimpleStatement::Kind;
   bool assigns = action.kind == ast::Action::Kind::Assign;
+  Operands operands = indicesOf(action.label);
+  operands.push_back(action.value);
   if (!action.statement &&
-      !(assigns ? statementCall(*action.value) != nullptr
+      !(assigns ? hasAccess(operands) || isShared(action.label->parts.front().name)
                 : any_of(action.label->parts, [&](const ast::LabelPart &part) { return isDataIndex(part); })))
     return false;
   ast::SimpleStatement step;
@@ -59,10 +69,23 @@ bool ComponentElaborator::compound(const ast::Action &action, DataAction &result
   step.target = action.label;
   step.place = action.place;
   step.value = action.value;
-  result = atomically(action.range, nullptr, [&] {
-             return action.statement ? statement(*action.statement) : simple(step, step.range);
-           }).statement->action;
+  result = actionOf(action, [&] { return action.statement ? statement(*action.statement) : simple(step, step.range); });
   return true;
+}
+
+DataAction ComponentElaborator::actionOf(const ast::Action &action, function_ref<Flow()> body) {
+  if (&action != guardedAction && !isa_and_nonnull<ast::AtomicStatement>(action.statement)) {
+    std::function<void()> takeBack = checkpoint();
+    size_t before = spread, callSites = component.calls.size();
+    unsigned errors = diagnostics.errorCount();
+    DataAction sequence = makeAtomic(action.range, {body().statement});
+    sequence.kind = DataAction::Kind::Sequence;
+    if (spread != before || diagnostics.errorCount() != errors)
+      return sequence;
+    takeBack();
+    component.calls.resize(callSites);
+  }
+  return atomically(action.range, body).statement->action;
 }
 
 //===----------------------------------------------------------------------===//
@@ -157,7 +180,7 @@ ComponentElaborator::Flow ComponentElaborator::oneOf(ArrayRef<LabelCase> cases, 
     choice->children.push_back(makeStatement(Statement::Kind::Block, range,
                                              {makeAssume(one.condition), fails ? failure : makeAction(action)}));
   }
-  return cases.empty() ? Flow() : atomically(range, nullptr, [&] { return Flow{choice, true}; });
+  return cases.empty() ? Flow() : atomically(range, [&] { return Flow{choice, true}; });
 }
 
 //===----------------------------------------------------------------------===//
@@ -209,13 +232,13 @@ void ComponentElaborator::offer(const ast::FunctionStatement &operation) {
     receive(parameter);
     append_range(take.target.parts, scalarsOf(parameter));
   }
-  DataExprRef guard = operation.guard ? typer.condition(*operation.guard, "the condition of 'when'") : nullptr;
+  StatementRef guard = operation.guard ? assumption(*operation.guard, "the condition of 'when'") : nullptr;
   DataTarget result = addTemporary(name.name.str(), message->result.value_or(DataType()), name.range);
   reply.kind = DataAction::Kind::Reply;
   reply.value = valueAt(result);
   Flow body = bodyOf(operation, &result, /*mustReturn=*/true);
-  component.operations.push_back(makeAtomic(operation.range, {makeAction(take), makeAssume(guard), body.statement,
-                                                              message->result ? makeAction(reply) : nullptr}));
+  component.operations.push_back(makeAtomic(
+      operation.range, {makeAction(take), guard, body.statement, message->result ? makeAction(reply) : nullptr}));
 }
 
 bool ComponentElaborator::isOperation(const ast::LabelElement &callee) const {
@@ -230,6 +253,7 @@ ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelEle
   if (!message || !checkArguments({name, declared}, message->parameters.size(), range, arguments.size()) ||
       (result && !checkResult({name, declared}, message->result, range, *result)))
     return {};
+  std::vector<LabelCase> cases = casesOf(callee);
   std::vector<DataExprRef> scalars;
   for (auto [i, argument, type] : enumerate(arguments, message->parameters)) {
     DataExprRef value = typer.typeAs(*argument, type, "parameter " + Twine(i + 1) + " of '" + name + "'");
@@ -251,7 +275,7 @@ ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelEle
   }
   extend(range);
   component.calls.push_back({callee.range, {}});
-  return oneOf(casesOf(callee), range, [&](ArrayRef<LabelId> found, DataAction &action) {
+  return oneOf(cases, range, [&](ArrayRef<LabelId> found, DataAction &action) {
     std::vector<StatementRef> alternatives;
     for (LabelId label : found) {
       std::optional<uint32_t> number = operationChannel(label, name, callee.range);
@@ -264,35 +288,6 @@ ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelEle
     action = makeAtomic(range, {makeStatement(Statement::Kind::Select, range, alternatives)});
     return true;
   });
-}
-
-const ast::CallExpr *ComponentElaborator::testedCall(const ast::Expr &e) const {
-  if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
-    return testedCall(*paren->inner);
-  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e); unary && unary->op == ast::UnaryOperator::Not)
-    return testedCall(*unary->operand);
-  if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
-      binary && binary->op >= ast::BinaryOperator::Equal && binary->op <= ast::BinaryOperator::GreaterEqual) {
-    const ast::CallExpr *left = testedCall(*binary->lhs);
-    return left ? left : testedCall(*binary->rhs);
-  }
-  const auto *call = dyn_cast<ast::CallExpr>(&e);
-  return call && call->label && isOperation(*call->label) ? call : nullptr;
-}
-
-DataExprRef ComponentElaborator::test(const ast::Expr &e, const Twine &what, DataAction &call) {
-  const ast::CallExpr *tested = testedCall(e);
-  if (!tested)
-    return typer.condition(e, what);
-  std::shared_ptr<const MessageType> message = analyzer.operations[tested->label->parts.back().name].message;
-  bool hasResult = message && message->result;
-  DataTarget result =
-      addTemporary("result", hasResult ? *message->result : DataTyper::constantBool(true, {})->type, {});
-  call = makeAtomic(e.range, {callOperation(*tested->label, tested->arguments, e.range, &result).statement});
-  auto value = std::make_shared<DataExpr>(*valueAt(result));
-  value->range = tested->range;
-  SaveAndRestore within(testedResult, {tested, value});
-  return hasResult ? typer.condition(e, what) : nullptr;
 }
 
 } // namespace tenon

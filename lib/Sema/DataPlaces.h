@@ -19,6 +19,10 @@ DataTarget wholeOf(uint32_t firstVariable, const DataType &type, llvm::SMRange r
 DataTarget memberOf(const DataTarget &record, uint32_t member);
 DataTarget elementOf(const DataTarget &array, const DataExprRef &index);
 
+inline bool isSharedPlace(const DataTarget &place) {
+  return place.variable >= FirstShared && place.variable < FirstTemporary;
+}
+
 /// In the order of DataType::scalars().
 std::vector<DataTarget> scalarsOf(const DataTarget &place);
 std::vector<DataExprRef> scalarsOf(const DataExprRef &value);

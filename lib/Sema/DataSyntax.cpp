@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -61,32 +62,64 @@ bool isDataOnly(const ast::Expr &e) {
   return isa<ast::PathExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr>(e);
 }
 
-static bool isConstraint(const ast::Action &action) {
-  if (action.kind == ast::Action::Kind::Else)
-    return true;
-  if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1)
-    return false;
-  const ast::LabelPart &part = action.label->parts.front();
-  return part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression &&
-         !part.index.variable && anyPart(*part.index.low, isDataOnly);
-}
+namespace {
 
-static bool hasConstraints(const ast::ProcessBody *body) {
-  if (!body)
-    return false;
-  if (const auto *conditional = dyn_cast<ast::IfBody>(body))
-    return hasConstraints(conditional->otherwise) ||
-           any_of(conditional->branches, [](const ast::IfBody::Branch &branch) { return hasConstraints(branch.body); });
-  const auto *choice = dyn_cast<ast::ChoiceBody>(body);
-  return choice && any_of(choice->alternatives, [](const ast::Alternative *alternative) {
-           return any_of(alternative->actions, [](const ast::Action *action) { return isConstraint(*action); }) ||
-                  (alternative->guard && anyPart(*alternative->guard, isDataOnly)) || hasConstraints(alternative->body);
-         });
-}
+class ConstraintFinder {
+public:
+  explicit ConstraintFinder(function_ref<bool(StringRef)> isShared) : isShared(isShared) {}
 
-bool hasData(const ast::ProcessDefinition &process) {
-  return any_of(process.locals, [](const ast::LocalProcess &local) {
-    return local.mark != ast::LocalProcess::Mark::None || hasConstraints(local.body);
+  bool isIn(const ast::LocalProcess &local) {
+    indices.clear();
+    for (const ast::IndexSpec &index : local.indices)
+      declare(index);
+    return isIn(local.body);
+  }
+
+private:
+  void declare(const ast::IndexSpec &index) {
+    if (index.variable)
+      indices.insert(index.variable->name);
+  }
+
+  bool isIn(const ast::Expr &e) const {
+    return anyPart(e, [&](const ast::Expr &part) {
+      const auto *name = dyn_cast<ast::NameExpr>(&part);
+      return isDataOnly(part) || (name && isShared(name->name) && !indices.contains(name->name));
+    });
+  }
+
+  bool isIn(const ast::Action &action) {
+    if (action.kind != ast::Action::Kind::Label)
+      return action.kind == ast::Action::Kind::Else;
+    for (const ast::LabelPart &part : action.label->parts)
+      declare(part.index);
+    const ast::LabelPart &part = action.label->parts.front();
+    return action.label->parts.size() == 1 && part.kind == ast::LabelPart::Kind::Index &&
+           part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable && isIn(*part.index.low);
+  }
+
+  bool isIn(const ast::ProcessBody *body) {
+    if (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body))
+      return isIn(conditional->otherwise) ||
+             any_of(conditional->branches, [&](const ast::IfBody::Branch &branch) { return isIn(branch.body); });
+    const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body);
+    return choice && any_of(choice->alternatives, [&](const ast::Alternative *alternative) {
+             return (alternative->guard && isIn(*alternative->guard)) ||
+                    any_of(alternative->actions, [&](const ast::Action *action) { return isIn(*action); }) ||
+                    isIn(alternative->body);
+           });
+  }
+
+  function_ref<bool(StringRef)> isShared;
+  StringSet<> indices; ///< The index variables so far, which hide shared variables.
+};
+
+} // namespace
+
+bool hasData(const ast::ProcessDefinition &process, function_ref<bool(StringRef)> isShared) {
+  ConstraintFinder constraints(isShared);
+  return any_of(process.locals, [&](const ast::LocalProcess &local) {
+    return local.mark != ast::LocalProcess::Mark::None || constraints.isIn(local);
   });
 }
 

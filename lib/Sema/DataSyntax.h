@@ -15,8 +15,9 @@ bool anyPart(const ast::Expr &e, llvm::function_ref<bool(const ast::Expr &)> isS
 /// Whether the outermost part of an expression is one that FSP's own expressions do not have.
 bool isDataOnly(const ast::Expr &e);
 
-/// Whether a process has constraints (with qualified names) or marked states, which FSP's own do not have.
-bool hasData(const ast::ProcessDefinition &process);
+/// Whether a process has constraints (with qualified names or shared variables) or marked states, which FSP's own do
+/// not have.
+bool hasData(const ast::ProcessDefinition &process, llvm::function_ref<bool(llvm::StringRef)> isShared);
 
 } // namespace tenon
 

@@ -227,6 +227,50 @@ DataExprRef DataTyper::condition(const ast::Expr &e, const Twine &what) {
   return convert(type(e), typeOf(Kind::Bool), what, /*isNeeded=*/true);
 }
 
+/// How many braces are open at the first value.
+static size_t depthOf(const DataType &type) {
+  return type.isArray() ? 1 + depthOf(type.element()) : type.isCompound() ? 1 + depthOf(type.named->types.front()) : 0;
+}
+
+DataExprRef DataTyper::initializer(const ast::Expr &e, const DataType &wanted, StringRef name) {
+  size_t depth = 0;
+  const ast::Expr *first = &e;
+  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
+    first = cast<ast::ListExpr>(first)->items.front();
+  if (wanted.isArray() && isa<ast::NameExpr, ast::PathExpr>(first) && !lacksType(*first)) {
+    DataExprRef value = names.withoutSteps([&] { return type(*first); });
+    if (!value)
+      return nullptr;
+    depth += depthOf(value->type);
+  }
+  if (!wanted.isArray() || depth >= depthOf(wanted))
+    return typeAs(e, wanted, "variable '" + name + "'");
+  DataExprRef element = initializer(e, wanted.element(), name);
+  if (!element)
+    return nullptr;
+  std::vector<DataExprRef> scalars;
+  for (uint32_t i = 0; i < wanted.size; ++i)
+    append_range(scalars, scalarsOf(element));
+  return make(DataOp::Aggregate, wanted.valueType(), e.range, std::move(scalars));
+}
+
+bool DataTyper::checkInitial(const DataExprRef &value, const DataType &type, const ast::Declarator &item,
+                             const Twine &otherwise) {
+  for (auto [scalar, wanted] : zip(scalarsOf(value), type.scalars())) {
+    const DynamicAPInt &number = scalar->constant.numerator;
+    if (!scalar->isConstant())
+      diagnostics.error(item.initial->range, "the initial value of '" + item.name.name + "' has to be a constant")
+          .note(otherwise);
+    else if (wanted.hasBounds() && (number < wanted.low || number > wanted.high))
+      diagnostics.error(scalar->range,
+                        "the initial value of '" + item.name.name + "' is outside of its range " + toString(wanted));
+    else
+      continue;
+    return false;
+  }
+  return true;
+}
+
 DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRef arrayName) {
   DataExprRef index = type(e);
   if (!index)
@@ -292,6 +336,16 @@ bool DataTyper::staysWithin(const DataExpr &e, const DataType &type) const {
     return true;
   std::optional<Interval> all = bounds(e);
   return all && all->low >= type.low && all->high <= type.high;
+}
+
+DataType DataTyper::rangeOf(const DataExpr &e, const std::optional<DataType> &others) const {
+  std::optional<Interval> all = bounds(e);
+  if (!all || (others && !others->hasBounds()))
+    return IntType;
+  DataType range = typeOf(Kind::Range);
+  range.low = others ? std::min(others->low, all->low) : all->low;
+  range.high = others ? std::max(others->high, all->high) : all->high;
+  return range;
 }
 
 std::optional<DynamicAPInt> DataTyper::constant(const ast::Expr &e, const Twine &what) {

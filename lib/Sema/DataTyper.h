@@ -4,7 +4,7 @@
 #define TENON_LIB_SEMA_DATATYPER_H
 
 #include "tenon/Support/Diagnostics.h"
-#include "tenon/Syntax/AstExpr.h"
+#include "tenon/Syntax/AstComponent.h"
 
 #include "tenon/Sema/ComponentModel.h"
 #include <optional>
@@ -39,6 +39,8 @@ public:
   /// Types an operand that is evaluated only where `condition` has the value `when`. If that takes steps, `condition`
   /// becomes the value that it had before them.
   virtual DataExprRef onlyIf(DataExprRef &, bool, llvm::function_ref<DataExprRef()> operand) { return operand(); }
+  /// Types an expression that is not evaluated.
+  virtual DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) { return expression(); }
   /// The declared type of a variable: a range bounds it.
   virtual const DataType &declaredType(const VariableRef &variable) const = 0;
 };
@@ -58,6 +60,11 @@ public:
   DataExprRef typeAs(const ast::Expr &e, const DataType &wanted, const llvm::Twine &what);
   /// `isNeeded`: the place asks for this type; otherwise it is the type that `what` has been declared with.
   DataExprRef convert(DataExprRef e, const DataType &wanted, const llvm::Twine &what, bool isNeeded = false);
+  /// As typeAs(), but one value can stand for all elements of an array.
+  DataExprRef initializer(const ast::Expr &e, const DataType &wanted, llvm::StringRef name);
+  /// Whether the value is a constant within the type. `otherwise` tells what to do with one that is not constant.
+  bool checkInitial(const DataExprRef &value, const DataType &type, const ast::Declarator &item,
+                    const llvm::Twine &otherwise);
   /// An index of an array; one that is constant and outside is an error.
   DataExprRef index(const ast::Expr &e, const DataType &array, llvm::StringRef arrayName);
   /// Goes from a place to its member or element. `name` is that of the variable. False after an error.
@@ -66,6 +73,9 @@ public:
   std::optional<std::vector<DataExprRef>> valuesOf(const DataExpr &e, int64_t most) const;
   /// Whether the ranges of the variables keep an expression within a type. Only a range can be left.
   bool staysWithin(const DataExpr &e, const DataType &type) const;
+  /// The least range that has the values of an int, and those of `others` if there are some. It is `int` without
+  /// bounds.
+  DataType rangeOf(const DataExpr &e, const std::optional<DataType> &others) const;
   /// The value of an int that has to be known during compilation.
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
   /// `lhs op rhs` of typed operands, as an operator of the source at `opRange`.

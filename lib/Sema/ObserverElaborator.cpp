@@ -62,6 +62,7 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
 UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
   UnboundConstraint constraint;
   constraint.expression = &e;
+  constraint.shared = shared;
   std::vector<std::pair<StringRef, SMRange>> bound; // The variables of quantifiers, and where they count.
   DenseSet<const ast::Expr *> domainNames;
   auto noteIndices = [&](const ast::QuantifierExpr &quantifier) {
@@ -85,21 +86,22 @@ UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
     };
     if ((!name && !size) || isDataOnly(part) || domainNames.contains(&part) || (name && any_of(bound, binds)))
       return false;
-    LabelId label = LabelTable::Tau;
     if (std::optional<StringRef> member = name ? memberNamed(name->name) : std::nullopt;
-        member && (*member != name->name ||
-                   (model->labels->lookup(*member, label) &&
-                    any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); })))) {
+        member && (*member != name->name || isInSomeSet(*member))) {
       constraint.members[name->name] = *member;
       return false;
     }
+    if (name && isShared(name->name))
+      return false;
     bool found = false;
     std::string text = name ? name->name.str() : "#" + size->set->name.name.str();
     DataExprRef value = constantNamed({text, part.range}, found);
     if (value)
       constraint.values.push_back({text, int32_t(int64fromDynamicAPInt(value->constant.numerator))});
     else if (!found)
-      diagnostics.error(name->range, "variable '" + name->name + "' is not defined here")
+      diagnostics
+          .error(name->range, "variable '" + name->name + "' is not defined here" +
+                                  suggestion(diagnostics, name->name, shared->keys()))
           .note("a variable of a component is written with the component's name: `Client." + name->name + "`");
     return false;
   });
@@ -128,6 +130,8 @@ public:
     for (const auto &[known, value] : constraint->values)
       if (known == name.name)
         return DataTyper::constantInt(DynamicAPInt(value), name.range);
+    if (constraint->shared->contains(name.name))
+      return sharedValue(name, {}, name.range, nullptr);
     diagnostics.error(name.range, "'" + name.name + "' is a member of a set, and none is expected here");
     return nullptr;
   }
@@ -145,6 +149,8 @@ public:
   }
 
 private:
+  bool isShared(const ast::PathExpr &path) const;
+  DataExprRef sharedValue(const ast::Identifier &name, ArrayRef<ast::PathStep> steps, SMRange range, DataTyper *typer);
   bool matches(const SystemLeaf &leaf, StringRef key) const;
   DataExprRef reportUnknown(const ast::PathExpr &path, StringRef key, bool keyFound);
 
@@ -156,15 +162,68 @@ private:
 
 /// By its prefixes, or its own name if there are none, or both.
 bool SystemNames::matches(const SystemLeaf &leaf, StringRef key) const {
-  if (!leaf.component)
+  if (!leaf.component || leaf.component->isShared)
     return false;
   if (leaf.prefix.empty())
     return key == leaf.component->declaredName;
   return key == leaf.prefix || key == leaf.prefix + "." + leaf.component->declaredName;
 }
 
+/// A prefix of components can have the name of a shared variable. Only a record has names behind it, as they do.
+bool SystemNames::isShared(const ast::PathExpr &path) const {
+  auto declared = constraint->shared->find(path.root.name);
+  if (declared == constraint->shared->end())
+    return false;
+  ArrayRef<VariableModel> variables = declared->second.variables;
+  return all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) ||
+         (!variables.empty() && variables.front().declared->kind == DataType::Kind::Record) ||
+         none_of(system.leaves, [&](const SystemLeaf &leaf) { return isLabelPrefix(path.root.name, leaf.prefix); });
+}
+
+/// What a place starts with, if that is one value and known.
+static DataExprRef initialValueAt(const DataTarget &place, ArrayRef<VariableModel> variables) {
+  std::vector<DataExprRef> values;
+  for (const DataTarget &scalar : scalarsOf(place)) {
+    const std::optional<std::vector<Rational>> &initial = variables[scalar.variable].initial;
+    if (!initial || (scalar.index && !scalar.index->isConstant()))
+      return nullptr;
+    auto value = std::make_shared<DataExpr>();
+    value->type = scalar.type.valueType();
+    value->range = place.range;
+    value->constant = (*initial)[scalar.index ? size_t(int64_t(scalar.index->constant.numerator)) : 0];
+    values.push_back(std::move(value));
+  }
+  return place.type.isArray() || place.type.isCompound()
+             ? DataTyper::make(DataOp::Aggregate, place.type.valueType(), place.range, std::move(values))
+             : values.front();
+}
+
+/// A variable that no component of the system uses has no provider, and keeps its initial value.
+DataExprRef SystemNames::sharedValue(const ast::Identifier &name, ArrayRef<ast::PathStep> steps, SMRange range,
+                                     DataTyper *typer) {
+  const SharedDeclaration &declared = constraint->shared->find(name.name)->second;
+  if (declared.variables.empty())
+    return nullptr;
+  DataTarget place = wholeOf(0, *declared.variables.front().declared, range);
+  if (!all_of(steps, [&](const ast::PathStep &step) { return typer->descend(place, step, name.name); }))
+    return nullptr;
+  for (auto [number, leaf] : enumerate(system.leaves))
+    for (uint32_t v = 0; leaf.component && leaf.component->isShared && v < leaf.component->variables.size(); ++v)
+      if (declaredNameOf(leaf.component->variables[v]) == name.name) {
+        place.variable += v;
+        return valueAt(place, static_cast<uint32_t>(number));
+      }
+  DataExprRef initial = initialValueAt(place, declared.variables);
+  if (!initial)
+    diagnostics.error(name.range, "no component of '" + system.name + "' uses the shared variable '" + name.name + "'")
+        .note(declared.range, "it is declared here");
+  return initial;
+}
+
 /// The longest names are tried last: `c[1].buffer[i]` is the element of an array, `c[1]` the component.
 DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
+  if (isShared(path))
+    return sharedValue(path.root, path.steps, path.range, &typer);
   SmallString<64> key(path.root.name);
   bool keyFound = false;
   std::string lastKey;
@@ -180,7 +239,7 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         lastKey = key.str().str();
         for (uint32_t v = 0; v < leaf.component->variables.size(); ++v)
           if (const VariableModel &variable = leaf.component->variables[v];
-              !variable.isLocal && variable.declared && StringRef(variable.name).split('.').first == step.name.name)
+              !variable.isLocal && variable.declared && declaredNameOf(variable) == step.name.name)
             found.push_back({l, v});
       }
       if (found.size() > 1) {
@@ -238,11 +297,12 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
     return nullptr;
   }
   for (const SystemLeaf &leaf : system.leaves)
-    if (leaf.component)
+    if (leaf.component && !leaf.component->isShared)
       candidates.push_back(leaf.name);
   StringRef root = path.root.name;
-  Diagnostic &error = diagnostics.error(path.root.range, "'" + system.name + "' has no component named '" + root + "'" +
-                                                             suggestion(diagnostics, root, candidates));
+  Diagnostic &error =
+      diagnostics.error(path.root.range, "'" + system.name + "' has no component named '" + root + "'" +
+                                             suggestion(diagnostics, root, candidates, constraint->shared->keys()));
   if (candidates.empty()) {
     error.note("it has no components with variables at all");
     return nullptr;

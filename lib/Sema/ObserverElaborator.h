@@ -14,6 +14,7 @@ struct UnboundConstraint {
   std::vector<std::pair<std::string, int32_t>> values;         ///< Of constants, parameters and index variables.
   llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
   llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
+  std::shared_ptr<const SharedDeclarations> shared;
 };
 
 struct UnboundObserver {
@@ -39,7 +40,9 @@ private:
   // Refused by the parser.
   bool communicate(LabelId, const ast::Action &, DataAction &) override { return false; }
   bool assign(const ast::Action &, DataAction &) override { return false; }
-  bool isData(const ast::Expr &e) override { return isDataOnly(e); }
+  bool isData(const ast::Expr &e) override {
+    return isDataOnly(e) || (llvm::isa<ast::NameExpr>(e) && analyzer.isShared(llvm::cast<ast::NameExpr>(e).name));
+  }
 
   const ast::ProcessDefinition &definition;
   std::shared_ptr<UnboundObserver> result = std::make_shared<UnboundObserver>();

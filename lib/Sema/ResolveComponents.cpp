@@ -50,6 +50,10 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   });
   for (const ChannelModel &channel : model->channels)
     checkNoValue(channel.label, channel.range);
+  each([&](const ast::Definition *definition) {
+    if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
+      defineShared(*variables);
+  });
   size_t next = 0;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
@@ -74,6 +78,12 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
 // Types
 //===----------------------------------------------------------------------===//
 
+bool Analyzer::isInSomeSet(StringRef name) const {
+  LabelId label = LabelTable::Tau;
+  return model->labels->lookup(name, label) &&
+         any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
+}
+
 std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   Value value;
   if (Slot slot; scope.find(name, slot))
@@ -81,7 +91,7 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   else if (const Entry *entry = lookup(constants, name))
     value = entry->constant;
   else if (!llvm::isUpper(name.front()))
-    return name;
+    return !shared->contains(name) || isInSomeSet(name) ? std::optional(name) : std::nullopt;
   return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
 }
 
@@ -294,7 +304,10 @@ public:
     bool found = false;
     DataExprRef value = analyzer.constantNamed(name, found);
     if (!found)
-      analyzer.diagnostics.error(name.range, "no constant named '" + name.name + "'");
+      analyzer.diagnostics.error(name.range,
+                                 analyzer.isShared(name.name)
+                                     ? "'" + name.name + "' is a shared variable, and only constants can be used here"
+                                     : "no constant named '" + name.name + "'");
     return value;
   }
   DataExprRef path(const ast::PathExpr &path, DataTyper &) override { return refuse(path); }

@@ -145,6 +145,12 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
 }
 
 void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
+  if (auto declared = shared->find(name); declared != shared->end()) {
+    diagnostics.error(range, "'" + name + "' is a shared variable, and only constants and indices can be used here")
+        .note(declared->second.range, "it is declared here")
+        .note("a `component` can use it, and so can the condition of an invariant, a fluent or a property");
+    return;
+  }
   SmallVector<StringRef, 8> candidates;
   if (!hasNoVariables())
     for (const Scope::Variable &variable : scope.all())

@@ -37,6 +37,10 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // MTSA evaluates a process when it has read the whole file.
   if (any_of(definitions, IsaPred<ast::SpecDefinition>))
     std::stable_partition(definitions.begin(), definitions.end(), isValue);
+  // The shared variables tell which properties have constraints.
+  for (const ast::Definition *definition : definitions)
+    if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
+      collectShared(*variables);
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);
@@ -157,6 +161,7 @@ void Analyzer::collect(const ast::Definition &definition) {
         !function->isOperation)
       return enter(functions, function, "function");
     [[fallthrough]];
+  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Channel:
     orders[&definition] = order;
     return;
@@ -176,7 +181,6 @@ void Analyzer::collect(const ast::Definition &definition) {
   case ast::Definition::Kind::Formula:
     formulaOrders[cast<ast::FormulaDefinition>(&definition)] = order;
     return enter(formulas, cast<ast::FormulaDefinition>(&definition), "assertion or constraint");
-  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
   case ast::Definition::Kind::Invariant:

@@ -144,6 +144,7 @@ void SystemFlattener::nameLeaves() {
     }
   }
   addBuffers();
+  addProviders(system);
 }
 
 /// The leaf once for each prefix that a visible label is shared under.

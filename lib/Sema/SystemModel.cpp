@@ -12,7 +12,7 @@ namespace tenon {
 
 std::string SystemModel::variableName(const VariableRef &variable) const {
   const SystemLeaf &leaf = leaves[variable.component];
-  return leaf.name + "." + leaf.component->variables[variable.variable].name;
+  return (leaf.component->isShared ? "" : leaf.name + ".") + leaf.component->variables[variable.variable].name;
 }
 
 std::string instanceName(StringRef name, ArrayRef<Value> arguments, const LabelTable &labels) {

@@ -123,6 +123,9 @@ private:
   }
 
   void test(const Statement &statement) {
+    for (const StatementRef &steps : {statement.before, statement.test})
+      if (steps)
+        follow(*steps);
     follow(statement.action);
     read(statement.condition);
   }

@@ -28,6 +28,7 @@ struct Valuation {
   std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
   bool isInner = false;                              ///< It belongs to a component of the library.
   std::optional<size_t> filled = {};                 ///< In a buffer, only so many of its elements are in use.
+  bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
 
   std::string text() const { return printValue(value, enumeration.get()); }
 };

@@ -23,9 +23,14 @@ struct ProgramOptions {
   std::optional<Diagnostic> *problem = nullptr;
 };
 
-/// Lowers one component by itself. The ids in its actions are positions in its own `variables`.
+/// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the
+/// shared variables that it uses.
 Program lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                        const ProgramOptions &options = {});
+
+/// Makes each step of a lowered component that uses shared variables a call of the environment, which may return any
+/// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system.
+Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms);
 
 /// Lowers a composite, or a component by itself, with the labels and variables that the system knows them by. Hidden
 /// labels get names that nothing else has, so that they synchronize with nothing outside of what hides them.

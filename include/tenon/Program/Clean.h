@@ -18,6 +18,9 @@ struct TermBounds {
   std::optional<Rational> low, high;
 };
 
+/// Bounds of an int by interval arithmetic, given that the indices in it are inside of their arrays.
+TermBounds boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
+
 /// Folds the comparisons in `term` that interval arithmetic decides. The result equals `term` within the ranges.
 Term simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 

@@ -1,0 +1,461 @@
+//===- SharedAccesses.cpp - Steps with shared variables as calls ----------===//
+
+#include "SharedAccesses.h"
+
+#include "DataTerms.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Program/Clean.h"
+#include "tenon/Program/FiniteValues.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The halves of a step, without labels. Both are over the variables of the component.
+struct AccessHalves {
+  ProgramAction caller, provider;
+};
+
+/// Equal signatures are one object, so that equal steps of different components stay equal.
+using AccessSignatures = StringMap<std::shared_ptr<const MessageType>>;
+
+class AccessCutter {
+public:
+  AccessCutter(ArrayRef<ProgramVariable> variables, TermContext &terms) : variables(variables), terms(terms) {}
+
+  /// The shared variables that an action reads or writes.
+  std::vector<VariableId> sharedIn(const ProgramAction &action) const {
+    std::vector<VariableId> ids = action.variablesRead();
+    append_range(ids, map_range(action.stores, std::mem_fn(&ProgramAction::Store::variable)));
+    erase_if(ids, [&](VariableId id) { return !variables[id].isShared; });
+    return ids;
+  }
+
+  AccessHalves cut(const ProgramAction &action, AccessSignatures &signatures);
+  /// Of a step without shared variables, only the causes of failures that were ruled out can still mention some.
+  void keep(ProgramAction &action) {
+    erase_if(action.causes.all, [&](const FailureCauses::Cause &cause) { return !isOwn(cause); });
+  }
+
+private:
+  enum Owners : unsigned { Own = 1, Shared = 2 };
+  /// The terms that one side gets from the other, and what its own terms have become.
+  struct Side {
+    Owners lacks;
+    MapVector<Term, DataType> received = {};
+    DenseMap<Term, Term> done{};
+  };
+
+  unsigned ownersOf(Term term);
+  bool isOwn(const FailureCauses::Cause &cause) {
+    return !((ownersOf(cause.condition) | (cause.value ? ownersOf(cause.value) : 0)) & Shared);
+  }
+  std::optional<DataType> typeOf(Term term) const;
+  Term translated(Term term, Side &side);
+  Term divide(Term condition, std::vector<Term> &own);
+  std::vector<StepInput> inputsOf(const Side &side) const;
+
+  ArrayRef<ProgramVariable> variables;
+  TermContext &terms;
+  DenseMap<Term, unsigned> owners;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// One step
+//===----------------------------------------------------------------------===//
+
+unsigned AccessCutter::ownersOf(Term term) {
+  if (term->op() == TermOp::Variable)
+    return term->variable() < FirstInput && variables[term->variable()].isShared ? Shared : Own;
+  if (auto known = owners.find(term); known != owners.end())
+    return known->second;
+  unsigned all = 0;
+  for (Term operand : term->operands())
+    all |= ownersOf(operand);
+  return owners[term] = all;
+}
+
+/// The type with which a term passes. There is none if its operands had better pass, because they have fewer values.
+std::optional<DataType> AccessCutter::typeOf(Term term) const {
+  constexpr int64_t FewValues = 256;
+  DataType type;
+  const Sort &sort = term->sort();
+  if (sort.kind == SortKind::Array)
+    return std::nullopt;
+  if (sort.kind != SortKind::Int) {
+    type.kind = sort.kind == SortKind::Bool   ? DataType::Kind::Bool
+                : sort.kind == SortKind::Bits ? DataType::Kind::Bits
+                                              : DataType::Kind::Real;
+    type.width = sort.kind == SortKind::Bits ? sort.width : 0;
+    return type;
+  }
+  // It is computed even where the step does not need it, and an element outside of its array is then 0.
+  std::vector<ProgramVariable> widened;
+  for (Term part : subtermsOf(term))
+    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isConstant(part->operand(1)))
+      if (VariableId id = part->operand(0)->variable(); variables[id].low) {
+        if (widened.empty())
+          widened = variables;
+        widened[id].low = std::min(*variables[id].low, Rational());
+        widened[id].high = std::max(*variables[id].high, Rational());
+      }
+  TermBounds bounds = boundsOf(term, widened.empty() ? variables : ArrayRef(widened));
+  if (bounds.low && bounds.high) {
+    type.kind = DataType::Kind::Range;
+    type.low = bounds.low->numerator;
+    type.high = bounds.high->numerator;
+  }
+  bool isStored = (term->op() == TermOp::Select ? term->operand(0) : term)->op() == TermOp::Variable;
+  return isStored || (type.hasBounds() && type.high - type.low < FewValues) ? std::optional(type) : std::nullopt;
+}
+
+Term AccessCutter::translated(Term term, Side &side) {
+  if (!(ownersOf(term) & side.lacks))
+    return term;
+  if (Term known = side.done.lookup(term))
+    return known;
+  // The provider picks the element of a shared array, so that only the index and the element pass.
+  bool isForeign = ownersOf(term) == side.lacks ||
+                   (side.lacks == Shared && term->op() == TermOp::Select && (ownersOf(term->operand(0)) & Shared));
+  Term result = nullptr;
+  if (std::optional<DataType> type = isForeign ? typeOf(term) : std::nullopt) {
+    result = terms.variable(FirstInput + static_cast<VariableId>(side.received.size()), term->sort());
+    side.received[term] = *type;
+  } else if (term->op() == TermOp::Variable) {
+    for (uint64_t i = 0; i < term->sort().length; ++i) {
+      Term index = terms.integer(static_cast<int64_t>(i)), element = translated(terms.select(term, index), side);
+      result = result ? terms.store(result, index, element) : terms.fill(element, term->sort().length);
+    }
+  } else {
+    SmallVector<Term, 4> operands;
+    for (Term operand : term->operands())
+      operands.push_back(translated(operand, side));
+    result = terms.make(term->op(), operands, term->sort());
+  }
+  return side.done[term] = result;
+}
+
+/// Adds the conjuncts without shared variables to `own`, and returns the others.
+Term AccessCutter::divide(Term condition, std::vector<Term> &own) {
+  if (!condition || !(ownersOf(condition) & Shared)) {
+    own.push_back(condition ? condition : terms.boolean(true));
+    return terms.boolean(true);
+  }
+  bool isNor = condition->op() == TermOp::Not && condition->operand(0)->op() == TermOp::Or;
+  if (!isNor && condition->op() != TermOp::And)
+    return condition;
+  std::vector<Term> rest;
+  for (Term part : (isNor ? condition->operand(0) : condition)->operands())
+    rest.push_back(divide(isNor ? terms.notOf(part) : part, own));
+  return terms.andOf(rest);
+}
+
+std::vector<StepInput> AccessCutter::inputsOf(const Side &side) const {
+  std::vector<StepInput> inputs;
+  for (const DataType &type : make_second_range(side.received)) {
+    ProgramVariable variable = variableOf({}, type);
+    inputs.push_back({terms.variable(FirstInput + static_cast<VariableId>(inputs.size()), variable.sort), variable.low,
+                      variable.high});
+  }
+  return inputs;
+}
+
+static std::shared_ptr<const MessageType> signatureOf(const std::vector<DataType> &parameters,
+                                                      const std::vector<DataType> &results,
+                                                      AccessSignatures &signatures) {
+  auto textOf = [](ArrayRef<DataType> types) {
+    return join(map_range(types, [](const DataType &type) { return toString(type); }), ",");
+  };
+  std::shared_ptr<const MessageType> &known = signatures[textOf(parameters) + ";" + textOf(results)];
+  if (known)
+    return known;
+  std::optional<DataType> result = results.empty() ? std::nullopt : std::optional(results.front());
+  if (results.size() > 1) {
+    result.emplace().kind = DataType::Kind::Record;
+    result->named = std::make_shared<const NamedType>(
+        NamedType{"Values", std::vector<std::string>(results.size(), "value"), results});
+  }
+  auto signature = std::make_shared<MessageType>(true, parameters, result);
+  signature->isAccess = true;
+  return known = signature;
+}
+
+AccessHalves AccessCutter::cut(const ProgramAction &action, AccessSignatures &signatures) {
+  auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
+  AccessHalves halves;
+  auto &[caller, provider] = halves;
+  Side callers{Shared}, providers{Own};
+  std::vector<Term> defined, guard;
+  provider.definedAfter = unlessTrue(translated(divide(action.defined, defined), providers));
+  // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
+  provider.guardAfter = unlessTrue(
+      translated(provider.definedAfter && action.guard ? action.guard : divide(action.guard, guard), providers));
+  caller.defined = unlessTrue(terms.andOf(defined));
+  caller.guard = unlessTrue(terms.andOf(guard));
+  for (const ProgramAction::Store &store : action.stores)
+    if (variables[store.variable].isShared)
+      provider.stores.push_back({store.variable, nullptr, translated(store.value, providers)});
+    else
+      caller.stores.push_back({store.variable, nullptr, translated(store.value, callers)});
+  for (FailureCauses::Cause cause : action.causes.all) {
+    if (isOwn(cause))
+      caller.causes.all.push_back(cause);
+    if (!provider.definedAfter || (isOwn(cause) && caller.defined))
+      continue;
+    cause.condition = translated(cause.condition, providers);
+    cause.value = cause.value ? translated(cause.value, providers) : nullptr;
+    provider.causes.all.push_back(cause);
+  }
+  // A call that stores and returns nothing counts as a write, but one that tests may only be spinning.
+  if (callers.received.empty() && provider.guardAfter && !provider.stores.empty())
+    callers.received[terms.integer(0)].kind = DataType::Kind::Range;
+  for (Term result : make_first_range(callers.received))
+    provider.sent.push_back(translated(result, providers));
+  append_range(caller.sent, make_first_range(providers.received));
+  caller.inputs = inputsOf(callers);
+  provider.inputs = inputsOf(providers);
+  auto typesOf = [](const Side &side) {
+    std::vector<DataType> types;
+    append_range(types, make_second_range(side.received));
+    return types;
+  };
+  caller.message = provider.message = signatureOf(typesOf(providers), typesOf(callers), signatures);
+  caller.kind = ActionKind::Write;
+  provider.kind = ActionKind::Read;
+  caller.isCompound = provider.isCompound = true;
+  return halves;
+}
+
+/// What is left of a half as a plain action, if these values pass.
+static ProgramAction asEvent(const ProgramAction &half, ArrayRef<Term> sent, ArrayRef<Term> received,
+                             TermContext &terms) {
+  auto given = [&](Term term) { return withInputs(terms, term, received); };
+  std::vector<Term> passes;
+  for (auto [term, value] : zip(half.sent, sent))
+    passes.push_back(terms.equal(given(term), value));
+  ProgramAction event;
+  event.isCompound = true;
+  event.guard = terms.andOf({terms.andOf(passes), given(half.guard), given(half.guardAfter)});
+  if (half.defined || half.definedAfter)
+    event.defined = terms.andOf({given(half.defined), given(half.definedAfter)});
+  for (const ProgramAction::Store &store : half.stores)
+    event.stores.push_back({store.variable, nullptr, given(store.value)});
+  for (FailureCauses::Cause cause : half.causes.all) {
+    cause.condition = given(cause.condition);
+    cause.value = cause.value ? given(cause.value) : nullptr;
+    event.causes.all.push_back(cause);
+  }
+  return event;
+}
+
+//===----------------------------------------------------------------------===//
+// A system
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class SharedConnector {
+public:
+  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                  DiagnosticEngine &diagnostics)
+      : programs(programs), system(system), isChannel(isChannel), diagnostics(diagnostics) {}
+
+  bool run();
+
+private:
+  struct Home {
+    uint32_t provider = 0;
+    VariableId variable = 0;
+  };
+  /// A plain action whose steps use shared variables.
+  struct Joint {
+    uint32_t user = 0;
+    SMRange range;
+    std::vector<LabelId> rules = {};
+  };
+
+  bool connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used, AccessCutter &cutter);
+  bool addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessHalves &halves);
+  void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessHalves halves);
+  void followJoints(uint32_t number);
+  LabelId newRule(const Twine &name);
+
+  ProgramSystem &programs;
+  const SystemModel &system;
+  function_ref<bool(LabelId)> isChannel;
+  DiagnosticEngine &diagnostics;
+  TermContext &terms = *programs.terms;
+  LabelTable &labels = *programs.labels;
+  StringMap<Home> homes;
+  DenseSet<LabelId> taken;
+  StringMap<unsigned> numbers; ///< The last one that a rule of this name has got.
+  MapVector<LabelId, Joint> joints;
+  AccessSignatures signatures;
+};
+
+} // namespace
+
+LabelId SharedConnector::newRule(const Twine &name) {
+  std::string text = name.str();
+  for (unsigned &number = numbers[text];;)
+    if (LabelId label = labels.intern(text + "#" + std::to_string(++number)); taken.insert(label).second)
+      return label;
+}
+
+void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
+                              AccessHalves halves) {
+  halves.caller.label = halves.provider.label = rule;
+  for (uint32_t number : {user, provider})
+    (halves.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
+        .push_back(rule);
+  programs.components[provider].transitions.push_back({0, std::move(halves.provider), 0, step.range, step.text});
+  step.action = std::move(halves.caller);
+  programs.components[user].transitions.push_back(std::move(step));
+}
+
+bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step,
+                                const AccessHalves &halves) {
+  constexpr uint64_t MaxCases = 256;
+  LabelId action = step.action.label;
+  std::string name = "'" + nameOfRule(labels.text(action)) + "'";
+  Joint &joint = joints.insert({action, {user, step.range}}).first->second;
+  std::vector<StepInput> fields = halves.provider.inputs;
+  append_range(fields, halves.caller.inputs);
+  if (joint.user != user || isChannel(action) || countValues(fields) > MaxCases) {
+    Diagnostic &error = diagnostics.error(
+        step.range, "in '" + system.name + "' this step cannot both use shared variables and do the action " + name);
+    if (joint.user != user)
+      error.note(joint.range, programs.components[joint.user].name + " does so, too, and they take part in " + name +
+                                  " together; prefixes give each its own action");
+    else if (isChannel(action))
+      error.note("the action belongs to a channel");
+    else
+      error.note("more than " + Twine(MaxCases) +
+                 " combinations of values pass between the shared variables and those of the component");
+    error.note("do the action in a step of its own");
+    return false;
+  }
+  forEachValue(fields, [&](ArrayRef<DataValue> values) {
+    std::vector<Term> message;
+    for (const DataValue &value : values)
+      message.push_back(constantOf(terms, value));
+    ArrayRef<Term> arguments = ArrayRef(message).take_front(halves.caller.sent.size()),
+                   results = ArrayRef(message).drop_front(arguments.size());
+    LabelId rule = joint.rules.emplace_back(newRule(labels.text(action)));
+    addStep(user, provider, step, rule,
+            {asEvent(halves.caller, arguments, results, terms), asEvent(halves.provider, results, arguments, terms)});
+  });
+  return true;
+}
+
+bool SharedConnector::connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
+                              AccessCutter &cutter) {
+  ArrayRef<ProgramVariable> variables = programs.components[user].variables;
+  uint32_t provider = homes.lookup(variables[used.front()].name).provider;
+  // Only an assumption about a component can use variables together that the component uses apart.
+  if (any_of(used, [&](VariableId id) {
+        return !homes.contains(variables[id].name) || homes.lookup(variables[id].name).provider != provider;
+      })) {
+    diagnostics.error(step.range,
+                      "this step uses shared variables together that no step of '" + system.name + "' does");
+    return false;
+  }
+  AccessHalves halves = cutter.cut(step.action, signatures);
+  halves.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
+  if (step.action.label != LabelTable::Tau)
+    return addEvents(user, provider, step, halves);
+  const SystemLeaf &leaf = system.leaves[user];
+  LabelId rule = newRule((leaf.prefix.empty() ? "" : leaf.prefix + ".") + variables[used.front()].name);
+  programs.hidden.push_back(rule);
+  addStep(user, provider, step, rule, std::move(halves));
+  return true;
+}
+
+/// The others who take part in an action do so by each of its new rules.
+void SharedConnector::followJoints(uint32_t number) {
+  Program &program = programs.components[number];
+  for (const auto &[action, joint] : joints) {
+    if (joint.user == number || !is_contained(program.events, action))
+      continue;
+    append_range(program.events, joint.rules);
+    if (auto server = programs.servers.find(number);
+        server != programs.servers.end() && is_contained(server->second.inner, action)) {
+      append_range(server->second.inner, joint.rules);
+      llvm::sort(server->second.inner);
+    }
+    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
+      program.transitions.push_back(step);
+      for (LabelId rule : step.action.label == action ? ArrayRef(joint.rules) : std::nullopt)
+        program.transitions.emplace_back(step).action.label = rule;
+    }
+  }
+}
+
+bool SharedConnector::run() {
+  for (auto [number, program] : enumerate(programs.components)) {
+    taken.insert(program.events.begin(), program.events.end());
+    taken.insert(program.channels.begin(), program.channels.end());
+    for (VariableId id = 0; program.isShared && id < program.variables.size(); ++id)
+      homes[program.variables[id].name] = {static_cast<uint32_t>(number), id};
+  }
+  for (auto [number, program] : enumerate(programs.components)) {
+    if (program.isShared || none_of(program.variables, std::mem_fn(&ProgramVariable::isShared)))
+      continue;
+    AccessCutter cutter(program.variables, terms);
+    for (const ProgramTransition &step : std::exchange(program.transitions, {}))
+      if (std::vector<VariableId> used = cutter.sharedIn(step.action); used.empty())
+        cutter.keep(program.transitions.emplace_back(step).action);
+      else if (!connect(static_cast<uint32_t>(number), step, used, cutter))
+        return false;
+    erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
+  }
+  llvm::sort(programs.hidden);
+  for (const auto &[action, joint] : joints)
+    for (LabelId rule : joint.rules)
+      if (LabelId seen = programs.visible(action); seen != LabelTable::Tau)
+        programs.seenAs[rule] = seen;
+      else
+        programs.hidden.insert(lower_bound(programs.hidden, rule), rule);
+  for (auto [number, program] : enumerate(programs.components)) {
+    followJoints(static_cast<uint32_t>(number));
+    llvm::sort(program.events);
+    llvm::sort(program.channels);
+  }
+  return true;
+}
+
+bool connectShared(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                   DiagnosticEngine &diagnostics) {
+  return none_of(programs.components, std::mem_fn(&Program::isShared)) ||
+         SharedConnector(programs, system, isChannel, diagnostics).run();
+}
+
+Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms) {
+  AccessCutter cutter(program.variables, terms);
+  AccessSignatures signatures;
+  for (auto [number, step] : enumerate(program.transitions)) {
+    if (cutter.sharedIn(step.action).empty()) {
+      cutter.keep(step.action);
+      continue;
+    }
+    LabelId action = step.action.label;
+    step.action = cutter.cut(step.action, signatures).caller;
+    step.action.label = labels.intern(labels.text(action).str() + "#" + std::to_string(number));
+    program.channels.push_back(step.action.label);
+  }
+  erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
+  llvm::sort(program.channels);
+  return program;
+}
+
+} // namespace tenon

@@ -1,0 +1,30 @@
+//===- SharedAccesses.h - Steps with shared variables as calls ------------===//
+//
+// A component by itself has the shared variables among its own, so its steps are terms over both. Each such step is cut
+// in two. The provider tests and stores what concerns shared variables, and the component does the rest. The largest
+// terms of the component that the provider needs are the arguments of a call, and those that the component needs are
+// its results. So constants stay where they are, a read stores nothing, a write returns nothing, and the two halves
+// together are the same terms again.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_SHAREDACCESSES_H
+#define TENON_LIB_LOWER_SHAREDACCESSES_H
+
+#include "tenon/Program/ProgramSystem.h"
+#include "tenon/Sema/SystemModel.h"
+
+namespace tenon {
+
+/// Takes the shared variables from the programs of the leaves, which have the labels of their rules and still their
+/// own variables, and gives the providers an operation for each step that used them. The labels of these are hidden.
+///
+/// A step with a plain action cannot also be a call. So the provider takes part in the action, by a rule for each
+/// combination of the values that pass between the two. `isChannel` tells the labels for which that is not possible.
+/// Returns false after an error. The time is linear in the programs and those combinations.
+bool connectShared(ProgramSystem &programs, const SystemModel &system, llvm::function_ref<bool(LabelId)> isChannel,
+                   DiagnosticEngine &diagnostics);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_SHAREDACCESSES_H

@@ -1,0 +1,110 @@
+//===- SharedVariables.cpp - Shared variables and their providers ---------===//
+
+#include "SharedVariables.h"
+
+#include "Analyzer.h"
+#include "DataPlaces.h"
+#include "DataTyper.h"
+
+#include "llvm/ADT/IntEqClasses.h"
+#include "llvm/ADT/MapVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Analyzer::collectShared(const ast::SharedDefinition &definition) {
+  for (const ast::Declarator &item : definition.declaration.items)
+    if (auto [entry, isNew] = shared->try_emplace(item.name.name, SharedDeclaration{item.name.range}); !isNew)
+      diagnostics.error(item.name.range, "duplicate shared variable '" + item.name.name + "'")
+          .note(entry->second.range, "it is declared here already; choose another name");
+}
+
+bool Analyzer::checkSharedName(const ast::Identifier &name) {
+  auto clash = [&](StringRef what, SMRange other) {
+    diagnostics.error(name.range, "'" + name.name + "' is the name of " + what + "; choose another name")
+        .note(other, "it is declared here");
+    return false;
+  };
+  for (const ChannelModel &channel : model->channels)
+    if (isLabelPrefix(name.name, model->labels->text(channel.label)))
+      return clash("a channel", channel.range);
+  if (const ast::FunctionStatement *function = functions.lookup(name.name))
+    return clash("a function", function->name.range);
+  if (name.name != "true" && name.name != "false")
+    return true;
+  diagnostics.error(name.range, "'" + name.name + "' is a value, not a name");
+  return false;
+}
+
+void Analyzer::defineShared(const ast::SharedDefinition &definition) {
+  withConstants([&](DataTyper &typer) {
+    for (const ast::Declarator &item : definition.declaration.items) {
+      std::optional<DataType> type = arrayOf(resolveType(definition.declaration.type, typer), item.sizes, typer);
+      SharedDeclaration &declared = (*shared)[item.name.name];
+      if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
+        continue;
+      declared.variables = variablesFor(item.name.name.str(), *type, item.name.range);
+      if (!item.initial)
+        continue;
+      size_t mark = diagnostics.all().size();
+      DataExprRef value = typer.initializer(*item.initial, *type, item.name.name);
+      for (Diagnostic &problem : diagnostics.takeSince(mark))
+        diagnostics.add(problem.note("a shared variable starts with a constant of its type; a component can assign "
+                                     "it another value"));
+      if (value && typer.checkInitial(value, *type, item, "a component can assign it"))
+        initialize(declared.variables, wholeOf(0, *type, item.name.range), value);
+    }
+  });
+}
+
+void addProviders(SystemModel &system) {
+  struct Declared {
+    const SystemLeaf *firstUser = nullptr;
+    std::vector<VariableModel> variables = {};
+  };
+  MapVector<StringRef, Declared> used;
+  IntEqClasses together;
+  StringSet<> taken;
+  for (const SystemLeaf &leaf : system.leaves) {
+    taken.insert(leaf.name);
+    if (!leaf.component)
+      continue;
+    for (const VariableModel &variable : leaf.component->shared)
+      if (Declared &known = used.insert({declaredNameOf(variable), {&leaf}}).first->second; known.firstUser == &leaf)
+        known.variables.push_back(variable);
+    together.grow(used.size());
+    auto numberOf = [&](uint32_t position) {
+      return static_cast<unsigned>(used.find(declaredNameOf(leaf.component->shared[position])) - used.begin());
+    };
+    for (auto [one, other] : leaf.component->sharedTogether)
+      together.join(numberOf(one), numberOf(other));
+  }
+  together.compress();
+  std::vector<SystemLeaf> leaves(together.getNumClasses());
+  std::vector<std::shared_ptr<ComponentModel>> providers(leaves.size());
+  for (auto [number, entry] : enumerate(used)) {
+    std::shared_ptr<ComponentModel> &provider = providers[together[number]];
+    if (!provider) {
+      provider = std::make_shared<ComponentModel>();
+      provider->name = provider->declaredName = entry.first.str();
+      provider->range = provider->definitionRange = provider->extended = entry.second.variables.front().range;
+      provider->isAutomaton = provider->isShared = true;
+      provider->states.emplace_back().name = "Shared";
+      provider->states.front().isIdle = true;
+      SystemLeaf &leaf = leaves[together[number]];
+      leaf.definition = provider->name;
+      leaf.name = taken.contains(provider->name) ? "shared " + provider->name : provider->name;
+      leaf.kind = DefinitionKind::Component;
+      leaf.component = provider.get();
+      leaf.store = provider;
+      leaf.range = entry.second.firstUser->range;
+      leaf.operand = entry.second.firstUser->operand;
+    }
+    append_range(provider->variables, entry.second.variables);
+  }
+  system.isFlat |= !leaves.empty();
+  append_range(system.leaves, leaves);
+}
+
+} // namespace tenon
