@@ -84,6 +84,9 @@ void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);
 
+/// Whether it is the provider of shared variables, which people are not shown.
+bool providesShared(const Component &component);
+
 } // namespace tenon
 
 #endif // TENON_LIB_EXPLORE_RECORDER_H

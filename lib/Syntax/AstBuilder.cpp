@@ -3,11 +3,9 @@
 #include "AstBuilder.h"
 
 #include "tenon/Syntax/OperatorOrder.h"
-
 #include "tenon/Syntax/Parser.h"
 
 #include "llvm/ADT/SmallVector.h"
-
 #include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {

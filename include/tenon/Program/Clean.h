@@ -18,7 +18,7 @@ struct TermBounds {
   std::optional<Rational> low, high;
 };
 
-/// The bounds that interval arithmetic gives a number, from the ranges of the variables.
+/// Bounds of an int by interval arithmetic, given that the indices in it are inside of their arrays.
 TermBounds boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
 
 /// Folds the comparisons in `term` that interval arithmetic decides. The result equals `term` within the ranges.
