@@ -6,6 +6,7 @@
 
 #include "tenon/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
 #include "tenon/Symbolic/MonitorConstraints.h"
 #include "tenon/Symbolic/ProgramChecker.h"
 
@@ -129,24 +130,30 @@ private:
   }
 
   bool lower() {
-    if (!model.findObserver(result.property) && !model.findDefinition(result.property))
+    bool hasProperty = question.aim != Goal::Kind::ErrorFree;
+    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property))
       return refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
     std::optional<SystemParts> lowered = lowerParts(system, lowering);
     std::optional<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : std::nullopt;
     if (!joined)
       return false;
-    parts = assumed = std::move(*lowered);
     whole = std::move(*joined);
     whole.reading = question.meaning.reading;
-    return addMonitor(whole, system, result.property, question.observer(), lowering) &&
-           (!model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget));
+    if (hasProperty && !addMonitor(whole, system, result.property, question.observer(), lowering))
+      return false;
+    // The traces that an assumption has to have are those that count under this monitor.
+    for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
+      for (auto [location, same] : zip(part.locations, joinedPart.locations))
+        location.accepting = same.accepting;
+    parts = assumed = std::move(*lowered);
+    return !model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget);
   }
 
-  /// The positions of leaves. Buffers belong to no side, and stay as they are.
+  /// The positions of leaves. Buffers and shared variables belong to no side, and stay as they are.
   std::vector<size_t> leavesWith(function_ref<bool(const SystemLeaf &)> test) const {
     std::vector<size_t> found;
     for (auto [i, leaf] : enumerate(system.leaves))
-      if (!(leaf.component && leaf.component->isBuffer) && test(leaf))
+      if (!(leaf.component && (leaf.component->isBuffer || leaf.component->isShared)) && test(leaf))
         found.push_back(i);
     return found;
   }
@@ -208,7 +215,13 @@ private:
   /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
-    trial.components = joinParts(system, with, lowering)->components; // The alphabets have been accepted before.
+    std::optional<ProgramSystem> joined = joinParts(system, with, lowering);
+    if (!joined)
+      return {};
+    trial.components = std::move(joined->components);
+    trial.hidden = joined->hidden; // The steps that use shared variables have rules of their own.
+    trial.seenAs = joined->seenAs;
+    suitToMonitor(trial);
     ProgramCheckOptions how;
     how.jobs = options.jobs;
     how.maxSets = maxSets;
@@ -293,7 +306,8 @@ private:
     std::vector<VariableId> ids;
     for (const ProgramVariable &variable : assumption->variables) {
       auto same = find_if(part.variables, [&](const ProgramVariable &other) {
-        return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort;
+        return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort &&
+               other.isShared == variable.isShared;
       });
       // Compound steps test the ranges that they were written with.
       if (same == part.variables.end() ||

@@ -7,7 +7,10 @@
 #include "tenon/AssumeGuarantee/DataRule.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
+#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
+#include "tenon/Lower/Probes.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -44,10 +47,11 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
   if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; }))
     return;
   StringSet<> meant;
-  DenseSet<const char *> places; // A buffer has the place of its reader, and goes with it.
+  DenseSet<const char *> places; // A buffer or shared variable has the place of a user, and goes with it.
   for (const SystemLeaf &leaf : system.leaves)
     if (const char *place = leaf.range.Start.getPointer();
-        isLeafNamed(leaf, name, model) || (leaf.component && leaf.component->isBuffer && places.contains(place))) {
+        isLeafNamed(leaf, name, model) ||
+        (leaf.component && (leaf.component->isBuffer || leaf.component->isShared) && places.contains(place))) {
       meant.insert(leaf.name);
       places.insert(place);
     }
@@ -99,18 +103,46 @@ static Lts withNames(const Lts &assumption, const Network &network) {
   });
 }
 
-/// Nullopt, if there are no errors in the diagnostics, at a limit.
-static std::optional<WatchedSystem> watchedSystemOf(const Question &question, Lowering &lowering,
+/// Whether a question asks only for ERROR, or has a property that is a process.
+static bool hasPlainProperty(const Question &question, const Model &model) {
+  return question.aim == Goal::Kind::ErrorFree || model.findDefinition(question.property);
+}
+
+static bool hasConditions(const Question &question, const Model &model) {
+  const ObserverModel *observer = model.findObserver(question.property);
+  return observer && !observer->conditions.empty();
+}
+
+/// The rules need a property. Where only ERROR is asked for, it is one without actions.
+static Expected<LtsRef> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (hasConditions(question, model)) {
+    const SystemModel &system = *model.findSystem(question.system);
+    auto bound = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
+    return bound ? addProbes(network, operands, *bound, system, lowering) : nullptr;
+  }
+  if (question.aim != Goal::Kind::ErrorFree)
+    return lowering.property(*lowering.theModel().findDefinition(question.property), network);
+  LtsBuilder builder(network.table);
+  builder.addState();
+  return std::make_shared<const Lts>(builder.build("errorfree"));
+}
+
+/// Nullopt, if there are no errors in the diagnostics, at a limit. It fails with an obstacle.
+static Expected<std::optional<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
                                                     const VerifyOptions &options) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
   std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   std::optional<std::vector<Operand>> operands;
   if (network)
     operands = operandsOf(lowering, *network, system);
-  LtsRef monitor =
-      operands ? lowering.property(*lowering.theModel().findDefinition(question.property), *network) : nullptr;
+  LtsRef monitor;
+  if (Error obstacle = operands ? propertyOf(question, *network, *operands, lowering).moveInto(monitor) : Error::success())
+    return obstacle;
   if (!monitor)
     return std::nullopt;
+  if (isTarget(question.property))
+    blockFailures(*network, *monitor, *operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat)
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
@@ -143,10 +175,13 @@ public:
       return "nobody has asked to divide the system";
     if (takesData(task))
       return "";
-    if (task.lowering->theModel().findObserver(question->property))
+    bool isProbed = hasConditions(*question, task.lowering->theModel()) && options.rule != Rule::Simulation;
+    if (!isProbed && task.lowering->theModel().findObserver(question->property))
       return "the property has constraints on data";
-    if ((question->aim != Goal::Kind::Satisfies && question->aim != Goal::Kind::Repair) ||
-        !task.lowering->theModel().findDefinition(question->property))
+    bool namesProperty = question->aim == Goal::Kind::Satisfies || question->aim == Goal::Kind::Repair;
+    bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
+    if ((!namesProperty && (!isAboutStates || options.rule == Rule::Simulation)) ||
+        (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
     return data ? whyNotExplicit(*data) : "";
@@ -162,7 +197,9 @@ public:
       std::optional<Answer> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
-    std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, own);
+    std::optional<WatchedSystem> system;
+    if (Error obstacle = watchedSystemOf(question, lowering, own).moveInto(system))
+      return obstacle;
     if (!system)
       return Finding();
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
@@ -177,6 +214,8 @@ public:
       return Finding();
     }
     nameAssumptions(*result, system->network);
+    if (hasConditions(question, lowering.theModel()) && !result->assumptions.empty())
+      result->notes.emplace_back("in an assumption, `probe[N]` shows the variables of component N, counted from 0");
     Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
     return Finding{std::move(*result), limit};
   }
@@ -188,7 +227,7 @@ private:
     const SystemModel *data = model.findSystem(task.question->system);
     return options.rule == Rule::AsymLearn && !task.question->assumption && data &&
            (model.findObserver(task.question->property) ||
-            (model.findDefinition(task.question->property) && !whyNotExplicit(*data).empty()));
+            (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
   }
 
   VerifyOptions options;
@@ -203,10 +242,10 @@ std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  if (options.split.items.empty() || model.findObserver(question.property) ||
-      !model.findDefinition(question.property) || (data && !whyNotExplicit(*data).empty()))
+  if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
+      (data && !whyNotExplicit(*data).empty()))
     return true;
-  std::optional<WatchedSystem> system = watchedSystemOf(question, lowering, options);
+  std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
   if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
     lowering.setLimit(Budget::Limit::None);
   if (!system)

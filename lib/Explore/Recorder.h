@@ -66,6 +66,10 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
+/// What a constraint of the monitor of an invariant or a target, which can be taken now, says about the recorder's
+/// state.
+Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
+
 Run::Ending endingOf(ReplayOutcome outcome);
 
 /// How the leaves stand in a state without steps.
@@ -79,6 +83,9 @@ void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 /// Why a transition has gone to ERROR in this state, given the values that it has received.
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);
+
+/// Whether it is the provider of shared variables, which people are not shown.
+bool providesShared(const Component &component);
 
 } // namespace tenon
 

@@ -1,10 +1,11 @@
 //===- Analyzer.h - The state of one semantic analysis --------------------===//
 //
-// One class, seven files: names and definitions (Sema.cpp), expressions and labels
+// One class, many files: names and definitions (Sema.cpp), expressions and labels
 // (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
 // traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components,
-// observers and systems work on it.
+// (ResolveComponents.cpp), shared variables (SharedVariables.cpp), invariants and targets (Conditions.cpp),
+// goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components, observers and systems
+// work on it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,12 +14,14 @@
 
 #include "DataSyntax.h"
 #include "Scope.h"
+#include "SharedVariables.h"
 
 #include "tenon/Sema/Sema.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/EquivalenceClasses.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace tenon {
@@ -141,6 +144,7 @@ private:
                                   DataTyper &typer);
   /// As DataNames::member(), for constants, parameters and index variables.
   std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
+  bool isInSomeSet(llvm::StringRef name) const;
   bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
   void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
@@ -159,21 +163,48 @@ private:
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
   /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);
-  static bool isObserver(const ast::ProcessDefinition &definition) {
-    return definition.modifiers.observer || (definition.modifiers.property && hasData(definition));
+  bool isObserver(const ast::ProcessDefinition &definition) const {
+    return definition.modifiers.observer ||
+           (definition.modifiers.property &&
+            hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
 
+  // SharedVariables.cpp
+  void collectShared(const ast::SharedDefinition &definition);
+  void defineShared(const ast::SharedDefinition &definition);
+  bool checkSharedName(const ast::Identifier &name);
+  /// Whether the name means a shared variable, unless a component or a quantifier has one of its own.
+  bool isShared(llvm::StringRef name) const {
+    Slot slot;
+    return shared->contains(name) && !scope.find(name, slot);
+  }
+
   // ResolveSpecs.cpp
+
   void defineMacro(const ast::MacroDefinition &definition);
   const Expression *resolveCall(const ast::CallExpr &call);
   void defineSpec(const ast::SpecDefinition &definition);
   void checkSpecCondition(const Name &name);
   void resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite);
 
+  // Conditions.cpp
+  void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  void defineInvariant(const ast::InvariantDefinition &definition);
+  /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
+  bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
+  bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
+                    std::vector<LabelId> &labels);
+  void reportNoTarget(const ast::Identifier &name, llvm::StringRef system);
+  /// Reports the invariants and the fluents in brackets that are used where their variables are not.
+  void checkConditions();
+  void checkConditionsOf(const Goal &goal);
+  void refuseConditionsIn(const Name &name, llvm::StringRef what);
+
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
   void reportUndefinedProcess(const ast::Identifier &name);
+  void checkModifiers(const ast::GoalDefinition &definition);
   bool checkSystemName(const ast::Identifier &name);
   bool checkPropertyName(const ast::Identifier &name);
   bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);
@@ -185,7 +216,8 @@ private:
   Evaluator evaluator;
 
   Table constants, ranges, sets, records;
-  llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
+  llvm::StringMap<const ast::FunctionStatement *> functions;                           ///< Those outside of components.
+  std::shared_ptr<SharedDeclarations> shared = std::make_shared<SharedDeclarations>(); ///< Conditions keep it.
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.
@@ -207,6 +239,7 @@ private:
   llvm::StringMap<const ast::CompositeDefinition *> composites;
   llvm::StringMap<const ast::FluentDefinition *> fluents;
   llvm::StringMap<const ast::FormulaDefinition *> formulas;
+  llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
   llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.

@@ -76,6 +76,18 @@ private:
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
   void addLimit(const Question &question);
 
+  // StateGoals.cpp
+  /// dispatch(), with what invariants, targets and `errorfree` need before and after it.
+  void translate(const Question &question, std::optional<DefinitionRef> definition);
+  /// Answers a question about an invariant or a target, with a run of the system alone. Returns null after an error.
+  Answer *askWatched(const Question &question, std::optional<DefinitionRef> definition);
+  /// Makes the run of a result one of the system alone, without the property that stood for the question.
+  void unwatch(Answer &result, std::optional<DefinitionRef> definition);
+  void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
+  void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
+  void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
+  void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
+
   // JointGoals.cpp
   /// decide() for programs. What a search has shown about other goals is kept for them.
   Finding decidePrograms(Task task, std::optional<DefinitionRef> definition);

@@ -8,7 +8,8 @@
 namespace tenon {
 
 /// Whether the system has the same runs with this monitor as without, for as long as it does not violate. Such a
-/// monitor blocks nothing, and moves by itself only to violate.
+/// monitor blocks nothing, and moves by itself only to violate. That of a target is none, because its system has
+/// lost its ways to ERROR.
 bool onlyWatches(const Monitor &monitor, const ProgramSystem &system);
 
 /// Whether a run of the system can violate the monitor, as far as the alphabets tell.

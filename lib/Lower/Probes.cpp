@@ -1,0 +1,154 @@
+//===- Probes.cpp - Conditions on variables as properties of actions ------===//
+
+#include "tenon/Lower/Probes.h"
+
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Program/FiniteValues.h"
+#include "tenon/Sema/Conditions.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/SetVector.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ProbeBuilder {
+public:
+  /// The programs still have their own variables.
+  ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system)
+      : programs(programs), terms(*programs.terms), joined(programs), property(programs.labels) {
+    gatherVariables(joined);
+    std::vector<Term> ways;
+    for (const ProgramTransition &transition : lowerMonitor(observer, system, joined).program.transitions) {
+      Term defined = transition.action.defined ? transition.action.defined : terms.boolean(true);
+      ways.push_back(isTarget(observer.name) ? terms.andOf({defined, transition.action.guard})
+                                             : terms.implies(defined, transition.action.guard));
+    }
+    condition = terms.orOf(ways);
+  }
+
+  Expected<LtsRef> run(const std::string &name) {
+    property.reserveStates(2);
+    level.insert({condition, Lts::initial()});
+    if (condition == terms.boolean(true))
+      property.add(Lts::initial(), LabelTable::Tau, ErrorState);
+    MapVector<uint32_t, std::vector<StepInput>> shown;
+    for (VariableId id : variablesOf(condition)) {
+      const ProgramVariable &variable = joined.variables[id];
+      shown[variable.component].push_back({terms.variable(id, variable.sort), variable.low, variable.high});
+    }
+    for (const auto &[component, variables] : shown) {
+      if (countValues(variables) > MaxValues)
+        return problem("the condition reads more than " + Twine(MaxValues) + " values of '" +
+                       programs.components[component].name + "'");
+      addLevel(component, variables);
+    }
+    // A probe that comes out of its turn ends the reading.
+    for (StateId state = 0; state < property.stateCount(); ++state)
+      for (LabelId probe : probes)
+        if (!read.contains({state, probe}))
+          property.add(state, probe, Done);
+    return std::make_shared<const Lts>(property.build(name));
+  }
+
+private:
+  static constexpr uint64_t MaxValues = 4096;
+  static constexpr StateId Done = 1;
+
+  void addLevel(uint32_t component, ArrayRef<StepInput> variables) {
+    auto offset = static_cast<VariableId>(
+        find_if(joined.variables, [&](const ProgramVariable &v) { return v.component == component; }) -
+        joined.variables.begin());
+    MapVector<Term, StateId> before = std::exchange(level, {});
+    std::map<std::vector<StateId>, std::vector<Term>> classes; // By where they take the states of the level before.
+    forEachValue(variables, [&](ArrayRef<DataValue> values) {
+      DenseMap<VariableId, Term> constants;
+      std::vector<Term> tests;
+      for (auto [variable, value] : zip(variables, values)) {
+        Term constant = constants[variable.name->variable()] = constantOf(terms, value);
+        tests.push_back(terms.equal(terms.variable(variable.name->variable() - offset, value.sort), constant));
+      }
+      std::vector<StateId> targets;
+      for (Term rest : make_first_range(before))
+        targets.push_back(stateOf(terms.substitute(rest, [&](VariableId id) { return constants.lookup(id); })));
+      classes[targets].push_back(terms.andOf(tests));
+    });
+    Program &program = programs.components[component];
+    auto stopped = static_cast<Location>(program.locations.size());
+    for (ProgramLocation &location : program.locations)
+      location.end = false; // An END would forget the values.
+    program.locations.emplace_back().name = "Shown";
+    size_t first = probes.size();
+    for (const auto &[targets, tests] : classes) {
+      ProgramAction probe;
+      probe.label = probes.emplace_back(freshLabel("probe." + Twine(component) + "." + Twine(probes.size() - first)));
+      probe.guard = terms.orOf(tests);
+      program.events.push_back(probe.label);
+      for (Location from = 0; from < stopped; ++from)
+        program.transitions.push_back({from, probe, stopped, {}, {}});
+      for (auto [state, target] : zip(make_second_range(before), targets)) {
+        property.add(state, probe.label, target);
+        read.insert({state, probe.label});
+      }
+    }
+    llvm::sort(program.events);
+    std::ranges::stable_sort(program.transitions, {}, &ProgramTransition::from);
+  }
+
+  StateId stateOf(Term rest) {
+    if (variablesOf(rest).empty())
+      return evaluate(rest, [](VariableId) { return DataValue(); }).scalar() == Rational() ? Done : ErrorState;
+    auto [entry, isNew] = level.insert({rest, 0});
+    return isNew ? entry->second = property.addState() : entry->second;
+  }
+
+  LabelId freshLabel(const Twine &wanted) const {
+    for (std::string text = wanted.str();; text.insert(0, "_"))
+      if (LabelId label = programs.labels->intern(text); none_of(programs.components, [&](const Program &program) {
+            return is_contained(program.events, label) || any_of(program.channels, [&](LabelId channel) {
+                     return isLabelPrefix(programs.labels->text(channel), text);
+                   });
+          }))
+        return label;
+  }
+
+  ProgramSystem &programs;
+  TermContext &terms;
+  ProgramSystem joined;
+  Term condition = nullptr;
+  LtsBuilder property;
+  MapVector<Term, StateId> level; ///< What can be left of the condition after the components so far.
+  std::vector<LabelId> probes;
+  DenseSet<std::pair<StateId, LabelId>> read;
+};
+
+} // namespace
+
+Expected<LtsRef> addProbes(Network &network, MutableArrayRef<Operand> operands, const BoundObserver &observer,
+                           const SystemModel &system, Lowering &lowering) {
+  LtsRef property;
+  std::string obstacle;
+  std::optional<Network> probed = lowering.extendedNetwork(system, [&](ProgramSystem &programs) {
+    if (Error error = ProbeBuilder(programs, observer, system).run(observer.name).moveInto(property))
+      obstacle = toString(std::move(error));
+  });
+  if (!obstacle.empty())
+    return problem(obstacle);
+  if (!probed)
+    return nullptr;
+  if (probed->components.size() != network.components.size())
+    return problem("the components are too large by themselves");
+  for (Operand &operand : operands)
+    for (Component &component : operand.components)
+      component = *std::ranges::find(probed->components, component.name, &Component::name);
+  network = std::move(*probed);
+  return property;
+}
+
+} // namespace tenon
