@@ -6,6 +6,7 @@
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/JointMonitor.h"
+#include "tenon/Sema/Conditions.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -49,12 +50,17 @@ static bool asksAboutProperty(const Question &question) {
 std::vector<Monitor> Checker::laterMonitors(const Question &question, const ProgramSystem &system,
                                             std::vector<std::string> &names) {
   std::vector<Monitor> monitors;
-  if (upcoming.empty() || question.goal != &upcoming.front())
-    return monitors;
   const Model &model = lowering.theModel();
-  for (const Goal *goal : model.goalsAbout(question.system)) {
-    Question other(options, *goal);
-    if (goal <= question.goal || other.system != question.system || !asksAboutProperty(other) ||
+  std::vector<Question> later;
+  if (!question.aim)
+    for (const ObserverModel *invariant : invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
+      later.emplace_back(options, question.system, Goal::Kind::Satisfies, invariant->name);
+  else if (!upcoming.empty() && question.goal == &upcoming.front())
+    for (const Goal *goal : model.goalsAbout(question.system))
+      if (goal > question.goal)
+        later.emplace_back(options, *goal);
+  for (const Question &other : later) {
+    if (other.system != question.system || !asksAboutProperty(other) ||
         other.property == question.property || is_contained(names, other.property) ||
         kindOf(other) != CheckKind::Safety || other.expectation == Expectation::Violated || other.method.isBinding ||
         other.method.mayDivide || !takesPrograms(other, lowering))

@@ -272,7 +272,12 @@ std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, co
   return nullptr;
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
+std::optional<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
+  std::optional<DividedNetwork> divided = lowerApart(system, budget, extend);
+  return divided ? std::optional(std::move(divided->network)) : std::nullopt;
+}
+
+std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits, function_ref<void(ProgramSystem &)> extend) {
   std::optional<SystemParts> parts = lowerParts(system, *this);
   SystemChannels channels(system, model);
   std::optional<ProgramSystem> programs = parts ? channels.connect(std::move(*parts), *this, false) : std::nullopt;
@@ -281,6 +286,8 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
+  if (extend)
+    extend(*programs);
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
     channels.followValues(program, *programs->terms);
@@ -302,7 +309,8 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
     component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
     component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
-  return dataCache[system.name] = {*network, operandsOf(system, *network)};
+  DividedNetwork divided{*network, operandsOf(system, *network)};
+  return extend ? divided : dataCache[system.name] = divided;
 }
 
 } // namespace tenon

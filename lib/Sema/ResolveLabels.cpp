@@ -145,6 +145,12 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
 }
 
 void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
+  if (auto declared = shared->find(name); declared != shared->end()) {
+    diagnostics.error(range, "'" + name + "' is a shared variable, and only constants and indices can be used here")
+        .note(declared->second.range, "it is declared here")
+        .note("a `component` can use it, and so can the condition of an invariant, a fluent or a property");
+    return;
+  }
   SmallVector<StringRef, 8> candidates;
   if (!hasNoVariables())
     for (const Scope::Variable &variable : scope.all())
@@ -168,7 +174,11 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
     }
   }
   auto variables = map_range(scope.all(), std::mem_fn(&Scope::Variable::name));
-  if (use == UpperUse::Value)
+  if (use == UpperUse::Value && (fluents.contains(name) || invariants.contains(name)))
+    diagnostics.error(range, "'" + name + "' is " + (fluents.contains(name) ? "a fluent" : "an invariant") +
+                                 ", which has no value here")
+        .note("write its condition again; only formulas can name fluents");
+  else if (use == UpperUse::Value)
     diagnostics.error(range,
                       "no constant or parameter named '" + name + "'" +
                           suggestion(diagnostics, name, variables, constants.keys(), ranges.keys(), sets.keys()));

@@ -37,6 +37,10 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // MTSA evaluates a process when it has read the whole file.
   if (any_of(definitions, IsaPred<ast::SpecDefinition>))
     std::stable_partition(definitions.begin(), definitions.end(), isValue);
+  // The shared variables tell which properties have constraints.
+  for (const ast::Definition *definition : definitions)
+    if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
+      collectShared(*variables);
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);
@@ -64,6 +68,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // Formulas, components and goals may mention what is defined after them.
   model->indexNames();
   elaborateData(definitions);
+  defineConditions(definitions);
   order = 0;
   for (const ast::Definition *definition : definitions) {
     ++order;
@@ -76,6 +81,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   for (const ast::Definition *definition : definitions)
     if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
       defineSpec(*spec);
+  checkConditions();
   checkOverrides();
   if (options.values)
     copyValues(*options.values);
@@ -157,6 +163,7 @@ void Analyzer::collect(const ast::Definition &definition) {
         !function->isOperation)
       return enter(functions, function, "function");
     [[fallthrough]];
+  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Channel:
     orders[&definition] = order;
     return;
@@ -176,11 +183,11 @@ void Analyzer::collect(const ast::Definition &definition) {
   case ast::Definition::Kind::Formula:
     formulaOrders[cast<ast::FormulaDefinition>(&definition)] = order;
     return enter(formulas, cast<ast::FormulaDefinition>(&definition), "assertion or constraint");
-  case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Include:
   case ast::Definition::Kind::Goal:
-  case ast::Definition::Kind::Invariant:
     return;
+  case ast::Definition::Kind::Invariant:
+    return enter(invariants, cast<ast::InvariantDefinition>(&definition), "invariant");
   }
 }
 
@@ -214,7 +221,9 @@ void Analyzer::define(const ast::Definition &definition) {
   case ast::Definition::Kind::Menu:
     return defineMenu(cast<ast::MenuDefinition>(definition));
   case ast::Definition::Kind::Fluent:
-    return defineFluent(cast<ast::FluentDefinition>(definition));
+    if (const auto &fluent = cast<ast::FluentDefinition>(definition); !fluent.condition)
+      defineFluent(fluent);
+    return;
   case ast::Definition::Kind::Struct:
     return defineRecord(cast<ast::StructDefinition>(definition));
   case ast::Definition::Kind::Animation:

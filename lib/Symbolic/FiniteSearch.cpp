@@ -65,7 +65,7 @@ FiniteSearch::Status FiniteSearch::Stage::status() const {
 
 void FiniteSearch::endOpening() {
   large.emplace(system, planSteps(system, options.passes), searchOptions(true), budget);
-  if (!large->reduces)
+  if (!large->steps.reduces())
     plain.reset();
   if (options.shared)
     large->seen = options.shared(system, options.passes, searchOptions(true), budget);

@@ -38,7 +38,7 @@ public:
   bool isDescribable() const { return counts.states <= opening && !isReduced(); }
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
-  bool isReduced() const { return large && large->reduces; }
+  bool isReduced() const { return large && large->steps.reduces(); }
   bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
@@ -50,14 +50,14 @@ public:
 private:
   struct Stage {
     Stage(const ProgramSystem &system, StepPlan plan, const SafetyOptions &options, const Budget &budget)
-        : reduces(plan.reduces), steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
+        : steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
     /// Without portions, the threads never pause.
     void advance(bool inPortions);
     Status status() const;
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
-    bool reduces;
+    
     CompiledSteps steps;
     StateSearch search;
     StepsSearch seen;

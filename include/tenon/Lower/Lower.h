@@ -59,6 +59,8 @@ public:
   /// The unit of a component of a network is the outermost nested composite around it that hides or whose labels are
   /// merged, or else the component itself. The result of a default check is named after it.
   std::string unitOf(const Network &network, llvm::StringRef component) const;
+  /// The network of a system with finite data, whose programs `extend` may change while they have their own variables.
+  std::optional<Network> extendedNetwork(const SystemModel &system, llvm::function_ref<void(ProgramSystem &)> extend);
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
   std::optional<Network> defaultNetwork();
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
@@ -198,7 +200,7 @@ private:
   std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                                llvm::DenseSet<const CompositeModel *> whole);
   std::optional<DividedNetwork> dataNetwork(const SystemModel &system);
-  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits);
+  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits, llvm::function_ref<void(ProgramSystem &)> extend = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
   bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.
