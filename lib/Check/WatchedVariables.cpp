@@ -61,7 +61,7 @@ private:
   void addVariables(const SystemLeaf &leaf) {
     std::string prefix = leaf.prefix.empty() ? "" : leaf.prefix + ".";
     std::vector<std::string> owners{prefix};
-    if (!leaf.component->isBuffer)
+    if (!leaf.component->isBuffer && !leaf.component->isShared)
       owners.insert(owners.end(), {prefix + leaf.component->declaredName + ".", ""});
     for (const std::string &owner : owners)
       for (const VariableModel &variable : leaf.component->variables)
@@ -109,9 +109,12 @@ private:
   void report(const Owned &owned, SMRange place) {
     reported.insert(owned.variable);
     std::string name = nameOf(*owned.variable);
-    Diagnostic &error = lowering.theDiagnostics().error(place, "'" + name + "' is a variable of '" + owned.leaf->name +
-                                                                   "', but only actions can be named here");
-    std::string test = owned.leaf->name + "." + name + (owned.variable->declared->isArray() ? "[…]" : "") +
+    bool isShared = owned.leaf->component->isShared;
+    std::string what = isShared ? "a shared variable" : "a variable of '" + owned.leaf->name + "'";
+    Diagnostic &error =
+        lowering.theDiagnostics().error(place, "'" + name + "' is " + what + ", but only actions can be named here");
+    std::string test = (isShared ? "" : owned.leaf->name + ".") + name +
+                       (owned.variable->declared->isArray() ? "[…]" : "") +
                        (owned.variable->declared->kind == DataType::Kind::Bool ? "" : " == …");
     if (!owned.leaf->component->isBuffer)
       error.note(owned.variable->range, "it is declared here");

@@ -2,6 +2,7 @@
 
 #include "Exercise.h"
 
+#include "InnerGoals.h"
 #include "SavedFiles.h"
 
 #include "tenon/Lower/SafetyMonitor.h"
@@ -92,9 +93,12 @@ static std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
   return {goal.subject.text, goal.property.text};
 }
 
+static bool isCheck(const Goal &goal) {
+  return goal.kind != Goal::Kind::Interface && goal.kind != Goal::Kind::Repair;
+}
+
 static bool isAbout(const Goal &goal, const StringSet<> &names) {
-  return goal.kind <= Goal::Kind::Simulates &&
-         (names.contains(goal.subject.text) || names.contains(goal.property.text));
+  return isCheck(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
 }
 
 /// A goal that is about none of the systems so far adds one. Students are not asked for the teacher's own means: the
@@ -118,8 +122,8 @@ void Exercise::chooseSystems() {
       addTo(means, mentions.partsOf(sidesOf(goal).first));
   }
   for (const Goal &goal : model.goals)
-    if (StringRef name = sidesOf(goal).first; goal.kind <= Goal::Kind::Simulates && !isAbout(goal, covered) &&
-                                              !means.contains(name) && written->definitionOf(name))
+    if (StringRef name = sidesOf(goal).first;
+        isCheck(goal) && !isAbout(goal, covered) && !means.contains(name) && written->definitionOf(name))
       cover(systems.emplace_back().name = name);
   for (GradedSystem &system : systems) {
     system.isProperty = isDeclaredProperty(system.name, model);
@@ -137,7 +141,18 @@ Error Exercise::loadJudge(const Budget &budget) {
     StringRef old = spellingOf(definition->range);
     blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP."});
   }
+  for (const ast::Definition *definition : written->frontend().files().back().definitions) {
+    StringRef old = spellingOf(definition->range);
+    size_t offset = old.begin() - written->text().begin();
+    if (isa<ast::InvariantDefinition>(definition))
+      blanks.push_back({offset, old.size(), ""});
+    for (const Goal &goal : written->theModel().goals)
+      if (goal.range.Start == definition->range.Start && looksInside(goal, written->theModel()))
+        blanks.push_back({offset, old.size(), "check errorfree " + mainSystem() + ";"});
+  }
+  std::ranges::sort(blanks, {}, &SourceEdit::offset);
   std::string text = applyEdits(written->text(), blanks);
+
   size_t lastLine = StringRef(text).count('\n') + 1;
   // A menu has the actions evaluated. Another process takes the values of -D, which may have been for the system alone.
   if (!actions.empty())
@@ -206,7 +221,7 @@ void Exercise::leaveUngraded(size_t number) {
   const Goal &goal = written->theModel().goals[number];
   StringRef name = sidesOf(goal).first;
   std::string why = "only 'check' goals are graded";
-  if (goal.kind <= Goal::Kind::Simulates) {
+  if (isCheck(goal)) {
     why = "students are not asked to define " + name.str();
     if (written->definitionOf(name))
       why += formatv("; '// grade: system {0}, {1}' asks them",
@@ -217,22 +232,19 @@ void Exercise::leaveUngraded(size_t number) {
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
-static RepairQuestion questionFor(const Goal &goal) {
-  return {goal.subject.text.str(), "", goal.property.text.str(), goal.kind};
-}
-
 void Exercise::chooseGoals(Lowering &lowering) {
   const Model &model = judge->theModel();
-  for (auto [number, goal] : enumerate(model.goals)) {
+  for (auto [number, source] : enumerate(written->theModel().goals)) {
+    const Goal &goal = looksInside(source, written->theModel()) ? source : model.goals[number];
     if (!isAbout(goal, users)) {
       leaveUngraded(number);
       continue;
     }
-    goals.emplace_back(goal).range = written->theModel().goals[number].range;
+    goals.emplace_back(goal).range = source.range;
     std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
     if (goal.subject.text != mainSystem())
       name += goal.subject.text.str() + " ";
-    name += questionFor(goal).aim();
+    name += RepairQuestion::of(goal).aim();
     criteria.push_back({name, goalPoints.contains(number) ? goalPoints[number] : 1});
     std::vector<LabelId> labels;
     if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
@@ -243,7 +255,8 @@ void Exercise::chooseGoals(Lowering &lowering) {
     for (GradedSystem &system : systems)
       if (isAbout(goal, system.users))
         system.watched.insert(labels.begin(), labels.end());
-    if (LabelMatcher own(model.labels, labels); doesAnyOf(*options.check.engines, goal.subject.text, lowering, own))
+    if (LabelMatcher own(model.labels, labels);
+        goal.kind != Goal::Kind::Reaches && doesAnyOf(*options.check.engines, goal.subject.text, lowering, own))
       concerns[{goal.subject.text, goal.property.text}] = own;
   }
   criteria.push_back({"behavior", behaviorPoints});
@@ -254,11 +267,11 @@ static Error undecidedReference(const Twine &reason) {
 }
 
 Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowering) {
-  std::vector<Mark> marks = checkGoals(versions, lowering);
+  std::vector<Mark> marks = checkGoals(versions, lowering, *written, written->text());
   if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
     return undecidedReference(lowering.theBudget().describe(limit));
   for (const Goal &goal : goals)
-    if (std::optional<Answer> answer = answerOf(questionFor(goal), written->lowering(), settings);
+    if (std::optional<Answer> answer = answerOf(RepairQuestion::of(goal), written->lowering(), settings);
         answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
       lowering.theDiagnostics().error(goal.range, answer->reason);
   if (lowering.theDiagnostics().hasErrors())
@@ -438,8 +451,10 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
   return results;
 }
 
-/// The reasons of the checker are not passed on, because they quote the exercise.
-Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lowering &lowering, Budget &budget) const {
+/// `asked` is the goal in the model of `lowering`. The reasons of the checker are not passed on, because they quote the
+/// exercise.
+Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
+                         Budget &budget) const {
   const Mark *erring = nullptr;
   for (auto [system, version] : zip(systems, versions)) {
     if (!isAbout(goal, system.users))
@@ -449,17 +464,17 @@ Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lower
     if (!version->error.holds() && system.reference.error.holds())
       erring = &version->error;
   }
-  std::vector<Answer> results = ask(goal, erring != nullptr, lowering, budget);
+  std::vector<Answer> results = ask(asked, erring != nullptr, lowering, budget);
   if (results.empty())
     return {"unknown"};
   auto result = find_if_not(results, std::mem_fn(&Answer::asWanted));
   // An ERROR violates every property, so it does not show that what is expected can happen.
-  if (erring && (goal.expectation == Goal::Expectation::Violated ||
-                 (result != results.end() && result->verdict == Verdict::Unknown)))
+  bool needsRun = goal.expectation == Goal::Expectation::Violated && goal.kind != Goal::Kind::Reaches;
+  if (erring && (needsRun || (result != results.end() && result->verdict == Verdict::Unknown)))
     return *erring;
   if (result == results.end()) {
     auto own = concerns.find({goal.subject.text, goal.property.text});
-    if (own != concerns.end() && !doesAnyOf(*options.check.engines, goal.subject.text, lowering, own->second))
+    if (own != concerns.end() && !doesAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
       return {.verdict = "vacuous", .reason = "nothing happens that this goal is about"};
     return {"holds"};
   }
@@ -468,11 +483,22 @@ Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lower
   if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
     return {.verdict = "violated", .reason = "what this goal is about should never happen"};
   const std::optional<Run> &run = result->counterexample;
+  if (!run && goal.kind == Goal::Kind::Reaches)
+    return {.verdict = "violated", .reason = "no run gets there"};
   if (!run || !users.contains(goal.subject.text))
     return {"violated"};
   Mark mark{"violated", visibleActions(run->trace), visibleActions(run->cycle)};
   if (result->kind == CheckKind::Deadlock)
     mark.reason = "then it is stuck";
+  else if (result->kind == CheckKind::Stuck)
+    mark.reason = "then a thread is stuck for ever";
+  else if (result->kind == CheckKind::Reachability)
+    mark.reason = "no run should get there";
+  else if (run->condition)
+    mark.reason = "then the invariant is broken";
+  else if (result->kind == CheckKind::Invariant || goal.kind == Goal::Kind::ErrorFree)
+    mark.reason = "then it is in ERROR";
+
   else if (result->kind == CheckKind::Progress || !run->cycle.empty())
     mark.reason = mark.cycle.empty() ? "then nothing happens any more" : "";
   else
@@ -482,7 +508,26 @@ Mark Exercise::checkGoal(const Goal &goal, const SystemVersions &versions, Lower
   return mark;
 }
 
-std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin) {
+Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
+                           Budget &budget) const {
+  SmallVector<StringRef> graded;
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!version && isAbout(goal, system.users))
+      return markOfMissing(system);
+    graded.push_back(system.name);
+  }
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  LoadedModel joined(text.str() + textToAdd(goal, *written, graded, settings.sema),
+                     sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings, budget,
+                     loaded.frontend().overlay);
+  if (!joined.isGood())
+    return {.verdict = "violated", .reason = "it lacks a variable that this goal looks at"};
+  Lowering lowering = joined.lowering().withoutProperties(joined.frontend().diagnosticEngine(), budget);
+  return checkGoal(goal, joined.theModel().goals.back(), versions, lowering, budget);
+}
+
+std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
+                                       StringRef text) {
   DiagnosticEngine unheard(judge->frontend().sourceManager());
   Budget budget;
   budget.inherit(origin.theBudget());
@@ -496,7 +541,8 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
         lowering.substitute(system.name, version->network, system.reference.shown.labels(), origin, restMatters);
     for (auto [goal, mark] : zip(goals, marks))
       if (restMatters == (goal.kind != Goal::Kind::Satisfies))
-        mark = checkGoal(goal, versions, lowering, budget);
+        mark = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
+                                                      : checkGoal(goal, goal, versions, lowering, budget);
   }
   return marks;
 }

@@ -49,8 +49,9 @@ public:
   Mark compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const;
   /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
   Mark compareAll(SystemVersions &versions, Lowering &lowering) const;
-  /// The marks of the systems for the goals.
-  std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin);
+  /// The marks of the systems for the goals. `text` is what `origin` lowers, and has the includes of `loaded`.
+  std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
+                               llvm::StringRef text);
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
@@ -75,13 +76,17 @@ private:
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
   llvm::Error checkReference(const SystemVersions &versions, Lowering &lowering);
   std::vector<Answer> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
-  Mark checkGoal(const Goal &goal, const SystemVersions &versions, Lowering &lowering, Budget &budget) const;
+  Mark checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
+                 Budget &budget) const;
+  Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
+                   Budget &budget) const;
 
   std::string path;
   std::unique_ptr<LoadedModel> written;
   std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of each system.
   llvm::StringSet<> users;            ///< The systems, and all that is made of them.
-  std::vector<Goal> goals;
+  std::vector<Goal> goals;            ///< They are the judge's, or those of `written` if they look inside.
+
   /// By subject and property, the actions of a goal, if the reference does one of them.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
   std::map<size_t, double> goalPoints; ///< By the position among all goals of the file.

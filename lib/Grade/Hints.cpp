@@ -148,9 +148,10 @@ private:
     return hidden(whole, {LabelMatcher(system.labels, system.visiblePart(whole.alphabet()).labels()), /*expose=*/true});
   }
 
-  bool passes(Lowering &lowering) {
+  bool passes(Lowering &lowering, LoadedModel &base, StringRef text) {
     SystemVersions versions = exercise.lowerSystems(lowering, system);
-    return !versions.empty() && all_of(exercise.checkGoals(versions, lowering), std::mem_fn(&Mark::holds)) &&
+    return !versions.empty() &&
+           all_of(exercise.checkGoals(versions, lowering, base, text), std::mem_fn(&Mark::holds)) &&
            (!exercise.needsSameBehavior() || exercise.compareAll(versions, lowering).holds());
   }
 
@@ -186,7 +187,7 @@ private:
       keepDifference(mark);
       bool mayPass = mark.holds() || (!passing && !exercise.needsSameBehavior() &&
                                       set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
-      if (mayPass && passes(lowering)) {
+      if (mayPass && passes(lowering, base, mended.text)) {
         if (mark.holds())
           return mended;
         passing = std::move(mended);

@@ -83,7 +83,8 @@ private:
       return std::nullopt;
     if (isOwn(real))
       if (std::optional<std::string> text = expectedToStdOptional(readSavedText(real)); text && !definesSystem(*text)) {
-        result.includes.push_back(real);
+        if (!is_contained(result.includes, real))
+          result.includes.push_back(real);
         return text;
       }
     refused.push_back(path.str());
@@ -190,7 +191,7 @@ private:
       result.reason = lowering.describeLimit();
       return;
     }
-    result.marks = exercise.checkGoals(versions, lowering);
+    result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
     result.marks.push_back(behavior);
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
     result.status = passes ? "passed" : "failed";

@@ -5,6 +5,7 @@
 #include "Analyzer.h"
 #include "DataTyper.h"
 #include "ObserverElaborator.h"
+#include "SharedVariables.h"
 
 #include "tenon/Sema/FormulaExpander.h"
 
@@ -39,11 +40,39 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
   return bound;
 }
 
+static bool readsVariable(const DataExpr &e) {
+  return e.op == DataOp::Variable || e.op == DataOp::Element || any_of(make_pointee_range(e.operands), readsVariable);
+}
+
+/// A shared variable that a system does not use has its initial value there, but it is not one of its variables.
+static bool fits(const ObserverModel &invariant, const SystemModel &system, DiagnosticEngine &diagnostics) {
+  const UnboundConstraint &condition = *invariant.conditions.front();
+  DataExprRef bound = bindCondition(condition, system, diagnostics);
+  StringSet<> used;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (leaf.component)
+      for (const VariableModel &variable : leaf.component->shared)
+        used.insert(declaredNameOf(variable));
+  const ast::Expr *unused = nullptr;
+  bool usesOne = anyPart(*condition.expression, [&](const ast::Expr &part) {
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    const auto *plain = dyn_cast<ast::NameExpr>(&part);
+    StringRef name = path ? path->root.name : plain ? plain->name : "";
+    if (!unused && condition.shared->contains(name))
+      unused = &part;
+    return used.contains(name);
+  });
+  if (!bound || usesOne || !unused || readsVariable(*bound))
+    return bound != nullptr;
+  diagnostics.error(unused->range, "no component of '" + system.name + "' uses this shared variable");
+  return false;
+}
+
 std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &model, const SourceMgr &sources) {
   std::vector<const ObserverModel *> fitting;
   for (const ObserverModel &observer : model.observers)
     if (DiagnosticEngine unheard(sources);
-        observer.isInvariant && model.hasData(system) && bindConditions(observer, *model.findSystem(system), unheard))
+        observer.isInvariant && model.hasData(system) && fits(observer, *model.findSystem(system), unheard))
       fitting.push_back(&observer);
   return fitting;
 }
@@ -70,7 +99,7 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (!system)
       continue;
     DiagnosticEngine own(diagnostics.sourceManager());
-    if (bindConditions(invariant, *system, own))
+    if (fits(invariant, *system, own))
       return true;
     composites += !system->isAlone;
     if (size_t owners = ownersIn(*system, *invariant.conditions.front()->expression); owners >= mostOwners) {

@@ -1,0 +1,63 @@
+//===- InnerGoals.cpp - Goals that look at variables or threads -----------===//
+
+#include "InnerGoals.h"
+
+#include "tenon/Syntax/Tokens.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool readsVariables(const TemporalFormula &formula, const Model &model) {
+  return (formula.op == TemporalFormula::Op::Fluent && model.fluents[formula.fluent].condition) ||
+         (formula.lhs && readsVariables(*formula.lhs, model)) || (formula.rhs && readsVariables(*formula.rhs, model));
+}
+
+bool looksInside(const Goal &goal, const Model &model) {
+  const ObserverModel *observer = model.findObserver(goal.property.text);
+  const AssertionModel *assertion = model.findAssertion(goal.property.text);
+  return goal.kind == Goal::Kind::StuckFree || goal.fairness == Goal::Fairness::Weak ||
+         (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
+}
+
+std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<StringRef> graded,
+                      const SemaOptions &options) {
+  Mentions mentions(exercise);
+  StringSet<> parts;
+  for (StringRef system : graded)
+    for (const auto &part : mentions.partsOf(system))
+      parts.insert(part.getKey());
+  StringMap<SmallVector<const ast::Definition *, 1>> lent;
+  std::vector<const ast::Definition *> all = exercise.definitions();
+  for (const ast::Definition *definition : all)
+    if (StringRef name = definition->name.name;
+        !is_contained(graded, name) && !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
+      lent[name].push_back(definition);
+
+  SetVector<const ast::Definition *> needed;
+  auto renamed = [&](SMRange range) {
+    StringRef text = spellingOf(range);
+    std::vector<SourceEdit> edits;
+    for (const TextToken &token : tokenize(text))
+      if (auto found = lent.find(token.text); found != lent.end() && token.kind == TextToken::Kind::UpperName) {
+        edits.push_back({size_t(token.text.end() - text.begin()), 0, "_"});
+        needed.insert(found->second.begin(), found->second.end());
+      }
+    return "\n" + applyEdits(text, edits);
+  };
+  std::string last = renamed(goal.range), text;
+  for (size_t next = 0; next < needed.size(); ++next)
+    renamed(needed[next]->range);
+  for (const ast::Definition *definition : all) {
+    std::string name = definition->name.name.str();
+    if (auto value = options.overrides.find(name); needed.contains(definition) && value != options.overrides.end())
+      text += "\nconst " + name + "_ = " + value->second;
+    else if (needed.contains(definition))
+      text += renamed(definition->range);
+  }
+  return text + last + "\n";
+}
+
+} // namespace tenon
