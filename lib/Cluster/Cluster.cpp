@@ -491,8 +491,10 @@ ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network
 ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
                                            const SafetyOptions &options, const Budget &budget) {
   using Status = StateSearch::Status;
-  sendOrder(ranks, encodeOrder(system, passes, options));
-  JointResult found = takePart(ranks, system, passes, options, budget);
+  std::vector<uint64_t> words = encodeOrder(system, passes, options);
+  sendOrder(ranks, words);
+  // All ranks begin with the very same terms, so that the passes give them the same plan.
+  JointResult found = takePart(ranks, *decodeOrder(words).programs, passes, options, budget);
   std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
   Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;
   return {{status, found.statistics, found.total.hasSeenError, found.total.hasSeenDeadlock, found.total.isIncomplete,

@@ -111,8 +111,9 @@ struct OrderWriter {
     putList(hidden);
     put(static_cast<uint64_t>(reading), monitor.has_value());
     if (monitor) {
-      putProgram(monitor->program, *context);
-      put(monitor->partial);
+      const auto &[program, partial, role] = *monitor;
+      putProgram(program, *context);
+      put(partial, static_cast<uint64_t>(role));
     }
     put(seenAs.size());
     for (auto [rule, label] : seenAs)
@@ -230,6 +231,7 @@ struct OrderReader {
     if (getFlag()) {
       getProgram(system.monitor.emplace().program);
       system.monitor->partial = getFlag();
+      system.monitor->role = static_cast<Monitor::Role>(get());
     }
     for (size_t left = get(); left > 0; --left) {
       LabelId rule = get();

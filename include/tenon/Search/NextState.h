@@ -66,8 +66,8 @@ private:
 /// A system whose states are vectors of 64-bit words. The vector of the initial state is zero. Threads share it.
 class NextState {
 public:
-  /// Each thread has one of its own.
-  class Generator {
+  /// Each thread has one of its own, which shares no line of the cache.
+  class alignas(64) Generator {
   public:
     virtual ~Generator() = default;
     /// Appends the successors of a state, by ascending actions. They depend on nothing but the state.
@@ -100,7 +100,7 @@ public:
   ~StateSearch();
 
   /// Goes on for about so many transitions. After any other result than Paused, it must not be called again. With one
-  /// job, a pause tells the budget if the present level has cost more than was paid for it.
+  /// job and a limit, it tells the budget of its work at each pause, and else before each level.
   Status advance(uint64_t transitions);
   /// During a pause, the counts depend on the threads.
   SearchStatistics statistics() const;
