@@ -7,6 +7,7 @@
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/FiniteValues.h"
+#include "tenon/Sema/Conditions.h"
 
 using namespace llvm;
 
@@ -77,7 +78,8 @@ bool SystemChannels::checkValues(const Program &program, bool isMonitor, SMRange
     if (!suffix || actions.contains(label) || namesFailure(suffix->text))
       continue;
     const ChannelModel &channel = *suffix->channel;
-    if (suffix->values ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty()
+    if (suffix->values ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty() ||
+ isTarget(program.name)
                        : !isMonitor)
       continue;
     StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";

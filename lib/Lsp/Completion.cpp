@@ -259,7 +259,13 @@ bool Completer::locate() {
   if (!behind)
     return false;
   std::vector<size_t> starts = DefinitionStarts(document.text(), tokens).find();
-  auto next = upper_bound(starts, *behind);
+    auto next = upper_bound(starts, *behind);
+  // These definitions do not end with a full stop, so there it is the dot of a name.
+  if (*behind > 0 && tokens[*behind - 1].text == ".")
+    if (auto own = upper_bound(starts, *behind - 1);
+        is_contained({"invariant", "fluent", "check"}, tokens[*std::prev(own)].text))
+      next = own;
+
   size_t begin = *std::prev(next), end = next == starts.end() ? tokens.size() : *next;
   for (size_t i = begin; i < std::min(tokens.size(), std::max(end, *behind)); ++i) {
     if (tokens[i].kind == TextToken::Kind::Comment)

@@ -169,7 +169,7 @@ private:
     WatchedValues values{};
     for (const Valuation &valuation : animation->values())
       for (auto [value, name] : llvm::zip(values, std::array{"First.x", "Second.x", "g"}))
-        if (valuation.name == name)
+        if (valuation.variable == name)
           value = int64_t(valuation.value.scalar().numerator);
     bool isTrue = condition.value(values) == true;
     EXPECT_TRUE((std::array{fails || !isTrue, !fails && isTrue, !run.trace.empty() && run.trace.back().action == "goal",
