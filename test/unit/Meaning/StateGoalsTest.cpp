@@ -38,7 +38,7 @@ const std::vector<KnownCondition> KnownConditions = {
 std::string randomStateGoals(RandomSystems &random, const KnownCondition &condition) {
   static const TextGrammar Steps = {{'s',
                                      {"x = $n;", "x = (x + 1) % 3;", "x = (x + 1) % 3;", "meet;", "meet;", "goal;",
-                                      "when (x == $n) goal;", "$c", "$c", "$g", "$f"}},
+                                      "when (x == $n) goal;", "$c", "$c", "$g", "$f", "$f", "$f"}},
                                     {'c', {"c!x;", "c?x;", "c!$n;", "atomic { meet; x = $n; }"}},
                                     {'g', {"x = g;", "g = x % 2;", "when (g == 1) x = 2;"}},
                                     {'f', {"assert(x != $n);", "x = x + 1;", "assume(x != $n);"}},
@@ -157,7 +157,7 @@ private:
       tally["by " + name.str()] += result.answeredBy == engine;
       if (hasRun)
         replay(*result.counterexample, number);
-      if (hasRun && length && name == "direct")
+      if (hasRun && length && (name == "direct" || name == "auto"))
         EXPECT_EQ(result.counterexample->trace.size(), *length);
     }
   }
