@@ -83,6 +83,15 @@ static bool sharesWithStranger(const Participant &who, const SystemActions &acti
   });
 }
 
+static bool sharesVariables(ArrayRef<Participant> participants) {
+  StringMap<StringRef> firstUsers;
+  return any_of(participants, [&](const Participant &who) {
+    return who.leaf.component && any_of(who.leaf.component->shared, [&](const VariableModel &variable) {
+             return firstUsers.try_emplace(variable.name, who.leaf.definition).first->second != who.leaf.definition;
+           });
+  });
+}
+
 void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
   size_t processes = 0;
   SetVector<StringRef> definitions;
@@ -96,6 +105,7 @@ void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowe
   // Nobody has composed DEFAULT, and it is for a controller to connect the parts of a plant.
   const CompositeModel *composite = lowering.theModel().findComposite(actions.system);
   if (!composite || !lowering.theModel().specs.empty() || definitions.size() < 2 || !lone.empty() ||
+      sharesVariables(actions.participants) ||
       any_of(actions.participants, [&](const Participant &who) { return sharesWithStranger(who, actions); }))
     return;
   lowering.theDiagnostics()

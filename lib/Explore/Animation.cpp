@@ -85,7 +85,8 @@ public:
       described.action = network.table->text(move.label).str();
       described.hiddenAction = network.hiddenName(move.visibleLabel);
       for (uint32_t mover : move.movers)
-        described.movers.push_back(network.components[mover].name);
+        if (!providesShared(network.components[mover]))
+          described.movers.push_back(network.components[mover].name);
       described.leadsToError = isInError(move.target);
     }
     return result;
@@ -288,9 +289,10 @@ public:
   std::vector<std::pair<std::string, std::string>> states() const override {
     std::vector<std::pair<std::string, std::string>> result;
     for (auto [component, location] : zip(system.components, recorder.state().place))
-      result.emplace_back(component.name, location == ErrorLocation           ? "ERROR"
-                                          : component.locations[location].end ? "END"
-                                                                              : component.locations[location].name);
+      if (!component.isShared)
+        result.emplace_back(component.name, location == ErrorLocation           ? "ERROR"
+                                            : component.locations[location].end ? "END"
+                                                                                : component.locations[location].name);
     return result;
   }
 

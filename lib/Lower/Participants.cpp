@@ -79,6 +79,8 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   SystemChannels known(*system, model);
   DenseSet<LabelId> channels;
   for (SystemLeaf &leaf : system->leaves) {
+    if (leaf.component && leaf.component->isShared) // It has no action of its own.
+      continue;
     bool isProperty = leaf.isProperty;
     Participant &participant = participants.emplace_back(Participant{std::move(leaf), isProperty, {}});
     std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);

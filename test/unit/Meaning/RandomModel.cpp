@@ -112,6 +112,14 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
       add('r', {"/{yes/c[1]}", "/{d[i:0..1]/c[1-i]}"});
     }
   }
+  if (random.chance(0.25)) {
+    add('S', {"$Q $s;", "$s; $Q", "$Q $s;", "$Q $Q"});
+    add('Q', {"flag = !flag;", "cell[x] = $n;", "x = cell[cell[x]];", "if (flag && cell[x] == $n) $s;", "cell[0]++;",
+              "when (!flag) atomic { flag = true; x = cell[x]; }", "assume(flag || cell[1] == x);",
+              "r.id = answer(cell[0]) * x;", "while (exists [i:0..1] (cell[i] != x)) $s;",
+              "assert(forall [i:0..1] (cell[i] <= x) || flag);"});
+    add('t', {"cell[x] := 1-cell[0] -> $s", "[flag] -> $s", "when (cell[0] == x) flag := !flag -> $s"});
+  }
   if (hasBuffer) {
     add('s', {"jobs!$n", "jobs!$n", "jobs!0", "jobs?x", "jobs?x", random.chance(0.2) ? "jobs.clear" : "jobs?x"});
     add('l', {"jobs", "jobs", "jobs.out[1]"});
@@ -125,7 +133,8 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
   if (hasCalls) {
     add('s', {"put($n)", "x := get()", "take()"});
     add('l', {"put", "get[1]", "take"});
-    add('R', {"if (get() == $n) $s;", "while (get() != x) $s;", "lock(); $s; unlock();"});
+    add('R',
+        {"if (get() == $n) $s;", "while (get() != x) $s;", "lock(); $s; unlock();", "if (get() == get() || $q) $s;"});
     add('r', {"/{take/lock}"});
     providers = random.chance(0.7) ? " || Store || Mutex" : " || Store || Mutex || {p, q}::Store";
   }
@@ -144,6 +153,8 @@ std::string randomModel(uint64_t seed) {
 const Bias = 0
 set Color = {red, green}
 struct Pair { 0..1 id; Color k; }
+shared bool flag = false;
+shared 0..1 cell[2] = 0;
 channel c, d : 0..1;
 channel v[0..1] : Pair;
 channel jobs, mail : 0..1 buffer $B;
