@@ -270,6 +270,10 @@ void Checker::add(const Question &question, Answer result) {
     result.property = question.property;
   if (question.aim == Goal::Kind::Repair)
     result.kind = CheckKind::Repair;
+  if (Choice fair = question.meaning.fair;
+      result.kind == CheckKind::Ltl &&
+      (fair == Choice::Weak || (question.goal && question.goal->fairness != Goal::Fairness::Default)))
+    result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
   result.expectation = question.expectation;
   result.seconds = std::exchange(watch, {}).seconds();
   locate(result.runs(), lowering);

@@ -297,6 +297,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     json.attribute("system", utf8(result.system));
     json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(utf8(result.property)));
     json.attribute("method", result.method.empty() ? "direct" : result.method);
+    if (!result.fairness.empty())
+      json.attribute("fairness", result.fairness);
     json.attribute("verdict", verdictName(result.verdict));
     if (!result.reason.empty())
       json.attribute("reason", utf8(result.reason));

@@ -30,6 +30,8 @@ static std::string question(const Answer &result) {
     return result.without.empty() ? "no deadlock" : "no deadlock without " + join(result.without, ", ");
   case CheckKind::Reachability:
     return "reaches " + result.property;
+  case CheckKind::Ltl:
+    return text + " " + result.property + (result.fairness.empty() ? "" : " fair " + result.fairness);
   case CheckKind::Stuck:
     return "no stuck thread";
   case CheckKind::Equivalence:
@@ -320,7 +322,7 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
     return writeTerminalSets(result, printed, options, os);
   const Run &counterexample = *result.counterexample;
   std::string title = result.kind == CheckKind::Deadlock       ? "trace to deadlock"
- : result.kind == CheckKind::Stuck ? "trace to a stuck thread"
+                      : result.kind == CheckKind::Stuck        ? "trace to a stuck thread"
                       : result.kind == CheckKind::Reachability ? "a run that gets there"
                       : result.kind == CheckKind::Safety || result.kind == CheckKind::Invariant ||
                               result.kind == CheckKind::Repair || result.kind == CheckKind::Interface ||
