@@ -541,6 +541,8 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     finding.notes.clear(); // They are the search's, which both share.
   }
   results.back().seconds = 0;
+  if (lowering.theModel().hasData(question.system))
+    return checkDataLiveness(question, definition, &finding);
   checkLiveness(question, LiveSystem(*network), finding, "");
 }
 

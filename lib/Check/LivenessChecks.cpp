@@ -539,21 +539,22 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   system ? checkProgress(question, *system, tests) : addLimit(question);
 }
 
-void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition) {
+void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
+                                const Finding *known) {
   const Model &model = lowering.theModel();
   const SystemModel &data = *model.findSystem(question.system);
   Verdict deadlock = results[0].verdict;
   bool isUnsafe = results[1].verdict == Verdict::Violated;
   std::string obstacle = whyInfinite(data);
-  bool isFinite = obstacle.empty(), hasParts = isFinite && takesParts(question, lowering, options);
+  bool isFinite = obstacle.empty(), hasParts = known || (isFinite && takesParts(question, lowering, options));
   bool wantsWarning = isFinite && options.review && deadlock == Verdict::Holds && !isUnsafe;
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
-  constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4;
+  constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
   std::optional<LiveSystem> system, graph;
   if (wantsWarning || (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty()))) {
     GraphView view{GraphView::Threads::Stuck};
-    if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / 50);
+    if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
         hasParts || model.progressTests.empty())
       view.maxStates = std::max(PatientStates, StatesOfMergedState * visited);
     Question unasked = question;
@@ -571,7 +572,9 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
 
   Finding explored{SafetySearch()};
   explored.engine = &options.engines->direct();
-  if (isUnsafe)
+  if (known)
+    explored = *known;
+  else if (isUnsafe)
     std::get<SafetySearch>(explored.found).error.emplace();
   else if (system && (hasParts || deadlock != Verdict::Holds))
     explored = decide(taskOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}));

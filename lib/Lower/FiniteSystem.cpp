@@ -175,7 +175,7 @@ private:
   const GraphView &view;
   ChannelValues &values;
   std::vector<Term> conditions;
-  BitVector passive; ///< These are buffers and properties.
+  BitVector passive; ///< These are buffers, properties and the providers of shared variables.
   std::shared_ptr<ExploredSystem> explored;
   std::shared_ptr<ComponentOrigin> origin = std::make_shared<ComponentOrigin>();
   SystemGraph result;
@@ -196,7 +196,7 @@ GraphBuilder::GraphBuilder(std::shared_ptr<const ProgramSystem> given, const Sys
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }
   for (auto [leaf, program] : zip(leaves, system.components)) {
-    passive.push_back(program.isBuffer || isWatcher(leaf, model));
+    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
     result.threads.names.push_back(program.name);
   }
 }
@@ -235,7 +235,8 @@ StepPlan GraphBuilder::plan() const {
       planSteps(watched, {.resetDead = view.passes.resetDead,
                           .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
                           .mergeLocal = view.passes.mergeLocal,
-                          .orderBuffers = view.passes.orderBuffers && !isFair});
+                          .orderBuffers = view.passes.orderBuffers && !isFair,
+                          .mergePrivate = view.passes.mergePrivate});
   // An eager component has to move, but it never has to crash.
   for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;

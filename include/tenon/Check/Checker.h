@@ -104,8 +104,10 @@ private:
   /// `obstacle` says why.
   void checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
                      const std::string &obstacle);
-  /// The same for a system with data, whose deadlock and safety stand first among the results.
-  void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition);
+  /// The same for a system with data, whose deadlock and safety stand first among the results. `known` is given if they
+  /// were searched on its network.
+  void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
+                         const Finding *known = nullptr);
   /// Checks all `tests` in one search. If there are none, it checks the default test.
   void checkProgress(const Question &question, const LiveSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);

@@ -27,7 +27,9 @@ std::string randomThreads(uint64_t seed) {
        {"x = 1-x;", "x = 0;", "work;", "meet;", "put(x);", "put($b);", "x = get();", "await($b);",
         "while (get() == $b) ;", "while (grab()) ;", "drop();", "drop();", "when (x == $b) work;", "unused = x;",
         "$c"}},
-      {'c', {"c!x;", "c?x;", "q!x;", "q?x;", "idle q?x;", "while (x == 1) ;"}},
+      {'c',
+       {"c!x;", "c?x;", "q!x;", "q?x;", "idle q?x;", "while (x == 1) ;", "s = x;", "while (s == $b) ;",
+        "when (s == $b) s = 1-s;"}},
       {'S', {"$s", "$s", "$s $s", "if (x == $b) $s else $s", "select { $s or $s }", "$s $s $s"}},
       {'A',
        {"ask; $S served; inside = true; $S inside = false;",
@@ -42,6 +44,7 @@ std::string randomThreads(uint64_t seed) {
   RandomSystems random(seed);
   return derived(Threads, R"(channel c : 0..1;
 channel q : 0..1 buffer 1;
+shared 0..1 s = 0;
 component Memory { 0..1 v = 0; bool held = false;
   operation void put(0..1 w) { v = w; }
   operation 0..1 get() { return v; }
@@ -206,6 +209,7 @@ TEST(Threads, EachPassPreservesLiveness) {
     ASSERT_EQ(faultsWith({.dropUnused = true}, text, formula, several), expected);
     ASSERT_EQ(faultsWith({.mergeLocal = true}, text, formula, reduced[0]), expected);
     ASSERT_EQ(faultsWith({.orderBuffers = true}, text, formula, reduced[1]), expected);
+    ASSERT_EQ(faultsWith({.mergeLocal = true, .mergePrivate = true}, text, formula, several), expected);
     ASSERT_EQ(faultsWith(StepPasses::all(), text, formula, reduced[2]), expected);
   }
   EXPECT_EQ(unreduced, 0U);
