@@ -157,8 +157,9 @@ private:
       tally["by " + name.str()] += result.answeredBy == engine;
       if (hasRun)
         replay(*result.counterexample, number);
-      if (hasRun && length && (name == "direct" || name == "auto"))
+      if (hasRun && length && (name == "direct" || name == "auto")) {
         EXPECT_EQ(result.counterexample->trace.size(), *length);
+      }
     }
   }
 
