@@ -127,7 +127,7 @@ public:
       made.changesValues =
           hasData && made.kind != EditKind::Guard && any_of(made.changes, [&](const SourceEdit &change) {
             if (made.kind == EditKind::Exchange)
-              return assigns(change.text);
+              return assigns(change.text) && !onlyPublishes(change.text, made.changes);
             return made.kind == EditKind::Operator || handlesValues(change.text) ||
                    handlesValues(words.text.substr(change.offset, change.length));
           });
@@ -179,6 +179,21 @@ private:
     auto found =
         find_if(words.system, [&](const ast::Definition *definition) { return definition->name.name == wanted; });
     return found == words.system.end() || wanted.empty() ? nullptr : *found;
+  }
+
+  /// Whether a step stores to a shared variable that the step with which it changes places does not name. Then each
+  /// stores the same as before, and only the others see a difference.
+  bool onlyPublishes(StringRef step, ArrayRef<SourceEdit> exchange) const {
+    StringRef target = step.take_while([](char c) { return isAlnum(c) || c == '_'; });
+    auto declares = [&](const ast::Definition *definition) {
+      const auto *shared = dyn_cast<ast::SharedDefinition>(definition);
+      return shared &&
+             any_of(shared->declaration.items, [&](const ast::Declarator &item) { return item.name.name == target; });
+    };
+    return any_of(words.system, declares) &&
+           count_if(exchange, [&](const SourceEdit &change) {
+             return std::ranges::count(tokenize(change.text), target, &TextToken::text) > 0;
+           }) == 1;
   }
 
   std::string freshName(StringRef base) const {
