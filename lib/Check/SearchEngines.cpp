@@ -2,6 +2,8 @@
 
 #include "tenon/Check/SearchEngines.h"
 
+#include "ProgramGoals.h"
+
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Search/Compositional.h"
@@ -133,19 +135,6 @@ static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressR
 // Formulas about finite runs
 //===----------------------------------------------------------------------===//
 
-/// The monitor as a property process, if the steps that it does not name leave it where it is.
-static LtsRef asProperty(const Lts &monitor) {
-  LtsBuilder builder(monitor.alphabet());
-  builder.reserveStates(monitor.stateCount());
-  for (StateId s = 0; s < monitor.stateCount(); ++s)
-    for (const Transition &t : monitor.successors(s))
-      if (t.action != TauAction)
-        builder.addAction(s, t.action, t.target);
-      else if (t.target != s)
-        return nullptr;
-  return std::make_shared<const Lts>(builder.build(monitor.name()));
-}
-
 /// `monitor` is the number of the component that watches, or of the observer.
 static AcceptanceSearch badPrefixOf(const SafetySearch &search, uint32_t monitor) {
   AcceptanceSearch result{{}, search.error && search.error->culprit != monitor, search.limit, search.statistics};
@@ -192,10 +181,13 @@ static std::optional<BuchiAutomaton> violationsOf(const TemporalFormula &formula
                                                                                : automaton;
 }
 
-static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations, Choice choice,
-                                        const LivenessOptions &options, const Budget &budget) {
-  network.observer = {"", std::make_shared<const Lts>(violations.lts), choice == Choice::Fair};
-  return searchAcceptance(network, violations.accepting, choice, budget, options);
+static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
+                                        const FormulaQuestion &question, const LivenessOptions &options,
+                                        const Budget &budget) {
+  network.observer = {"", std::make_shared<const Lts>(violations.lts), question.choice != Choice::Arbitrary};
+  return question.choice == Choice::Weak
+             ? searchFairCycle(network, violations.accepting, *question.threads, budget, options)
+             : searchAcceptance(network, violations.accepting, question.choice, budget, options);
 }
 
 /// By stubborn sets if the options say so, and else by projections.
@@ -224,7 +216,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
     if (!isConclusive(result))
       break;
     AcceptanceSearch part =
-        searchViolation(projection ? projection->network : network, *bad, question.choice, options, budget);
+        searchViolation(projection ? projection->network : network, *bad, question, options, budget);
     result.reachesError = part.reachesError;
     if (goesOnAfter(result, part) && part.found) {
       result.found = projection ? projection->lift(*part.found) : part.found;
@@ -247,6 +239,18 @@ static Lasso withoutRests(const Lasso &source) {
   while (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()))
     run.prefix.steps.pop_back();
   return run;
+}
+
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget) {
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(question.formula, false, conjuncts);
+  for (const TemporalFormula &conjunct : conjuncts) {
+    std::optional<BuchiAutomaton> bad = buchiAutomaton(question.model, conjunct, budget, {true, &occurring}),
+                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
+    if (std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt; notices != false)
+      return notices;
+  }
+  return false;
 }
 
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
@@ -278,6 +282,8 @@ std::string whyNoNetwork(const Task &task) {
   std::string why = data ? whyNotExplicit(*data) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
+  if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
+    return "a component by itself is larger than the whole system";
   return why.empty() ? "the question is not about transition systems" : why;
 }
 
@@ -290,12 +296,20 @@ public:
   SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
+  bool needsParts() const override { return technique == Technique::Compositional; }
+  bool alsoReadsPrograms() const override {
+    return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
+  }
+
   std::string obstacle(const Task &task) const override {
     if (!task.network)
-      return whyNoNetwork(task);
+      return searchOfPrograms(task) ? "" : whyNoNetwork(task);
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
+    if (const auto *aim = std::get_if<FormulaAim>(&task.aim);
+        aim && aim->violations && aim->question.choice == Choice::Weak)
+      return "weak fairness depends on steps that it leaves out";
     if (technique == Technique::Reduced && !options.reductions.partialOrder)
       return "partial order is off";
     return task.network->priority                          ? "the system has action priority"
@@ -304,6 +318,8 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!task.network)
+      return searchOfPrograms(task)->run(task, budget);
     if (technique == Technique::Compositional && task.maxStates != 0)
       return runForWorkOfStates(task, budget);
     const Network &network = *task.network;
@@ -315,21 +331,26 @@ public:
                       : technique == Technique::Reduced ? reducedProgress(network, *aim, how, budget)
                                                         : projectedProgress(network, *aim, task.maxStates, budget));
     const auto &aim = std::get<FormulaAim>(task.aim);
-    Expected<AcceptanceSearch> search =
-        aim.monitor                      ? badPrefix(network, aim, task, budget)
-        : technique == Technique::Direct ? searchViolation(network, *aim.violations, aim.question.choice, how, budget)
-                                         : searchConjuncts(network, aim.question, how, budget);
+    Expected<AcceptanceSearch> search = aim.monitor ? badPrefix(network, aim, task, budget)
+                                        : technique == Technique::Direct
+                                            ? searchViolation(network, *aim.violations, aim.question, how, budget)
+                                            : searchConjuncts(network, aim.question, how, budget);
     return search ? conclude(std::move(*search)) : search.takeError();
   }
 
 private:
+  /// The engine that does the work if this one is named for programs.
+  const Engine *searchOfPrograms(const Task &task) const {
+    const Engine *search = task.method.engine == this && task.engines ? task.engines->searchOfPrograms() : nullptr;
+    return alsoReadsPrograms() && search && search->obstacle(task).empty() ? search : nullptr;
+  }
+
   /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
   Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
-    constexpr Work WorkPerState = 200;
     Budget share;
     share.inherit(budget);
     share.onProgress = budget.onProgress;
-    share.limitWork(WorkPerState * std::min(std::exchange(task.maxStates, 0), UINT64_MAX / WorkPerState));
+    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkOfLimitedState));
     return run(task, share);
   }
 
@@ -371,7 +392,7 @@ private:
     };
     if (technique != Technique::Direct)
       return searchBadPrefix(std::move(network), *aim.monitor, search);
-    network.observer = {"", aim.monitor, aim.question.choice == Choice::Fair};
+    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
     AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
     return result.reachesError ? searchObserverError(network, budget) : result; // The formula may fail later.
   }

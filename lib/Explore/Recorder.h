@@ -66,12 +66,19 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
+/// What a constraint of the monitor of an invariant or a target, which can be taken now, says about the recorder's
+/// state.
+Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
+
 Run::Ending endingOf(ReplayOutcome outcome);
 
 /// How the leaves stand in a state without steps.
 std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states);
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
+
+/// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
+void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 
 /// Why a transition has gone to ERROR in this state, given the values that it has received.
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,

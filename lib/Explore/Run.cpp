@@ -71,6 +71,8 @@ static std::string describeFailure(const Run::Failure &failure) {
 
 static std::string describeLeaf(const Run::Leaf &leaf) {
   constexpr size_t MaxWidth = 60, FewOffers = 3;
+  if (leaf.standing == Run::Leaf::Standing::Spins)
+    return "spins" + atPlace(leaf.source) + " in " + (leaf.statement.empty() ? leaf.state : "`" + leaf.statement + "`");
   if (!leaf.statement.empty())
     return "waits" + atPlace(leaf.source) + " in `" + leaf.statement + "` for " + leaf.obstacle;
   std::string where = atPlace(leaf.source) +
@@ -86,16 +88,27 @@ static std::string describeLeaf(const Run::Leaf &leaf) {
   return "waits" + where + " for " + offers;
 }
 
+std::string Run::Condition::describe() const {
+  std::string with = join(describeValues(values, /*withInner=*/true), ", ");
+  return "`" + text + "`" + atPlace(source) +
+         (outcome == Outcome::Holds   ? " is true"
+          : outcome == Outcome::Fails ? " is false"
+                                      : " divides by 0 or has an index out of bounds") +
+         (with.empty() ? "" : ", with " + with);
+}
+
 std::vector<std::string> Run::describeEnding(bool complete) const {
   constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
   if (failure)
     return {describeFailure(*failure)};
-  if (ending == Ending::Ended)
+  if (condition)
+    return {condition->describe()};
+  if (ending == Ending::Ended && leaves.empty())
     return {"the run has ended, and that is no deadlock"};
   if (leaves.empty())
     return {};
   std::vector<const Leaf *> stuck;
-  std::vector<std::string> lines{"in the deadlock:"}, ended, idle;
+  std::vector<std::string> lines{ending == Ending::Deadlock ? "in the deadlock:" : "stuck for ever:"}, ended, idle;
   for (const Leaf &leaf : leaves)
     if (leaf.standing == Leaf::Standing::Ended || leaf.standing == Leaf::Standing::Idle)
       (leaf.standing == Leaf::Standing::Ended ? ended : idle).push_back(shown(leaf.name));
@@ -123,7 +136,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   return lines;
 }
 
-static void locate(SourcePlace &place, Lowering &lowering) {
+void locate(SourcePlace &place, Lowering &lowering) {
   const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
   if (!place.range.isValid() || place.line != 0)
     return;
@@ -167,6 +180,8 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       markInnerVariables(*run, lowering);
     if (run->failure)
       locate(run->failure->source, lowering);
+    if (run->condition)
+      locate(run->condition->source, lowering);
     // A property lets everything happen.
     erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
     for (Run::Leaf &leaf : run->leaves) {

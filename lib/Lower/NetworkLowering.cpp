@@ -2,6 +2,7 @@
 
 #include "SystemChannels.h"
 
+#include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -241,7 +242,42 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
   return std::nullopt;
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits) {
+bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
+  if (dataCache.contains(system.name) || largeSystems.lookup(system.name) >= maxTransitions)
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  limits.onProgress = [&](const SearchProgress &progress) {
+    if (progress.transitions > maxTransitions)
+      limits.cancel();
+  };
+  Budget::Limit before = limit();
+  bool isSmall = lowerApart(system, limits).has_value();
+  setLimit(before);
+  if (!isSmall)
+    largeSystems[system.name] = maxTransitions;
+  return isSmall;
+}
+
+std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, const GraphView &view) {
+  std::optional<ProgramSystem> programs = lowerSystem(system, *this);
+  if (!programs)
+    return nullptr;
+  auto result = std::make_shared<const SystemGraph>(lowerToGraph(
+      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, view, channelValues, budget));
+  if (result->limit == Budget::Limit::None)
+    return result;
+  setLimit(result->limit);
+  statesLimit = "'" + system.name + "' has too many states, or too many steps in one state";
+  return nullptr;
+}
+
+std::optional<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
+  std::optional<DividedNetwork> divided = lowerApart(system, budget, extend);
+  return divided ? std::optional(std::move(divided->network)) : std::nullopt;
+}
+
+std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits, function_ref<void(ProgramSystem &)> extend) {
   std::optional<SystemParts> parts = lowerParts(system, *this);
   SystemChannels channels(system, model);
   std::optional<ProgramSystem> programs = parts ? channels.connect(std::move(*parts), *this, false) : std::nullopt;
@@ -250,6 +286,8 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
+  if (extend)
+    extend(*programs);
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
     channels.followValues(program, *programs->terms);
@@ -271,7 +309,8 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
     component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
     component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
-  return dataCache[system.name] = {*network, operandsOf(system, *network)};
+  DividedNetwork divided{*network, operandsOf(system, *network)};
+  return extend ? divided : dataCache[system.name] = divided;
 }
 
 } // namespace tenon

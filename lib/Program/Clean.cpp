@@ -164,7 +164,7 @@ std::optional<bool> decide(Term term, IntervalAnalysis &analysis) {
 } // namespace
 
 TermBounds tenon::boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables) {
-  return IntervalAnalysis(variables).of(term);
+  return isConstant(term) ? TermBounds{term->constant(), term->constant()} : IntervalAnalysis(variables).of(term);
 }
 
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {

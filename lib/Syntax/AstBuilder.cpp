@@ -3,10 +3,10 @@
 #include "AstBuilder.h"
 
 #include "tenon/Syntax/OperatorOrder.h"
-
 #include "tenon/Syntax/Parser.h"
 
 #include "llvm/ADT/SmallVector.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {
 
@@ -881,8 +881,11 @@ const FormulaNode *AstBuilder::formulaAtom(P::FormulaAtomContext *rule) {
   if (rule->name)
     return context.create<NameFormula>(range(rule), identifier(rule->name), indexSpecs(rule->indices),
                                        arguments(rule->args), rule->args != nullptr);
-  if (rule->action)
+  if (rule->action) {
+    // Brackets at the head of a label may be meant as a condition, of which the analysis has more to say.
+    llvm::SaveAndRestore<Dialect> own(dialect, rule->action->head->index ? Dialect::Property : dialect);
     return context.create<ActionFormula>(range(rule), label(rule->action));
+  }
   return context.create<ParenFormula>(range(rule), formulaOperators(rule));
 }
 

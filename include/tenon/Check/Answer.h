@@ -34,7 +34,8 @@ enum class CheckKind {
   Controller,
   Compatibility,
   Reachability,
-  Stuck
+  Stuck,
+  Invariant
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.
@@ -166,10 +167,11 @@ struct Answer {
   std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
+  bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
-  std::string reason; ///< The reason for Unknown, or an optional remark on Violated.
-  std::optional<Run> counterexample;
+  std::string reason;                          ///< The reason for Unknown, or an optional remark on Violated.
+  std::optional<Run> counterexample;           ///< Where Reachability holds, this is the run that gets there.
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;

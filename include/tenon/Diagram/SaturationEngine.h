@@ -8,6 +8,7 @@
 namespace tenon {
 
 /// Decides deadlock, safety, progress and formulas about prefixes by the searches of Saturation.h, also under priority.
+/// It also decides deadlock and safety of programs with finite data.
 std::unique_ptr<Engine> saturationEngine();
 
 } // namespace tenon

@@ -10,7 +10,7 @@
 #define TENON_EXPLORE_RUN_H
 
 #include "tenon/Program/TraceFormula.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Search/Liveness.h"
 
 #include <map>
 
@@ -82,9 +82,10 @@ struct Run {
     Ended     ///< Nothing can happen, and that is no deadlock.
   };
 
-  /// How a leaf stands in a deadlock. One that waits at several statements, as in a `select`, has an entry for each.
+  /// How a leaf stands in a deadlock, or where it is stuck. One that waits at several statements, as in a `select`, has
+  /// an entry for each.
   struct Leaf {
-    enum class Standing { Waits, Stopped, Ended, Idle };
+    enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
     std::string state = {};               ///< Its location, or the local process that it is in.
@@ -105,6 +106,18 @@ struct Run {
     SourcePlace source;
   };
 
+  /// The condition on variables that a run was looked for by, in its last state.
+  struct Condition {
+    enum class Outcome { Holds, Fails, Undefined };
+    Outcome outcome = Outcome::Holds; ///< A target holds, and an invariant does not.
+    std::string text;
+    std::vector<Valuation> values; ///< Those of the variables that it reads.
+    SourcePlace source;
+
+    /// As in: `x < 2` at line 4 is false, with x = 2.
+    std::string describe() const;
+  };
+
   std::vector<Step> trace;
   std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
@@ -112,6 +125,7 @@ struct Run {
   Ending ending = Ending::Open;
   std::string culprit; ///< Safety: the first component in ERROR.
   std::optional<Failure> failure;
+  std::optional<Condition> condition = {};
   std::vector<Leaf> leaves;
   std::vector<std::string> starving; ///< Temporal formulas: the actions and fluents that are waited for in vain.
   std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
@@ -141,13 +155,23 @@ struct Run {
 Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
 Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
 
+/// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
+Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck);
+
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run);
+
+/// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
+/// ends where the monitor has taken a constraint, which becomes Run::condition.
+Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
+/// The same for a run of a network whose first component is a property. `system` has the other components.
+Run unwatchedRun(const Run &run, Network system);
 
 /// Gives runs of a model their lines, and the names of the local processes in which they are stuck. For these names,
 /// each process is expanded once more, unless it is very large.
 void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
 void locate(Run::Step &step, Lowering &lowering);
+void locate(SourcePlace &place, Lowering &lowering);
 
 } // namespace tenon
 
