@@ -93,7 +93,7 @@ public:
     if (uses(ProgramEngine::States) && !options.countsWork && FiniteStates::canEnumerate(system))
       finite.emplace(system,
                      FiniteSearch::Options{!isDeadlock, isDeadlock, options.jobs,
-                                           options.wantInvariant ? StepPasses() : StepPasses::all()},
+                                           options.wantInvariant ? StepPasses() : options.passes},
                      budget);
   }
 

@@ -79,6 +79,10 @@ bool suitsSolver(const Task &task) {
          }));
 }
 
+static StepPasses passesOf(Reductions reductions) {
+  return StepPasses::all(reductions.partialOrder, reductions.symmetry);
+}
+
 namespace {
 
 class StatesEngine : public Engine {
@@ -102,7 +106,7 @@ public:
     // A certificate is about all states, so the search shows that they are within reach.
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
-                         task.certify && !isReduced ? StepPasses() : StepPasses::all(), !isReduced,
+                         task.certify && !isReduced ? StepPasses() : passesOf(options.reductions), !isReduced,
                          options.sharedSteps},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
@@ -163,8 +167,9 @@ public:
 
 class SymbolicEngine : public Engine {
 public:
-  SymbolicEngine()
-      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs) {}
+  explicit SymbolicEngine(Reductions wanted)
+      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs),
+        reductions(wanted) {}
 
   bool isTimed() const override { return true; }
   std::string obstacle(const Task &task) const override {
@@ -177,11 +182,15 @@ public:
                             .maxSets = task.maxSets,
                             .maxStates = task.maxStates,
                             .wantInvariant = task.certify,
-                            .certifiesStates = task.certify && hasFewInputs(*task.programs)};
+                            .certifiesStates = task.certify && hasFewInputs(*task.programs),
+                            .passes = passesOf(reductions)};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
     return findingOf(checkProgram(*task.programs, how, budget), task, budget);
   }
+
+private:
+  Reductions reductions;
 };
 
 } // namespace
@@ -194,8 +203,8 @@ std::unique_ptr<Engine> solverEngine() {
   return std::make_unique<SolverEngine>();
 }
 
-std::unique_ptr<Engine> symbolicEngine() {
-  return std::make_unique<SymbolicEngine>();
+std::unique_ptr<Engine> symbolicEngine(Reductions reductions) {
+  return std::make_unique<SymbolicEngine>(reductions);
 }
 
 } // namespace tenon

@@ -36,7 +36,10 @@ struct StepPasses {
   /// States that differ by a permutation of equal threads count as one. Each permutation is proved on the steps.
   bool symmetry = false;
 
-  static StepPasses all() { return {true, true, true, true, true, true, true}; }
+  /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
+  static StepPasses all(bool partialOrder = true, bool symmetry = true) {
+    return {true, true, partialOrder, partialOrder, partialOrder, partialOrder, symmetry};
+  }
 };
 
 struct StepReductions;
@@ -67,7 +70,7 @@ struct StepPlan {
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
 
 /// A line for each location, with the variables that are kept and the condition under which the component is eager.
-/// The steps that end a persistent reduction and the symmetries follow.
+/// Then come the steps that no persistent set may consist of, and the symmetries.
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 

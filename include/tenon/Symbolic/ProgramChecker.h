@@ -10,6 +10,7 @@
 #define TENON_SYMBOLIC_PROGRAMCHECKER_H
 
 #include "tenon/Check/Answer.h"
+#include "tenon/Program/StepPlan.h"
 #include "tenon/Program/TraceFormula.h"
 #include "tenon/Symbolic/ProgramCertificate.h"
 
@@ -46,6 +47,7 @@ struct ProgramCheckOptions {
   /// The engines but States take turns by the work that they count, in the calling thread, so that all of the answer is
   /// the same each time. This is slower, because the provers begin again with each turn.
   bool countsWork = false;
+  StepPasses passes = StepPasses::all(); ///< States uses these on a large system, unless an invariant is wanted.
 };
 
 struct ProgramAnswer {

@@ -18,7 +18,7 @@ bool suitsSolver(const Task &task);
 
 /// Decides deadlock and safety of any programs by checkProgram(). Its engines are one row of the table, because they
 /// exchange facts. A limit on states leaves only single states, and one on sets only the searches.
-std::unique_ptr<Engine> symbolicEngine();
+std::unique_ptr<Engine> symbolicEngine(Reductions reductions = {});
 
 } // namespace tenon
 

@@ -12,6 +12,7 @@
 
 #include "Lower/LoweredText.h"
 #include "RandomPrograms.h"
+#include "RandomThreads.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -185,6 +186,34 @@ TEST(FiniteData, MethodsAgreeAboutSources) {
   EXPECT_GT(violated, runs / 6);
   EXPECT_LT(violated, runs - runs / 6);
   EXPECT_GT(deadlocked, runs / 10);
+}
+
+/// The method `reduced` uses the passes from the first state on.
+TEST(FiniteData, ReductionsAgreeAboutThreads) {
+  unsigned runs = systemsToTry(24), smaller = 0, violated = 0;
+  for (uint64_t seed = 300'000; seed < 300'000 + runs && !HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    std::string source =
+        (seed % 2 == 0 ? randomEqualThreads : randomNeighbors)(random) + "\ncheck deadlockfree S; check S satisfies P;";
+    SCOPED_TRACE(source);
+    auto answersWith = [&](Reductions reductions) {
+      LoweredText text(source);
+      EngineOptions engines;
+      engines.search.reductions = reductions;
+      return Checker(*text.lowering, optionsFor("reduced", engines)).run("");
+    };
+    std::vector<Answer> expected = answersWith({false, false});
+    ASSERT_EQ(expected.size(), 2U);
+    for (Reductions reductions : {Reductions{true, false}, Reductions{false, true}, Reductions()}) {
+      std::vector<Answer> answers = answersWith(reductions);
+      for (auto [answer, wanted] : zip_equal(answers, expected)) {
+        EXPECT_EQ(answer.verdict, wanted.verdict);
+        smaller += answer.verdict == Verdict::Holds && answer.statistics.states < wanted.statistics.states;
+        violated += answer.verdict == Verdict::Violated;
+      }
+    }
+  }
+  EXPECT_GT(std::min(smaller, violated), runs / 2);
 }
 
 TEST(FiniteData, UrgentVerdictsAreThoseOfTransitionSystems) {

@@ -4,6 +4,7 @@
 
 #include "Lower/LoweredText.h"
 #include "RandomPrograms.h"
+#include "RandomThreads.h"
 #include "TextGrammar.h"
 
 #include "tenon/Lower/ProgramLowering.h"
@@ -69,6 +70,7 @@ std::optional<SearchStatistics> countSlowly(const ProgramSystem &system, uint64_
 
 struct Tally {
   unsigned found = 0, absent = 0, smaller = 0;
+  unsigned calls = 0, persistent = 0, symmetric = 0, asymmetric = 0; ///< The pass has had an effect, or none.
 };
 
 void compareAllPasses(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tally &tally,
@@ -104,6 +106,78 @@ void compareAllPasses(const ProgramSystem &system, bool wantsDeadlock, uint64_t 
       tally.smaller += reduced.counts.states < plain.counts.states;
     }
   }
+}
+
+/// Symmetry alone keeps even the length of the shortest run.
+void compareReductions(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tally &tally) {
+  constexpr uint64_t MaxTransitions = 10'000;
+  Budget budget;
+  CompiledSteps all(system, planSteps(system, {}), !wantsDeadlock);
+  if (StateSearch(all, {.wantError = !wantsDeadlock, .wantDeadlock = wantsDeadlock}, budget).advance(MaxTransitions) ==
+      StateSearch::Status::Paused)
+    return;
+  Outcome plain = search(system, wantsDeadlock, {}, 1, false);
+  ++(plain.isFound ? tally.found : tally.absent);
+  auto compare = [&](StepPasses passes) {
+    StepPlan plan = planSteps(system, passes);
+    SCOPED_TRACE(describePlan(system, plan));
+    if (!CompiledSteps(system, plan, !wantsDeadlock).reduces())
+      return false;
+    Outcome reduced = search(system, wantsDeadlock, passes, 1 + seed % 2, seed % 3 == 1);
+    EXPECT_EQ(reduced.isFound, plain.isFound);
+    if (!reduced.isFound || !plain.isFound) {
+      EXPECT_EQ(reduced.reachesError, plain.reachesError);
+      tally.smaller += reduced.counts.states < plain.counts.states;
+      return true;
+    }
+    expectFault(system, wantsDeadlock, reduced.run);
+    if (reduced.run && !passes.mergeLocal && !passes.persistentSets) {
+      EXPECT_EQ(reduced.run->steps.size(), plain.run->steps.size());
+    }
+    return true;
+  };
+  ++(compare({.symmetry = true}) ? tally.symmetric : tally.asymmetric);
+  tally.persistent += compare({.persistentSets = true});
+  StepPasses calls{.mergeLocal = true, .mergePrivate = true};
+  if (describePlan(system, planSteps(system, calls)) != describePlan(system, planSteps(system, {.mergeLocal = true})))
+    tally.calls += compare(calls);
+  compare(StepPasses::all());
+}
+
+Tally compareReductionsOn(std::string (*generate)(RandomSystems &), unsigned runs) {
+  Tally tally;
+  for (uint64_t seed = 0; seed < runs && !testing::Test::HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    std::string source = generate(random);
+    SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + source);
+    LoweredText text(source);
+    const SystemModel *model = text.ok() ? text.model().findSystem("S") : nullptr;
+    std::optional<ProgramSystem> system = model ? lowerSystem(*model, *text.lowering) : std::nullopt;
+    if (system)
+      compareReductions(*system, true, seed, tally);
+    if (system && addMonitor(*system, *model, "P", nullptr, *text.lowering))
+      compareReductions(*system, false, seed, tally);
+    else
+      ADD_FAILURE() << text.diagnostics();
+  }
+  if (isLongRun())
+    llvm::outs() << tally.found << " faults, " << tally.absent << " proofs; " << tally.symmetric << " symmetric, "
+                 << tally.asymmetric << " not; " << tally.persistent << " with persistent sets, " << tally.calls
+                 << " with private calls\n";
+  return tally;
+}
+
+TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfEqualThreads) {
+  unsigned runs = systemsToTry(120);
+  Tally tally = compareReductionsOn(randomEqualThreads, runs);
+  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric, tally.calls}),
+            runs / 10);
+}
+
+TEST(CompiledSteps, PersistentSetsKeepTheVerdictsOfNeighbors) {
+  unsigned runs = systemsToTry(120);
+  Tally tally = compareReductionsOn(randomNeighbors, runs);
+  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.persistent}), runs / 20);
 }
 
 TEST(CompiledSteps, PassesKeepTheVerdictsOfAutomata) {
