@@ -47,8 +47,8 @@ SafetySearch saturateSafety(const Network &network, const SafetyOptions &aim, co
 
 /// What saturation has found out about commands.
 struct CommandSearch {
-  std::optional<ProgramRun> run; ///< It leads to the fault, if there is one.
-  SearchStatistics statistics;
+  std::optional<ProgramRun> run = {}; ///< It leads to the fault, if there is one.
+  SearchStatistics statistics = {};
   Budget::Limit limit = Budget::Limit::None;
   bool hasOverflowed = false; ///< The limit is that a wide cell took over 1,024 values, or one of more than 32 bits.
   bool reachesError = false;  ///< It is set only if there is no deadlock.
