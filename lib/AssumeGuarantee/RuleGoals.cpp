@@ -5,12 +5,12 @@
 #include "RuleReport.h"
 
 #include "tenon/AssumeGuarantee/DataRule.h"
+#include "tenon/Lower/Probes.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
-#include "tenon/Lower/Probes.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -114,7 +114,8 @@ static bool hasConditions(const Question &question, const Model &model) {
 }
 
 /// The rules need a property. Where only ERROR is asked for, it is one without actions.
-static Expected<LtsRef> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands, Lowering &lowering) {
+static Expected<LtsRef> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands,
+                                   Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (hasConditions(question, model)) {
     const SystemModel &system = *model.findSystem(question.system);
@@ -130,14 +131,15 @@ static Expected<LtsRef> propertyOf(const Question &question, Network &network, M
 
 /// Nullopt, if there are no errors in the diagnostics, at a limit. It fails with an obstacle.
 static Expected<std::optional<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
-                                                    const VerifyOptions &options) {
+                                                              const VerifyOptions &options) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
   std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   std::optional<std::vector<Operand>> operands;
   if (network)
     operands = operandsOf(lowering, *network, system);
   LtsRef monitor;
-  if (Error obstacle = operands ? propertyOf(question, *network, *operands, lowering).moveInto(monitor) : Error::success())
+  if (Error obstacle =
+          operands ? propertyOf(question, *network, *operands, lowering).moveInto(monitor) : Error::success())
     return obstacle;
   if (!monitor)
     return std::nullopt;

@@ -53,17 +53,18 @@ std::vector<Monitor> Checker::laterMonitors(const Question &question, const Prog
   const Model &model = lowering.theModel();
   std::vector<Question> later;
   if (!question.aim)
-    for (const ObserverModel *invariant : invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
+    for (const ObserverModel *invariant :
+         invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
       later.emplace_back(options, question.system, Goal::Kind::Satisfies, invariant->name);
   else if (!upcoming.empty() && question.goal == &upcoming.front())
     for (const Goal *goal : model.goalsAbout(question.system))
       if (goal > question.goal)
         later.emplace_back(options, *goal);
   for (const Question &other : later) {
-    if (other.system != question.system || !asksAboutProperty(other) ||
-        other.property == question.property || is_contained(names, other.property) ||
-        kindOf(other) != CheckKind::Safety || other.expectation == Expectation::Violated || other.method.isBinding ||
-        other.method.mayDivide || !takesPrograms(other, lowering))
+    if (other.system != question.system || !asksAboutProperty(other) || other.property == question.property ||
+        is_contained(names, other.property) || kindOf(other) != CheckKind::Safety ||
+        other.expectation == Expectation::Violated || other.method.isBinding || other.method.mayDivide ||
+        !takesPrograms(other, lowering))
       continue;
     ProgramSystem watched = system;
     if (addMonitor(watched, *model.findSystem(other.system), other.property, other.observer(), lowering) &&

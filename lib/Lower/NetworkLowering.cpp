@@ -272,12 +272,14 @@ std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, co
   return nullptr;
 }
 
-std::optional<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
+std::optional<Network> Lowering::extendedNetwork(const SystemModel &system,
+                                                 function_ref<void(ProgramSystem &)> extend) {
   std::optional<DividedNetwork> divided = lowerApart(system, budget, extend);
   return divided ? std::optional(std::move(divided->network)) : std::nullopt;
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits, function_ref<void(ProgramSystem &)> extend) {
+std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
+                                                             function_ref<void(ProgramSystem &)> extend) {
   std::optional<SystemParts> parts = lowerParts(system, *this);
   SystemChannels channels(system, model);
   std::optional<ProgramSystem> programs = parts ? channels.connect(std::move(*parts), *this, false) : std::nullopt;

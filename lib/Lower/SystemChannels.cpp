@@ -79,7 +79,7 @@ bool SystemChannels::checkValues(const Program &program, bool isMonitor, SMRange
       continue;
     const ChannelModel &channel = *suffix->channel;
     if (suffix->values ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty() ||
- isTarget(program.name)
+                             isTarget(program.name)
                        : !isMonitor)
       continue;
     StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";

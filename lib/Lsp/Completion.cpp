@@ -259,7 +259,7 @@ bool Completer::locate() {
   if (!behind)
     return false;
   std::vector<size_t> starts = DefinitionStarts(document.text(), tokens).find();
-    auto next = upper_bound(starts, *behind);
+  auto next = upper_bound(starts, *behind);
   // These definitions do not end with a full stop, so there it is the dot of a name.
   if (*behind > 0 && tokens[*behind - 1].text == ".")
     if (auto own = upper_bound(starts, *behind - 1);

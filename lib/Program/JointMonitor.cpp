@@ -23,7 +23,8 @@ bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
   bool allAccept = all_of(system.components, [](const Program &component) {
     return all_of(component.locations, std::mem_fn(&ProgramLocation::accepting));
   });
-  return monitor.role != Monitor::Role::Target && (!monitor.partial || (program.events.empty() && program.channels.empty())) &&
+  return monitor.role != Monitor::Role::Target &&
+         (!monitor.partial || (program.events.empty() && program.channels.empty())) &&
          all_of(program.transitions, [&](const ProgramTransition &t) {
            bool isUrgent = system.reading == ConstraintReading::Urgent && t.from != program.initial;
            return t.action.kind != ActionKind::Constraint || (allAccept && !isUrgent && rejectsAt(program, t.to));

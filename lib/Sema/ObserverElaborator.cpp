@@ -300,10 +300,10 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.component && !leaf.component->isShared)
       candidates.push_back(leaf.name);
-    SMRange named = path.root.range;
+  SMRange named = path.root.range;
   for (size_t i = 0; i + 1 < path.steps.size() && path.steps[i].index; ++i)
     named.End = path.steps[i].range.End;
-    StringRef root = path.root.name;
+  StringRef root = path.root.name;
   StringRef written(named.Start.getPointer(), named.End.getPointer() - named.Start.getPointer());
   Diagnostic &error =
       diagnostics.error(path.root.range, "'" + system.name + "' has no component named '" + written + "'" +

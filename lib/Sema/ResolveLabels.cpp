@@ -175,8 +175,9 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
   }
   auto variables = map_range(scope.all(), std::mem_fn(&Scope::Variable::name));
   if (use == UpperUse::Value && (fluents.contains(name) || invariants.contains(name)))
-    diagnostics.error(range, "'" + name + "' is " + (fluents.contains(name) ? "a fluent" : "an invariant") +
-                                 ", which has no value here")
+    diagnostics
+        .error(range, "'" + name + "' is " + (fluents.contains(name) ? "a fluent" : "an invariant") +
+                          ", which has no value here")
         .note("write its condition again; only formulas can name fluents");
   else if (use == UpperUse::Value)
     diagnostics.error(range,

@@ -57,7 +57,6 @@ private:
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
-    
     CompiledSteps steps;
     StateSearch search;
     StepsSearch seen;

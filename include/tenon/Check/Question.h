@@ -68,8 +68,8 @@ struct Question {
   Method method;
   Meaning meaning;
   Expectation expectation = Expectation::None;
-  LtsRef assumption = nullptr;                     ///< The user gives it to a rule, which then looks for none.
-  const Goal *goal = nullptr;                      ///< Where the source asks this, if it does.
+  LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
+  const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
   /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
   std::vector<std::vector<std::string>> sides;
 };

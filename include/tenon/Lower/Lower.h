@@ -200,7 +200,8 @@ private:
   std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                                llvm::DenseSet<const CompositeModel *> whole);
   std::optional<DividedNetwork> dataNetwork(const SystemModel &system);
-  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits, llvm::function_ref<void(ProgramSystem &)> extend = {});
+  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
+                                           llvm::function_ref<void(ProgramSystem &)> extend = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
   bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.
@@ -227,7 +228,7 @@ private:
   llvm::StringSet<> tasksInProgress;
   std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
-  llvm::StringMap<uint64_t> largeSystems; ///< The greatest limit that hasSmallParts() has denied.
+  llvm::StringMap<uint64_t> largeSystems;                      ///< The greatest limit that hasSmallParts() has denied.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   ChannelValues channelValues;                                 ///< The channel values of all networks so far.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.

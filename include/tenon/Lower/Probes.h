@@ -1,10 +1,10 @@
 //===- tenon/Lower/Probes.h - Conditions on variables as properties of actions ===//
 //
-// The rules for transition systems see only actions. So each component whose variables a condition reads gets probes: at
-// any time it may show its values by an action, and then stops for ever. What the others do afterwards they could also do
-// beside a component that merely waits. So the values that all have shown are those of one reachable state, and each such
-// state can be shown. The property reads the probes in the order of the components, and keeps what is left of the
-// condition. Values that leave the same share a probe.
+// The rules for transition systems see only actions. So each component whose variables a condition reads gets probes:
+// at any time it may show its values by an action, and then stops for ever. What the others do afterwards they could
+// also do beside a component that merely waits. So the values that all have shown are those of one reachable state, and
+// each such state can be shown. The property reads the probes in the order of the components, and keeps what is left of
+// the condition. Values that leave the same share a probe.
 //
 //===----------------------------------------------------------------------===//
 
