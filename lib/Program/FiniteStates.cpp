@@ -47,21 +47,23 @@ FiniteStates::Words FiniteStates::wordsOf(uint32_t state) const {
   return words;
 }
 
-void FiniteStates::unpack(const Words &words, Loose &state) const {
-  const PackedLayout &layout = table->layout;
-  state.place = layout.placeOf(words.data());
+Place FiniteStates::placeOf(const Words &words) const {
+  Place place = table->layout.placeOf(words.data());
   for (size_t i = 0; i < system.components.size(); ++i)
-    if (words[layout.words() + i / 64] >> i % 64 & 1)
-      state.place[i] = ErrorLocation;
-  state.row.resize(layout.cells.size());
-  for (auto [field, number] : zip(layout.cells, state.row))
+    if (words[table->layout.words() + i / 64] >> i % 64 & 1)
+      place[i] = ErrorLocation;
+  return place;
+}
+
+void FiniteStates::unpack(const Words &words, Loose &state) const {
+  state.place = placeOf(words);
+  state.row.resize(table->layout.cells.size());
+  for (auto [field, number] : zip(table->layout.cells, state.row))
     number = field.get(words.data());
 }
 
 Place FiniteStates::place(uint32_t state) const {
-  Loose loose;
-  unpack(wordsOf(state), loose);
-  return std::move(loose.place);
+  return placeOf(wordsOf(state));
 }
 
 std::vector<int64_t> FiniteStates::row(uint32_t state) const {

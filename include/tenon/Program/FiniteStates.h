@@ -88,9 +88,10 @@ public:
 
 private:
   /// A packed state, and behind it a bit for each component that is in ERROR.
-  using Words = std::vector<uint64_t>;
+  using Words = llvm::SmallVector<uint64_t, 8>;
 
   Words wordsOf(uint32_t state) const;
+  Place placeOf(const Words &words) const;
   void unpack(const Words &words, Loose &state) const;
   uint32_t listOffers(std::vector<Offer> &list);
   const int64_t *numbersOf(llvm::ArrayRef<DataValue> inputs);
