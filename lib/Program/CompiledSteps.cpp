@@ -238,8 +238,6 @@ std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
     return std::make_unique<StepGenerator<1>>(*table, *reducers);
   case 2:
     return std::make_unique<StepGenerator<2>>(*table, *reducers);
-  case 3:
-    return std::make_unique<StepGenerator<3>>(*table, *reducers);
   default:
     return std::make_unique<StepGenerator<0>>(*table, *reducers);
   }
