@@ -30,13 +30,24 @@ private:
   /// A set, split by the value of a term.
   using Cases = std::map<Rational, Set>;
 
+  struct Write {
+    uint32_t cell;
+    Term value;
+    bool isReadLater = false;
+  };
+  struct Rule {
+    const Command *command;
+    std::vector<Write> writes;
+  };
+
   static uint32_t valueOf(const Rational &number) { return static_cast<int64_t>(number.numerator); }
   Set read();
+  void addRule(const Command &command);
   Set atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set);
   Cases split(Term term, uint32_t level, Set set);
   const Cases &casesOf(Term term, uint32_t level, Set set);
   Set where(Term condition, uint32_t level, Set set);
-  Set image(ArrayRef<std::pair<uint32_t, Term>> writes, uint32_t level, Set set);
+  Set image(ArrayRef<Write> writes, uint32_t level, Set set);
   Set stuck(uint32_t level, Set set);
 
   const CommandSystem &system;
@@ -45,7 +56,7 @@ private:
   PlainSets sets;
   uint32_t depth, nesting = 0;
   std::vector<uint32_t> levelOf;
-  std::vector<std::vector<const Command *>> commandsFrom; ///< Those whose first level it is.
+  std::vector<std::vector<Rule>> rulesFrom; ///< Those whose first level it is.
   std::map<std::pair<Term, Set>, Cases> known;
 };
 
@@ -68,6 +79,32 @@ PlainSets::Set CommandCertifier::read() {
     below = std::move(here);
   }
   return depth != levelOf.size() || is_contained(levelOf, depth) ? None : below.front();
+}
+
+/// Puts the writes into an order in which few cells are read after their own write.
+void CommandCertifier::addRule(const Command &command) {
+  uint32_t first = depth - 1;
+  for (uint32_t cell : variablesOf(command.guard))
+    first = std::min(first, levelOf[cell]);
+  std::vector<Write> open;
+  DenseMap<uint32_t, unsigned> readers; // Among the open writes of other cells.
+  for (auto [cell, value] : command.writes) {
+    open.push_back({cell, value});
+    first = std::min(first, levelOf[cell]);
+    for (uint32_t source : variablesOf(value)) {
+      first = std::min(first, levelOf[source]);
+      readers[source] += source != cell;
+    }
+  }
+  Rule &rule = rulesFrom[first].emplace_back(Rule{&command, {}});
+  while (!open.empty()) {
+    auto next = min_element(
+        open, [&](const Write &a, const Write &b) { return readers.lookup(a.cell) < readers.lookup(b.cell); });
+    rule.writes.push_back({next->cell, next->value, readers.lookup(next->cell) != 0});
+    for (uint32_t source : variablesOf(next->value))
+      readers[source] -= source != next->cell;
+    open.erase(next);
+  }
 }
 
 /// The states of the set in which the cell has the value, or all of its states after the cell has been set to it.
@@ -130,28 +167,31 @@ PlainSets::Set CommandCertifier::where(Term condition, uint32_t level, Set set) 
   return holds == cases.end() ? None : holds->second;
 }
 
-/// All values are computed before the first is written.
-PlainSets::Set CommandCertifier::image(ArrayRef<std::pair<uint32_t, Term>> writes, uint32_t level, Set set) {
+/// A cell is written at once if no later write reads it, and else after those. The latter takes an image for each
+/// combination of values.
+PlainSets::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
   if (writes.empty() || set == None)
     return set;
+  const Write &write = writes.front();
   Set all = None;
-  for (const auto &[value, part] : casesOf(writes.front().second, level, set)) {
+  for (const auto &[value, part] : casesOf(write.value, level, set)) {
     isRefuted |= value.numerator < INT32_MIN || value.numerator > INT32_MAX;
-    if (!isRefuted)
-      all = sets.unite(
-          all, atCell(Assigned, writes.front().first, valueOf(value), level, image(writes.drop_front(), level, part)));
+    if (isRefuted)
+      return None;
+    Set before = write.isReadLater ? image(writes.drop_front(), level, part) : part;
+    all = sets.unite(all, atCell(Assigned, write.cell, valueOf(value), level, before));
   }
-  return all;
+  return write.isReadLater ? all : image(writes.drop_front(), level, all);
 }
 
 /// Checks the commands that begin at the level or below, and returns the states in which none of them is enabled.
 PlainSets::Set CommandCertifier::stuck(uint32_t level, Set set) {
   return level == depth ? set : sets.once({Stuck, set, None, None}, [&] {
     Set left = sets.map(set, [&](uint32_t, Set rest) { return stuck(level + 1, rest); });
-    for (const Command *command : commandsFrom[level]) {
+    for (const auto &[command, writes] : rulesFrom[level]) {
       Set enabled = where(command->guard, level, set);
       isRefuted |= (command->fails && enabled != None && !isDeadlock) ||
-                   sets.subtract(image(command->writes, level, enabled), set) != None;
+                   sets.subtract(image(writes, level, enabled), set) != None;
       left = sets.subtract(left, enabled);
     }
     return left;
@@ -168,18 +208,9 @@ std::optional<bool> CommandCertifier::run() {
       branches.emplace_back(valueOf(value->constant()), initial);
     initial = sets.make(std::move(branches));
   }
-  commandsFrom.resize(depth);
-  for (const Command &command : system.commands) {
-    std::vector<uint32_t> cells = variablesOf(command.guard);
-    for (auto [cell, value] : command.writes) {
-      cells.push_back(cell);
-      append_range(cells, variablesOf(value));
-    }
-    uint32_t first = depth - 1;
-    for (uint32_t cell : cells)
-      first = std::min(first, levelOf[cell]);
-    commandsFrom[first].push_back(&command);
-  }
+  rulesFrom.resize(depth);
+  for (const Command &command : system.commands)
+    addRule(command);
   Set dead = stuck(0, all);
   isRefuted |= sets.subtract(initial, all) != None ||
                (isDeadlock ? where(system.rest, 0, dead) != dead : where(system.violation, 0, all) != None);

@@ -236,7 +236,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     result.method = "auto";
     result.engine = finding.engine->name;
   }
-  result.isAboutPrograms = task.programs != nullptr;
+  result.isAboutPrograms = task.programs && !(finding.network && finding.engine == task.method.engine);
   if (const Engine *named = task.method.engine; task.programs && finding.engine != named && result.engine.empty())
     result.engine = finding.engine->title();
   if (const Engine *named = task.method.engine; task.programs && named && named->input == Engine::Input::Programs)

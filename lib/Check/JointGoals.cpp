@@ -81,6 +81,20 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   if (auto check = options.engines->checkConstraints;
       check && model.findObserver(question.property) && !check(system, lowering.theDiagnostics(), lowering.theBudget()))
     return {};
+  auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
+  task.engines = options.engines.get();
+  // A method that cannot take the programs may still take the transition systems of their components.
+  if (const Engine *named = task.method.engine; named && named->alsoReadsPrograms() &&
+                                                hasEqualNetwork(question, system, model) &&
+                                                !named->obstacle(task).empty()) {
+    if (std::optional<Network> network = lowerNetwork()) {
+      auto parts = std::make_shared<const Network>(std::move(*network));
+      Finding finding = decide(taskFor(question, task.aim, parts.get()));
+      finding.network = std::move(parts);
+      return finding;
+    }
+    lowering.setLimit(Budget::Limit::None);
+  }
   if (hasEqualNetwork(question, system, model))
     task.lowerParts = [&](Work work) -> std::optional<Network> {
       constexpr Work WorkOfTransition = 1000;
@@ -91,7 +105,7 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
         kinds.insert(leaf.component);
       if (!lowering.hasSmallParts(data, work / WorkOfTransition / kinds.size()))
         return std::nullopt;
-      return system.monitor ? watchedNetwork(question, definition) : networkOf(definition);
+      return lowerNetwork();
     };
   // A certificate is about one goal, and a goal that names its method gets the answer of that.
   if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))

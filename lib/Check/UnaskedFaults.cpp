@@ -135,7 +135,11 @@ static std::optional<Run> dataRunToError(const SystemModel &data, const Answer *
 
 static std::optional<Run> runToError(StringRef name, const Answer *checked, Lowering &lowering,
                                      const CheckOptions &options) {
-  if (takesPrograms({options, name}, lowering))
+  // If the named method had to take the transition systems, the steps of the programs may be too many to list.
+  Question question(options, name);
+  bool tookNetwork =
+      checked && question.method.engine && checked->answeredBy == question.method.engine && !checked->isAboutPrograms;
+  if (!tookNetwork && takesPrograms(question, lowering))
     return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering, *options.engines);
   std::optional<Network> network = lowering.networkNamed(name);
   if (!network || none_of(network->components, [](const Component &c) { return c.lts->hasError(); }))

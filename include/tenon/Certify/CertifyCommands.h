@@ -11,8 +11,8 @@ namespace tenon {
 /// Whether the set has the initial states, no command leads out of it, and it has no deadlock, or else no violation.
 /// Each level of the set has one cell in the place of its components, and 32-bit numbers in the place of their states.
 ///
-/// It shares only the commands with the search. It splits the set by the values of their terms, and takes one image for
-/// each combination of values that a command writes. Returns nullopt if the budget ends or a term is very deep.
+/// It shares only the commands with the search. It splits the set by the values of their terms, and takes one image
+/// under each. Returns nullopt if the budget ends or a term is very deep.
 std::optional<bool> certifyCommands(const CommandSystem &system, const StateDiagram &set, bool isDeadlock,
                                     const Budget &budget);
 

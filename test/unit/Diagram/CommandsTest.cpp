@@ -7,6 +7,7 @@
 #include "TextGrammar.h"
 
 #include "tenon/Certify/CertifyCommands.h"
+#include "tenon/Check/ProgramWalks.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/CompiledSteps.h"
 
@@ -55,6 +56,11 @@ void compare(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tal
   CommandSearch search = saturateCommands(commands, wantsDeadlock, meter, options);
   ASSERT_EQ(search.limit, Budget::Limit::None);
   ASSERT_EQ(search.run.has_value(), isFound);
+  if (isFound && seed % 8 == 0) {
+    ProgramRun shorter = shortenRun(system, wantsDeadlock, *search.run, budget);
+    EXPECT_LE(shorter.moves.size(), search.run->moves.size());
+    expectFault(system, wantsDeadlock, shorter);
+  }
   if (isFound)
     return expectFault(system, wantsDeadlock, *search.run);
   EXPECT_EQ(search.reachesError, plain.hasSeenError());
@@ -93,7 +99,7 @@ const TextGrammar Threads = {
     {'b', {"x == $n", "x < y", "y != 1", "a[y] > 0", "f"}},
     {'l',
      {"x = $n;", "y = $n;", "a[x] = $n;", "f = $b || $b;", "if ($b) $l", "select { $l or $l }", "own[Me];",
-      "atomic { a[y] = x; if ($b) x = $n; else y = $n; }", "$e"}},
+      "atomic { 0..2 old = x; x = y; y = old; }", "atomic { a[y] = x; if ($b) x = $n; else y = $n; }", "$e"}},
     {'e', {"assert(x+y < 4);", "assume($b);", "seen;", "if (y < 2) y++;", "x++;"}},
     {'w', {"c[(Me+1)%3]!$n;"}},
     {'r', {"c[Me]?x;", "idle c[Me]?x;", "idle c[Me]?y;", "idle atomic { c[Me]?x; assume($b); }"}},
