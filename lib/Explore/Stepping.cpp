@@ -181,7 +181,9 @@ private:
     for (auto [i, location] : enumerate(ArrayRef(place).take_front(width)))
       add(location == ErrorLocation ? "ERROR" : programAt(system, i).locations[location].name);
     for (VariableId id = 0; id < system.variables.size(); ++id)
-      add(states.isLive(place, id) ? printValue(layout.valueOf(id, row), system.variables[id].enumeration.get()) : "");
+      add(states.isLive(place, id) && !system.variables[id].isScratch
+              ? printValue(layout.valueOf(id, row), system.variables[id].enumeration.get())
+              : "");
   }
 
   bool addSteps(const Node &node) {

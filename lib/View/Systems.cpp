@@ -175,14 +175,17 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
 
 /// Channels by their directions: who writes, who reads.
 static void writeAlphabet(const Program &program, const LabelTable &labels, json::OStream &json) {
-  std::set<LabelId> reads, writes;
+  std::set<LabelId> reads, writes, accesses;
   for (const ProgramTransition &transition : program.transitions) {
-    if (transition.action.kind == ActionKind::Read)
+    if (transition.action.isAccess())
+      accesses.insert(transition.action.label);
+    else if (transition.action.kind == ActionKind::Read)
       reads.insert(transition.action.label);
-    if (transition.action.kind == ActionKind::Write)
+    else if (transition.action.kind == ActionKind::Write)
       writes.insert(transition.action.label);
   }
   std::vector<LabelId> all = program.channels;
+  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
   append_range(all, program.events);
   writeLabels(json, "alphabet", all, labels);
   if (!reads.empty())
@@ -202,13 +205,16 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         writeAlphabet(component, *system.labels, json);
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
-            if (variable.component == number)
+            if (variable.component == number && !variable.isScratch)
               json.value(utf8(variable.name + ": " + printType(variable)));
         });
       });
   });
-  if (!system.hidden.empty())
-    writeLabels(json, "hidden", system.hidden, *system.labels);
+  std::vector<LabelId> hidden = system.hidden;
+  for (const Program &provider : system.components)
+    erase_if(hidden, [&](LabelId label) { return provider.isShared && binary_search(provider.channels, label); });
+  if (!hidden.empty())
+    writeLabels(json, "hidden", hidden, *system.labels);
 }
 
 /// The properties that the file's goals ask of the system.
