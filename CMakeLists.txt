@@ -22,7 +22,8 @@ find_package(Threads REQUIRED)
 find_program(ANTLR4_TOOL antlr4 REQUIRED)
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
+  # Without this setting, ccache passes over every file that uses a precompiled header.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
 endif()
 
 llvm_map_components_to_libnames(TENON_LLVM_LIBRARIES support)
@@ -78,6 +79,15 @@ function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
 endfunction()
 
+# Nearly every library includes these, and would spend a second or two on parsing them.
+file(CONFIGURE OUTPUT CommonHeaders.cpp CONTENT "")
+add_library(tenonCommonHeaders OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
+target_link_libraries(tenonCommonHeaders PRIVATE tenonOptions)
+target_precompile_headers(tenonCommonHeaders PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
+                          <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
+                          <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
+                          <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
+
 # The sources of a target are compiled as one unit, so that headers are parsed and templates instantiated once. Private
 # names therefore have to differ within a folder.
 function(tenon_compile_together target)
@@ -91,6 +101,7 @@ function(tenon_add_library name)
   add_library(tenon${name} STATIC ${sources})
   target_link_libraries(tenon${name} PUBLIC tenonOptions)
   tenon_compile_together(tenon${name})
+  target_precompile_headers(tenon${name} REUSE_FROM tenonCommonHeaders)
   tenon_optimize(tenon${name} ${ARG_OPTIMIZE})
   foreach(dependency ${ARG_DEPENDS})
     target_link_libraries(tenon${name} PUBLIC tenon${dependency})

@@ -1,1 +1,1 @@
-tenon_add_library(Explore OPTIMIZE 2 DEPENDS Support Sema Lts Search Program Lower)
+tenon_add_library(Explore OPTIMIZE 1 DEPENDS Support Sema Lts Search Program Lower)

@@ -1,1 +1,1 @@
-tenon_add_library(Symbolic OPTIMIZE 2 DEPENDS Support Search Program Lower Explore Logic Check)
+tenon_add_library(Symbolic OPTIMIZE 1 DEPENDS Support Search Program Lower Explore Logic Check)
