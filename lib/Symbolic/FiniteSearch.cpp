@@ -11,6 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
+static constexpr uint64_t FewInputsOfStep = 256;
+
 bool hasCompoundSteps(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &component) {
     return any_of(component.transitions, [](const ProgramTransition &t) { return t.action.isCompound; });
@@ -22,6 +24,9 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
       opening(all_of(system.variables, smallDomainOf) && hasCompoundSteps(system) ? 2'000 : 50'000) {
   if (!options.wantError && system.monitor)
     options.passes = {};
+  // An eager step is tried behind each successor, so two with many inputs would cost their product in one state.
+  if (!hasFewInputs(system, FewInputsOfStep))
+    options.passes = {.dropUnused = options.passes.dropUnused};
   budget.inherit(limits);
   budget.setMaxStates(std::nullopt);
   budget.onWork = [this](Work) { return !present().steps.isIncomplete(); };
@@ -90,8 +95,7 @@ FiniteSearch::Status FiniteSearch::advance() {
 /// Threads pay for a level in advance. With many inputs that estimate can be wrong a thousandfold, so
 /// then one thread searches, and pays as it goes.
 FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
-  constexpr uint64_t FewInputs = 256;
-  bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputs);
+  bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputsOfStep);
   if (inPortions)
     options.jobs = 1;
   if (maxStates != 0)
