@@ -184,8 +184,6 @@ void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteS
   described.action = describeStep(*recorded.programs, step);
   described.movers = moversOf(*recorded.programs, step, now.place);
   describe(step, inputs, std::move(after), described);
-  if (described.text == described.action)
-    described.text.clear();
 }
 
 void Recorder::add(const Step &step) {
