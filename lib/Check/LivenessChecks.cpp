@@ -583,8 +583,9 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
     lowering.setLimit(Budget::Limit::None);
   }
   if (!system && model.progressTests.empty())
-    results[1].notes.push_back("progress of every action was not checked: " +
-                               (obstacle.empty() || isUnsafe ? "the product was not explored" : obstacle));
+    results[1].notes.push_back(
+        "progress of every action was not checked: " +
+        (obstacle.empty() || (isUnsafe && isFinite) ? "the product was not explored" : obstacle));
   checkLiveness(question, system, explored, obstacle);
 }
 

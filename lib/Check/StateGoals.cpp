@@ -84,6 +84,8 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
   } else if (auto system = lowerSystem(*lowering.theModel().findSystem(result.system), lowering)) {
     run = unwatchedRun(run, std::make_shared<const ProgramSystem>(std::move(*system)));
   }
+  if (run.condition)
+    result.reason.clear();
   locate(&run, lowering);
 }
 

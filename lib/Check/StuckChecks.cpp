@@ -6,6 +6,7 @@
 #include "tenon/Check/Checker.h"
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -50,8 +51,22 @@ void Checker::warnOfStuckThreads(const SystemModel &data, const LiveSystem &syst
   // Nobody has asked, so processes are left alone, and so are servers whose clients have ended.
   ThreadRoles threads = system.threads;
   const Lts &whole = *system.network.components.front().lts;
+  std::vector<RestProfile> profiles;
+  profiles.reserve(data.leaves.size());
+  for (uint32_t leaf = 0; leaf < data.leaves.size(); ++leaf)
+    profiles.push_back(restProfileOf(*system.network.components.front().origin->system, leaf));
+  auto hasLostItsClients = [&](const RestProfile &server, ArrayRef<StateId> states) {
+    return !server.hasEnd && !server.hasIdle && !server.needsMark && !server.awaited.empty() &&
+           all_of(server.awaited, [&](LabelId label) {
+             return any_of(seq<uint32_t>(0, profiles.size()), [&](uint32_t client) {
+               return profiles[client].hasEnd && is_contained(profiles[client].labels, label) &&
+                      system.threads.mayRest(client, states);
+             });
+           });
+  };
   threads.mayRest = [&](uint32_t thread, ArrayRef<StateId> states) {
-    return !data.leaves[thread].component || whole.mayRest(states.front()) || system.threads.mayRest(thread, states);
+    return !data.leaves[thread].component || whole.mayRest(states.front()) || system.threads.mayRest(thread, states) ||
+           hasLostItsClients(profiles[thread], states);
   };
   StuckSearch search = searchStuck(system.network, threads, lowering.theBudget(), {.jobs = options.jobs});
   if (!search.found)

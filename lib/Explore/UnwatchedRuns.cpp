@@ -31,12 +31,21 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
   const ProgramSystem &own = *system;
   Recorder recorder(std::move(system), std::move(initial));
   std::optional<Run::Condition> condition;
+  const Monitor *monitor = run.programs->monitor ? &*run.programs->monitor : nullptr;
   for (const Run::Step &step : run.trace) {
+    // The search may have gone on to ERROR from a state in which the invariant was false already.
+    for (const ProgramTransition &test :
+         monitor && monitor->role == Monitor::Role::Invariant ? ArrayRef(monitor->program.transitions) : std::nullopt)
+      if (!condition && test.range.isValid() && holdsIn(recorder.state(), test.action.defined) &&
+          holdsIn(recorder.state(), test.action.guard))
+        condition = conditionOf(*monitor, test, recorder);
+    if (condition)
+      break;
     ConcreteMove move = step.inPrograms;
     if (move.movers.front().first == own.components.size()) {
       const ProgramTransition &taken = transitionAt(*run.programs, move.movers.front());
       if (taken.range.isValid())
-        condition = conditionOf(*run.programs->monitor, taken, recorder);
+        condition = conditionOf(*monitor, taken, recorder);
       break;
     }
     erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });

@@ -168,6 +168,7 @@ private:
   std::vector<uint32_t> evaluateConditions();
   Action ruleOf(const NamedStep &named, uint32_t from, uint32_t to);
   void addRests();
+  void addAbsentLabels();
 
   std::shared_ptr<const ProgramSystem> programs;
   const ProgramSystem &system;
@@ -349,6 +350,25 @@ void GraphBuilder::addRests() {
   }
 }
 
+/// A formula takes what is outside of the alphabet for a constant, and would then hold of runs that end without it. So
+/// the alphabet also has the changes of conditions and the values of channels that never occur.
+void GraphBuilder::addAbsentLabels() {
+  for (unsigned i = 0; i < 2 * conditions.size(); ++i) {
+    BitVector nothing(conditions.size());
+    LabelId label = plainLabels.emplace_back(system.labels->intern("tau.#00" + std::to_string(i)));
+    SystemGraph::Change &change =
+        result.changes.emplace_back(SystemGraph::Change{label, LabelTable::Tau, nothing, nothing});
+    (i % 2 == 0 ? change.started : change.ended).set(i / 2);
+  }
+  for (const Program &component : system.components)
+    for (LabelId channel : component.channels)
+      if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
+        for (LabelId label : view.labels)
+          if (isLabelPrefix(system.labels->text(seen), system.labels->text(label)) &&
+              (label != seen || !values.contains(seen)))
+            plainLabels.push_back(label);
+}
+
 SystemGraph GraphBuilder::run(const Budget &budget) {
   StepPlan steps = plan();
   result.isReduced = steps.reduces;
@@ -374,6 +394,7 @@ SystemGraph GraphBuilder::run(const Budget &budget) {
   removeRepeats(values);
   if (view.threads == GraphView::Threads::Fair)
     addRests();
+  addAbsentLabels();
   append_range(plainLabels, visibleEvents(system));
   auto lts = std::make_shared<const Lts>(explored->takeLts(plainLabels, rules, /*keepsStart=*/!conditions.empty()));
   origin->system = programs;

@@ -263,12 +263,18 @@ std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, co
   std::optional<ProgramSystem> programs = lowerSystem(system, *this);
   if (!programs)
     return nullptr;
+  // A graph keeps its steps, and is searched once more with a formula, so it stops earlier than a search does.
+  constexpr uint64_t DefaultGraphStates = 20'000'000;
+  GraphView limited = view;
+  if (budget.stateLimit() == UINT64_MAX)
+    limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
   auto result = std::make_shared<const SystemGraph>(lowerToGraph(
-      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, view, channelValues, budget));
+      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, channelValues, budget));
   if (result->limit == Budget::Limit::None)
     return result;
   setLimit(result->limit);
-  statesLimit = "'" + system.name + "' has too many states, or too many steps in one state";
+  statesLimit = "'" + system.name + "' has too many states for a graph, or too many steps in one state; " +
+                "--max-states raises the limit";
   return nullptr;
 }
 

@@ -108,7 +108,8 @@ DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e) {
   bool good = forEachInstance(e, [&] {
     DataExprRef earlier = stack.empty() ? neutral : joinInstances(op, stack), kept = earlier;
     DataExprRef part = names.onlyIf(kept, e.universal, [&] {
-      return condition(*e.operand, e.universal ? "what 'forall' is given" : "what 'exists' is given");
+      return condition(*e.operand, e.universal ? "what 'forall' is given (put a comparison in parentheses)"
+                                               : "what 'exists' is given (put a comparison in parentheses)");
     });
     failed = !part;
     if (kept != earlier) {

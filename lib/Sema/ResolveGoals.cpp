@@ -88,11 +88,9 @@ void Analyzer::checkModifiers(const ast::GoalDefinition &definition) {
                                                : "`expect vacuous` is for `satisfies`, `refines` and `repair`");
   SMRange where;
   bool isSafety = invariants.contains(property) || isDefinedProcess(property, where) || composites.contains(property);
-  if (definition.fairness && (isSafety || progressNames.contains(property)) && !formulas.contains(property))
+  if (definition.fairness && isSafety && !formulas.contains(property))
     diagnostics.error(definition.fairness->range, "`fair` is for formulas, and '" + property + "' is none")
-        .note(isSafety ? "a finite run violates it whether it is fair or not, so leave `fair` out"
-                       : "a progress test always assumes fair choice; `assert " + property +
-                             " = []<>…` can be checked with any fairness");
+        .note("a finite run violates it whether it is fair or not, so leave `fair` out");
 }
 
 void Analyzer::defineGoal(const ast::GoalDefinition &definition) {

@@ -467,9 +467,10 @@ static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, L
                           DiagnosticEngine &diagnostics) {
   for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
     if (StringRef text = labels.text(longer.label); channel.valuesNamed(longer.rest)) {
-      diagnostics.error(leaf.range, "'" + sourceName(text) + "' is one value of '" +
-                                        sourceName(text.drop_back(longer.rest.size() + 1)) +
-                                        "'; a system with operations or buffers renames and hides only all of them");
+      diagnostics.error(
+          leaf.range,
+          "'" + sourceName(text) + "' is one value of '" + sourceName(text.drop_back(longer.rest.size() + 1)) +
+              "'; a system with operations, buffers or shared variables renames and hides only all of them");
       return;
     }
 }

@@ -99,7 +99,7 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     return grammar;
   }
   add('L', {"A", "A(1)", "B", "B", "C"});
-  bool hasBuffer = random.chance(0.4), hasCalls = random.chance(0.25);
+  bool hasBuffer = random.chance(0.4), hasCalls = random.chance(0.25), hasShared = random.chance(0.25);
   if (random.chance(hasBuffer || hasCalls ? 0.3 : 0.85)) {
     add('s', {"c!$n", "c?x", "c!$n", "c?x", "d!$n", "d?x", random.chance(0.5) ? "v[x]!r" : "v[0]?r"});
     if (random.chance(0.2))
@@ -107,12 +107,12 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add('l', {"c", "c", "c[0]", "c[0..1]", "d", "d[1]"});
     add('H', {"c", "c", "d"});
     add('r', {"/{c/d}", "/{c/d}", "/{d/c, c/d}", "/{c/e}"});
-    if (!hasBuffer && !hasCalls && random.chance(0.3)) {
+    if (!hasBuffer && !hasCalls && !hasShared && random.chance(0.3)) {
       add('H', {"c[0]", "d[0..1]"});
       add('r', {"/{yes/c[1]}", "/{d[i:0..1]/c[1-i]}"});
     }
   }
-  if (random.chance(0.25)) {
+  if (hasShared) {
     add('S', {"$Q $s;", "$s; $Q", "$Q $s;", "$Q $Q"});
     add('Q', {"flag = !flag;", "cell[x] = $n;", "x = cell[cell[x]];", "if (flag && cell[x] == $n) $s;", "cell[0]++;",
               "when (!flag) atomic { flag = true; x = cell[x]; }", "assume(flag || cell[1] == x);",

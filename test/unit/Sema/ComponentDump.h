@@ -166,6 +166,17 @@ private:
     case Statement::Kind::Return:
       os << "return";
       break;
+    case Statement::Kind::Assume:
+      os << "assume";
+      break;
+    case Statement::Kind::Test:
+      os << "test " << own(*s.condition);
+      break;
+    case Statement::Kind::All:
+    case Statement::Kind::Any:
+    case Statement::Kind::Not:
+      os << (s.kind == Statement::Kind::All ? "all" : s.kind == Statement::Kind::Any ? "any" : "not");
+      break;
     }
     os << '\n';
     static const char *const Else = "else", *const Or = "or", *const Step = "step";
