@@ -48,6 +48,7 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<St
     return "\n" + applyEdits(text, edits);
   };
   std::string last = renamed(goal.range), text;
+  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t next = 0; next < needed.size(); ++next)
     renamed(needed[next]->range);
   for (const ast::Definition *definition : all) {

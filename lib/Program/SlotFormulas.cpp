@@ -85,7 +85,7 @@ SlotFormulas::Formula SlotFormulas::fold(Node node) {
   DynamicAPInt result =
       applyScalar(node.op, sort, SmallVector<const Rational *, 2>(make_pointer_range(values))).numerator;
   // The greatest numbers are the special keys of the table.
-  if (result > INT64_MIN + 2 && result < INT64_MAX - 2)
+  if (abs(result) < INT64_MAX - 2)
     return constant(static_cast<int64_t>(result));
   giveUp();
   return 0;

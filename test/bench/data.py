@@ -6,7 +6,7 @@ are about a larger instance: the seconds of its search by the clock with one job
 import json, os, pathlib, re, shutil, subprocess, sys, tempfile, time
 
 # These searches take several seconds.
-LARGER = {"bakery": ["-DN=4", "-DTop=7"], "commit": ["-DN=8"], "sorter": ["-DN=20"]}
+LARGER = {"bakery": ["-DN=4", "-DTop=12"], "commit": ["-DN=9"], "sorter": ["-DN=20"]}
 
 
 def measure(*command, cwd=None):

@@ -37,8 +37,7 @@ static const TextGrammar EqualThreads = {
     {'P',
      {"property P = STOP + {never}.", "property P = (t[i:Id].enter -> t[i].leave -> P).",
       "property P = (t[Id].seen -> t[Id].seen -> STOP).", "property P = (t[2].seen -> t[1].enter -> P).",
-      "observer P = ([t[0].n == 2 && t[1].n == 2 || t[1].n == 2 && t[2].n == 2 || t[0].n == 2 && t[2].n == 2] -> "
-      "ERROR).",
+      "observer P = ([t[0].n==2 && t[1].n==2 || t[1].n==2 && t[2].n==2 || t[0].n==2 && t[2].n==2] -> ERROR).",
       "observer P = ([t[1].n == 1 && t[2].x == 1] -> ERROR)."}},
 };
 

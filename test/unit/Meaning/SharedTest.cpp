@@ -29,7 +29,7 @@ public:
       plain += " out[l];";
       std::string head = "component " + name + " { 0..2 l = 1; 0..2 bump() { l = (l+1) % 3; tick; return l; } ";
       briefText += head + brief + " }\n";
-      plainText += head + temporaries + plain + " }\n";
+      plainText.append(head).append(temporaries).append(plain).append(" }\n");
     }
     std::string common = "channel c : 0..2;\nint twice(int v) { return (v+v) % 3; }\n"
                          "component Counter { 0..2 n = 0; operation 0..2 next() { n = (n+1) % 3; return n; } }\n",

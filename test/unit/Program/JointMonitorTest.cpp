@@ -1,6 +1,7 @@
 //===- JointMonitorTest.cpp - Monitors together and one by one ------------===//
 
 #include "tenon/Program/JointMonitor.h"
+
 #include "tenon/Program/CompiledSteps.h"
 
 #include "RandomPrograms.h"
