@@ -7,6 +7,7 @@
 #include "tenon/Check/Review.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/JoinedSource.h"
 #include "tenon/Symbolic/Enabling.h"
 
 using namespace llvm;
@@ -132,8 +133,8 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   Stopwatch watch;
   RepairSettings all = repairSettings(how);
   all.method = task.method.value_or(RepairMethod::Best);
-  bool isAsWritten = version.empty() || version == text();
-  Expected<Answer> result = repairSource(isAsWritten ? text() : version, path(), task.question, all, budget);
+  bool isAsWritten = version.empty() || version == text() || version == JoinedSource(front).text();
+  Expected<Answer> result = repairSource(version.empty() ? text() : version, path(), task.question, all, budget);
   if (!result)
     return result;
   result->seconds = watch.seconds();

@@ -8,6 +8,7 @@
 
 #include "tenon/Certify/Lasso.h"
 #include "tenon/Check/Checker.h"
+#include "tenon/Check/FormulaOverValues.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Check/SearchEngines.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -340,65 +341,6 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
   system.tidy(counterexample);
 }
 
-namespace {
-
-/// A formula and its fluents over the labels that a system really has: those with the values of channels, and those
-/// that say which conditions a step changes.
-class FormulaOverValues {
-public:
-  /// The fluents with conditions come in the order of those of the graph.
-  FormulaOverValues(const TemporalFormula &source, const LiveSystem &system, const Lowering &lowering);
-
-  Alphabet occurring;
-  Model model;
-  TemporalFormulaRef formula;
-
-private:
-  std::vector<LabelId> expand(ArrayRef<LabelId> labels) const;
-  TemporalFormulaRef expand(const TemporalFormula *source) const;
-
-  const Lowering &lowering;
-  ArrayRef<SystemGraph::Change> changes;
-};
-
-} // namespace
-
-FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const LiveSystem &system, const Lowering &lowering)
-    : occurring(system.network.visibleAlphabet()), model(lowering.theModel().labels), lowering(lowering),
-      changes(system.graph ? ArrayRef(system.graph->changes) : std::nullopt) {
-  size_t condition = 0;
-  for (uint32_t number : fluentsOf(source)) {
-    model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
-    Fluent &fluent = model.fluents[number] = lowering.theModel().fluents[number];
-    fluent.starting = expand(fluent.starting);
-    fluent.ending = expand(fluent.ending);
-    for (const SystemGraph::Change &change : fluent.condition ? changes : std::nullopt)
-      if (change.started[condition] || change.ended[condition])
-        (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
-    condition += fluent.condition != nullptr;
-  }
-  formula = expand(&source);
-}
-
-std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
-  std::vector<LabelId> all = lowering.overValues(labels, occurring);
-  DenseSet<LabelId> plain(all.begin(), all.end());
-  for (const SystemGraph::Change &change : changes)
-    if (plain.contains(change.plain))
-      all.push_back(change.label);
-  return all;
-}
-
-TemporalFormulaRef FormulaOverValues::expand(const TemporalFormula *source) const {
-  if (!source)
-    return nullptr;
-  auto copy = std::make_shared<TemporalFormula>(*source);
-  copy->labels = expand(source->labels);
-  copy->lhs = expand(source->lhs.get());
-  copy->rhs = expand(source->rhs.get());
-  return copy;
-}
-
 /// The conditions of the fluents of a formula, or nothing if the system lacks a variable that they name.
 static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
                                                             const Model &model, DiagnosticEngine &diagnostics) {
@@ -433,7 +375,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     GraphView view{isWeak ? GraphView::Threads::Fair : GraphView::Threads::Ignored, {}, *conditions};
     collectLabels(model, *assertion.formula, view.labels);
     live = graphFor(asked, view, lowering, options, [&](const LiveSystem &reduced) {
-      FormulaOverValues over(*assertion.formula, reduced, lowering);
+      FormulaOverValues over(*assertion.formula, reduced.network, reduced.graph.get(), lowering);
       return noticesOthers({over.model, *over.formula}, over.occurring, lowering.theBudget()) == false;
     });
   } else if (std::optional<Network> network = parts()) {
@@ -449,7 +391,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   const Network &network = live->network;
   std::optional<FormulaOverValues> expanded;
   if (lowering.hasChannels() || live->graph)
-    expanded.emplace(*assertion.formula, *live, lowering);
+    expanded.emplace(*assertion.formula, network, live->graph.get(), lowering);
   Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
   FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
                            asked.meaning.fair, false, &live->threads};

@@ -49,6 +49,10 @@ bool assigns(StringRef step) {
   return step.take_front(step.find_first_of("!?(")).contains('=') || step.contains("++") || step.contains("--");
 }
 
+bool hasNumber(StringRef text) {
+  return text.find_first_of("123456789") != StringRef::npos;
+}
+
 bool handlesValues(StringRef step) {
   return assigns(step) || step.find_first_of("!?") != StringRef::npos;
 }
@@ -63,9 +67,28 @@ std::string opposite(StringRef condition) {
   return cat("!(", condition, ")");
 }
 
+/// `signal` and `cond[i].` for `cond[i].signal`. Arguments and indices at the end are left out.
+StringRef lastPartOf(StringRef step) {
+  StringRef label = step.take_front(step.find_first_of("(!?"));
+  while (label.ends_with("]") && label.contains('['))
+    label = label.rsplit('[').first;
+  return label.substr(label.rfind('.') + 1);
+}
+StringRef prefixOf(StringRef step) {
+  return between(step.begin(), lastPartOf(step).begin());
+}
+
 /// Two steps as they are written, and without their prefixes.
 std::array<std::pair<StringRef, StringRef>, 2> pairsOf(StringRef first, StringRef second) {
   return {{{first, second}, {first.substr(first.rfind('.') + 1), second.substr(second.rfind('.') + 1)}}};
+}
+
+/// The simple steps of a row, and the state that it leads to. Other steps are empty.
+SmallVector<StringRef> wordsOf(const Outline::Row &row) {
+  SmallVector<StringRef> all(map_range(row.steps, std::mem_fn(&Outline::Step::plain)));
+  if (row.alternative && isa<ast::ReferenceBody>(row.alternative->body))
+    all.back() = spellingOf(row.alternative->body->range);
+  return all;
 }
 
 /// The edits of one definition.
@@ -73,7 +96,7 @@ class EditMaker {
 public:
   EditMaker(const EditWords &words, const std::deque<Outline> &system, const Outline &own,
             std::vector<ModelEdit> &edits)
-      : words(words), system(system), own(own), name(own.definition.name.name),
+      : words(words), system(system), own(own), name(nameOf(own.definition)),
         hasData(!isa<ast::ProcessDefinition, ast::CompositeDefinition>(own.definition)), edits(edits) {
     for (const TextToken &token : tokenize(spellingOf(own.definition.range))) {
       if (token.kind == TextToken::Kind::Number || isa_and_nonnull<ast::ConstDefinition>(find(token.text)))
@@ -91,16 +114,23 @@ public:
         for (const Outline::Step &step : row.steps)
           if (other.definition.given && hasData && !step.plain.contains('('))
             givenEvents.insert(step.plain);
+    for (const Outline &other : system)
+      for (const Outline::Row &row : other.rows)
+        for (const Outline::Step &step : row.steps) {
+          systemSteps.insert(step.plain);
+          if (!step.plain.empty() && other.locals.empty())
+            doers[lastPartOf(step.plain)].insert(&other);
+        }
     for (const ast::Definition *other : words.system)
       if (const auto *set = dyn_cast<ast::SetDefinition>(other))
         for (const ast::LabelElement *member : set->value->elements)
           members.insert(spellingOf(member->range));
     for (const Outline &other : system)
       for (const Outline::Row &row : other.rows)
-        for (auto [first, second] : zip(row.steps, drop_begin(row.steps)))
-          // A mere pair, as a lock has it, does not say what its users do in between.
-          if (first.isSimple && second.isSimple && (row.steps.size() > 3 || other.rows.size() > 1))
-            for (auto pair : pairsOf(first.plain, second.plain))
+        // A mere pair, as a lock has it, does not say what its users do in between.
+        for (SmallVector<StringRef> all = wordsOf(row); auto [first, second] : zip(all, drop_begin(all)))
+          if (!first.empty() && !second.empty() && (row.steps.size() > 3 || other.rows.size() > 1))
+            for (auto pair : pairsOf(first, second))
               neighbors[pair].insert(&row);
   }
 
@@ -123,14 +153,18 @@ public:
     size_t ofRows = edits.size();
     for (const Outline::Row &row : own.rows)
       editRow(row);
+
     for (ModelEdit &made : drop_begin(edits, ofRows))
-      made.changesValues =
-          hasData && made.kind != EditKind::Guard && any_of(made.changes, [&](const SourceEdit &change) {
-            if (made.kind == EditKind::Exchange)
-              return assigns(change.text) && !onlyPublishes(change.text, made.changes);
-            return made.kind == EditKind::Operator || handlesValues(change.text) ||
-                   handlesValues(words.text.substr(change.offset, change.length));
-          });
+      made.changesValues = hasData &&
+                           !is_contained({EditKind::Guard, EditKind::Widen, EditKind::Sibling, EditKind::Borrow,
+                                          EditKind::Enclose, EditKind::Copy, EditKind::Reshape},
+                                         made.kind) &&
+                           any_of(made.changes, [&](const SourceEdit &change) {
+                             if (made.kind == EditKind::Exchange || made.kind == EditKind::Move)
+                               return assigns(change.text) && !onlyPublishes(change.text, made.changes);
+                             return made.kind == EditKind::Operator || handlesValues(change.text) ||
+                                    handlesValues(words.text.substr(change.offset, change.length));
+                           });
     function = {};
     for (const Outline::Choice &choice : own.choices)
       editChoice(choice);
@@ -140,7 +174,13 @@ public:
       redirect(*reference, scope);
     for (const Outline::Operand &operand : own.operands)
       editOperand(operand);
+    for (auto [renamed, old] : own.relabels)
+      editRelabel(renamed, old);
+    for (StringRef callee : own.callees)
+      changeCallee(callee);
     editExtension();
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&own.definition))
+      changeCapacity(*channel);
   }
 
 private:
@@ -181,19 +221,31 @@ private:
     return found == words.system.end() || wanted.empty() ? nullptr : *found;
   }
 
+  /// The library is no place to copy from.
+  bool isUsers(const Outline &outline) const {
+    const char *start = outline.definition.range.Start.getPointer();
+    return words.text.begin() <= start && start < words.text.end();
+  }
+
+  bool isShared(StringRef variable) const {
+    return any_of(words.system, [&](const ast::Definition *definition) {
+      const auto *shared = dyn_cast<ast::SharedDefinition>(definition);
+      return shared &&
+             any_of(shared->declaration.items, [&](const ast::Declarator &item) { return item.name.name == variable; });
+    });
+  }
+  bool usesShared(StringRef text) const {
+    return any_of(words.system, IsaPred<ast::SharedDefinition>) &&
+           any_of(tokenize(text), [&](const TextToken &token) { return isShared(token.text); });
+  }
+
   /// Whether a step stores to a shared variable that the step with which it changes places does not name. Then each
   /// stores the same as before, and only the others see a difference.
   bool onlyPublishes(StringRef step, ArrayRef<SourceEdit> exchange) const {
     StringRef target = step.take_while([](char c) { return isAlnum(c) || c == '_'; });
-    auto declares = [&](const ast::Definition *definition) {
-      const auto *shared = dyn_cast<ast::SharedDefinition>(definition);
-      return shared &&
-             any_of(shared->declaration.items, [&](const ast::Declarator &item) { return item.name.name == target; });
-    };
-    return any_of(words.system, declares) &&
-           count_if(exchange, [&](const SourceEdit &change) {
-             return std::ranges::count(tokenize(change.text), target, &TextToken::text) > 0;
-           }) == 1;
+    return isShared(target) && count_if(exchange, [&](const SourceEdit &change) {
+                                 return std::ranges::count(tokenize(change.text), target, &TextToken::text) > 0;
+                               }) == 1;
   }
 
   std::string freshName(StringRef base) const {
@@ -240,6 +292,8 @@ private:
     Texts all, relations;
     for (const std::string &condition : words.conditions.lookup(name))
       all.insert(condition);
+    if (!words.guessesConditions)
+      return all;
     for (const Outline::Variable &variable : scope.variables) {
       if (variable.type.empty())
         continue;
@@ -320,6 +374,36 @@ private:
     }
   }
 
+  /// The operations of the providers that have the one that is called here.
+  std::vector<const ast::FunctionStatement *> siblingsOf(StringRef callee) const {
+    std::vector<const ast::FunctionStatement *> siblings;
+    auto isCalled = [&](const ast::FunctionStatement *f) {
+      return f->isOperation && f->name.name == lastPartOf(callee);
+    };
+    for (const Outline &provider : system)
+      if (any_of(provider.functions, isCalled))
+        copy_if(provider.functions, std::back_inserter(siblings), std::mem_fn(&ast::FunctionStatement::isOperation));
+    return siblings;
+  }
+
+  /// The calls without arguments and results that the system could make of the providers that it calls.
+  Texts plainCalls(bool onlyWaiting = false) const {
+    Texts calls;
+    for (const Outline &other : system)
+      for (StringRef callee : other.callees)
+        for (const ast::FunctionStatement *sibling : siblingsOf(callee))
+          if (sibling->formals.empty() && sibling->result.kind == ast::TypeName::Kind::Void &&
+              (sibling->guard || !onlyWaiting))
+            calls.insert(cat(prefixOf(callee), sibling->name.name, "()"));
+    return calls;
+  }
+
+  /// Whether a step stands in the system as it is and stores nothing, or is a plain action or call.
+  bool isKnown(StringRef step) const {
+    return !hasData || (systemSteps.contains(step) && !assigns(step)) ||
+           (!handlesValues(step) && (step.ends_with("()") || !step.contains('(')));
+  }
+
   /// What a component could do with its variables, and with the channels and operations of the system.
   void addStatements(Texts &all, const Scope &scope) {
     StringRef assign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
@@ -344,9 +428,15 @@ private:
       for (StringRef type : {"bool", "0..1"})
         for (StringRef value : operandsOf(type))
           all.insert(cat(place, assign, value));
+    if (!scope.isAtomic)
+      all.set_union(plainCalls());
     for (const Outline &other : system) {
+      for (const Outline::Row &row : other.rows)
+        for (const Outline::Step &step : row.steps)
+          if (step.isSimple && isUsers(other) && !step.scope.isAtomic && usesShared(step.plain))
+            all.insert(step.plain.str());
       if (scope.isAtomic)
-        break;
+        continue;
       const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition);
       for (const ast::LabelElement *label : channel ? channel->names : std::nullopt)
         for (StringRef value : operandsOf(spellingOf(channel->type.range)))
@@ -367,7 +457,7 @@ private:
       }
       for (const Outline::Row &row : other.rows)
         for (const Outline::Step &step : row.steps)
-          if (step.isSimple && step.plain.ends_with(")"))
+          if (step.isSimple && isUsers(other) && (step.plain.ends_with(")") || step.plain.contains('!')))
             all.insert(step.plain.str());
     }
   }
@@ -381,8 +471,15 @@ private:
     for (StringRef step : make_first_range(ownSteps))
       if (fits(step, scope, /*isExpression=*/false))
         entry->second.insert(step.str());
+    Texts actions;
     if (!scope.isAtomic)
-      addActions(entry->second, scope);
+      addActions(actions, scope);
+    // A thread may join in what others do together, but it does not do another's work or empty a buffer.
+    for (const std::string &action : actions)
+      if (const std::set<const Outline *> &others = doers[lastPartOf(action)];
+          !hasData || !own.locals.empty() || others.contains(&own) ||
+          (others.size() != 1 && !action.ends_with(".clear")))
+        entry->second.insert(action);
     if (hasData)
       addStatements(entry->second, scope);
     return entry->second;
@@ -434,7 +531,9 @@ private:
       return;
     const auto *top = dyn_cast<ast::BinaryExpr>(&unwrapped(*where.root));
     bool isBound = top && is_contained({"<", "<=", ">", ">="}, spellingOf(top->opRange));
-    for (int by : {-1, 1})
+    // Beside a number, it is the number that changes.
+    bool facesNumber = isBound && text.data() == spellingOf(top->lhs->range).data() && isa<ast::IntegerExpr>(top->rhs);
+    for (int by : facesNumber ? std::vector<int>() : std::vector{-1, 1})
       to((isDigit(text.front()) || isBound) && (text != "0" || by > 0) ? EditKind::Number : EditKind::Operand,
          isTight && !isDigit(text.front()) ? cat("(", shifted(text, by), ")") : shifted(text, by));
     for (const std::string &constant : constants)
@@ -477,6 +576,8 @@ private:
       for (const ast::PathStep &step : path->steps)
         parts.push_back(step.index);
     } else if (isa<ast::CallExpr, ast::ListExpr>(e)) {
+      if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->label)
+        changeCallee(spellingOf(call->label->range));
       parts = isa<ast::CallExpr>(e) ? cast<ast::CallExpr>(e).arguments : cast<ast::ListExpr>(e).items;
     } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
       replace(EditKind::Operator, text.take_front(strlen("forall")), quantifier->universal ? "exists" : "forall", all);
@@ -491,6 +592,42 @@ private:
     for (const ast::Expr *part : parts)
       if (part)
         change(*part, where, /*isTight=*/false);
+  }
+
+  void changeCallee(StringRef callee) {
+    std::vector<const ast::FunctionStatement *> siblings = siblingsOf(callee);
+    StringRef operation = lastPartOf(callee);
+    auto old = find_if(siblings, [&](const ast::FunctionStatement *f) { return f->name.name == operation; });
+    for (const ast::FunctionStatement *sibling : siblings) {
+      StringRef other = sibling->name.name, arguments = sibling->formals.empty() ? "()" : "";
+      // One that waits gives way only to another that waits.
+      if (other == operation || sibling->formals.size() != (*old)->formals.size() ||
+          sibling->result.kind != (*old)->result.kind || !sibling->guard != !(*old)->guard)
+        continue;
+      std::string description =
+          cat(quote(cat(callee, arguments)), " becomes ", quote(cat(prefixOf(callee), other, arguments)));
+      add(EditKind::Sibling, {edit(operation, other.str())}, description);
+      // The next `unlockRead` goes with `lockRead`.
+      auto closing = find_if(own.callees, [&](StringRef later) {
+        return later.begin() > callee.begin() && later != callee && prefixOf(later) == prefixOf(callee) &&
+               later.ends_with(operation);
+      });
+      if (closing != own.callees.end())
+        add(EditKind::Sibling, {edit(operation, other.str()), edit(closing->take_back(operation.size()), other.str())},
+            cat(description, ", and ", quote(*closing), " likewise"));
+    }
+  }
+
+  void changeCapacity(const ast::ChannelDefinition &channel) {
+    StringRef all = spellingOf(channel.range).rtrim("; ");
+    if (!channel.capacity)
+      return replace(EditKind::Sibling, all.take_back(0), " buffer 1", all);
+    StringRef size = spellingOf(channel.capacity->range);
+    replace(EditKind::Sibling, size, shifted(size, 1), all);
+    if (size == "1")
+      replace(EditKind::Sibling, between(channel.type.range.End.getPointer(), size.end()), "", all);
+    else
+      replace(EditKind::Sibling, size, shifted(size, -1), all);
   }
 
   void extend(const Outline::Expression &condition) {
@@ -552,6 +689,21 @@ private:
     return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
   }
 
+  bool beginsSibling(const Outline::Row &row, StringRef step) const {
+    return any_of(own.choices, [&](const Outline::Choice &choice) {
+      return choice.body && is_contained(choice.body->alternatives, row.alternative) &&
+             any_of(choice.body->alternatives, [&](const ast::Alternative *other) {
+               return !other->guard && spellingOf(other->actions.front()->range) == step;
+             });
+    });
+  }
+
+  bool beginsBranch(const Outline::Step &step) const {
+    return any_of(own.choices, [&](const Outline::Choice &choice) {
+      return any_of(choice.branches, [&](StringRef branch) { return branch.begin() == step.text.begin(); });
+    });
+  }
+
   void guard(const Outline::Row &row, size_t at, const SourceEdit &probe) {
     const Outline::Step &step = row.steps[at];
     if (row.alternative && at == 0 && row.alternative->guard)
@@ -565,13 +717,21 @@ private:
     if (!isOperation && (!step.isSimple || step.scope.isAtomic || (at > 0 && !hasData) ||
                          between(step.text.begin(), step.plain.begin()).contains('(')))
       return;
+    // A thread does not wait for a condition just to store a value, unless it chooses there.
+    EditKind kind = givenEvents.contains(step.plain) ||
+                            (!isOperation && !row.alternative && assigns(step.plain) && !beginsBranch(step))
+                        ? EditKind::Turns
+                        : EditKind::Guard;
+    for (ModelEdit &made : MutableArrayRef(edits).take_front(words.computed.size()))
+      if (made.kind == EditKind::Guard && made.changes.front().offset == edit(step.plain, "").offset)
+        made.kind = kind;
     Texts conditions = conditionsIn(step.scope);
     // A lock with several counters is free when all of them are at their least.
     std::vector<std::string> least;
     for (const Outline::Variable &variable : step.scope.variables)
       if (std::vector<StringRef> values = valuesOf(variable.type); !values.empty())
         least.push_back(cat(variable.name, " == ", values.front()));
-    for (size_t i = 0; i < least.size(); ++i)
+    for (size_t i = 0; i < least.size() && words.guessesConditions; ++i)
       for (size_t k = 0; k < i; ++k)
         conditions.insert(cat(least[k], " && ", least[i]));
     for (const std::string &condition : conditions) {
@@ -579,33 +739,180 @@ private:
                                cat(row.alternative && at > 0 ? "(" : "", "when (", condition, ") "))};
       if (row.alternative && at > 0)
         changes.push_back(edit(spellingOf(row.alternative->range).take_back(0), ")"));
-      add(givenEvents.contains(step.plain) ? EditKind::Turns : EditKind::Guard, changes,
-          cat(quote(isOperation ? function : step.plain), " gets the guard ", quote(condition)), probe);
+      add(kind, changes, cat(quote(isOperation ? function : step.plain), " gets the guard ", quote(condition)), probe);
       edits.back().condition = condition;
       edits.back().isAbduced = is_contained(words.conditions.lookup(name), condition);
+      // A step that is skipped holds nobody up.
+      if (hasData && !row.alternative && !isOperation && !row.lacksBraces &&
+          (edits.back().isAbduced || assigns(step.plain))) {
+        add(EditKind::Widen, {edit(step.text.take_front(0), cat("if (", condition, ") "))},
+            cat(quote(step.plain), " is done only if ", quote(condition)), probe);
+        edits.back().condition = condition;
+        edits.back().ownWeight = SmallWeight + 1;
+      }
     }
   }
 
-  /// Pairs that another definition does in this order, and this one not at all.
-  void enclose(const Outline::Row &row, size_t at) {
-    const Texts &known = stepsIn(row.steps[at].scope);
-    auto isNew = [&](const Outline::Step &step) {
-      return step.isSimple && !ownSteps.contains(step.plain) && is_contained(known.getArrayRef(), step.plain);
+  /// These pairs of steps could go around others. A component takes two plain calls of one provider, in the order in
+  /// which some row has them. A process takes two steps that another definition has, and that it has not.
+  const std::set<std::pair<StringRef, StringRef>> &brackets() {
+    if (!knownBrackets.empty())
+      return knownBrackets;
+    auto suits = [&](const Outline::Step &step) {
+      return step.isSimple && (step.plain.ends_with("()") ? !assigns(step.plain) && !siblingsOf(step.plain).empty()
+                                                          : !ownSteps.contains(step.plain) && !assigns(step.plain));
     };
     for (const Outline &other : system)
       for (const Outline::Row &model : other.rows)
         for (auto [i, first] : enumerate(model.steps))
           for (const Outline::Step &second : drop_begin(model.steps, i + 1))
-            for (size_t end = at + 1; end < row.steps.size() && !row.lacksBraces && isNew(first) && isNew(second);
-                 ++end)
-              add(EditKind::Enclose, {insertion(row, at, first.plain), insertion(row, end, second.plain)},
-                  cat(quote(first.plain), " and ", quote(second.plain), " are put around ",
-                      quote(between(row.steps[at].text.begin(), row.steps[end - 1].text.end()))));
+            if (suits(first) && suits(second) && first.plain != second.plain &&
+                siblingsOf(first.plain) == siblingsOf(second.plain) &&
+                (!first.plain.ends_with(")") || prefixOf(first.plain) == prefixOf(second.plain)))
+              knownBrackets.emplace(first.plain, second.plain);
+    return knownBrackets;
+  }
+
+  void enclose(const Outline::Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    const Texts &known = stepsIn(step.scope);
+    for (size_t end = at + 1; end < row.steps.size(); ++end) {
+      StringRef inner = between(step.text.begin(), row.steps[end - 1].text.end());
+      auto around = [&](StringRef first, StringRef second) {
+        add(EditKind::Enclose,
+            row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
+                            : std::vector{insertion(row, at, first), insertion(row, end, second)},
+            cat(quote(first), " and ", quote(second), " are put around ", quote(inner)));
+      };
+      for (auto [first, second] : brackets()) {
+        if (!is_contained(known.getArrayRef(), first) || !is_contained(known.getArrayRef(), second))
+          continue;
+        around(first, second);
+        // To take a lock is one thought.
+        if (first.ends_with("()"))
+          edits.back().ownWeight = SmallWeight;
+        // A lock can also be let go for one step.
+        if (end == at + 1 && ownSteps.contains(first) && ownSteps.contains(second))
+          around(second, first);
+        if (end > at + 1 && first == step.plain && second == row.steps[end - 1].plain)
+          add(EditKind::Enclose, {removal(row, at), removal(row, end - 1)},
+              cat(quote(first), " and ", quote(second), " are left out"));
+      }
+      if (hasData && !row.alternative && !step.scope.isAtomic && end <= at + 3 && usesShared(step.text) &&
+          usesShared(row.steps[end - 1].text))
+        add(EditKind::Reshape, {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
+    }
+  }
+
+  /// A text of several lines, indented as if it began where `place` does.
+  std::string movedTo(StringRef text, StringRef place) const {
+    auto marginOf = [&](StringRef part) {
+      StringRef before = between(words.text.begin(), part.begin());
+      return cat("\n",
+                 words.text.substr(before.rfind('\n') + 1).take_while([](char c) { return c == ' ' || c == '\t'; }));
+    };
+    return join(split(text, marginOf(text)), marginOf(place));
+  }
+
+  /// The tests of the model with what they guard, as in `if (closed) return;`.
+  std::vector<StringRef> guardedBlocks() const {
+    std::vector<StringRef> blocks;
+    for (const Outline &other : system)
+      for (const Outline::Row &row : isUsers(other) && hasData ? ArrayRef(other.rows) : std::nullopt)
+        for (const Outline::Step &step : row.steps)
+          if (StringRef word = step.text.take_while(isAlnum);
+              !row.alternative && is_contained({"if", "while", "when", "assume"}, word) &&
+              !step.text.contains("assert") && !step.text.contains("(true)") && !is_contained(blocks, step.text))
+            blocks.push_back(step.text);
+    return blocks;
+  }
+
+  /// What else a component could wait for: a branch of a `select` of the model, or an operation with a guard.
+  Texts waysOut() const {
+    Texts ways, firsts = plainCalls(/*onlyWaiting=*/true);
+    for (const Outline &other : system)
+      for (const Outline::Choice &choice : isUsers(other) ? ArrayRef(other.choices) : std::nullopt)
+        for (StringRef branch : choice.body ? std::nullopt : ArrayRef(choice.branches)) {
+          // A plain action is the component's own choice, unless a process such as a timer offers it.
+          StringRef first = branch.split(';').first;
+          auto offers = [&](const Outline &process) {
+            return isa<ast::ProcessDefinition>(process.definition) &&
+                   any_of(process.rows, [&](const Outline::Row &row) { return is_contained(wordsOf(row), first); });
+          };
+          if (first.find_first_of("(?!") == StringRef::npos && none_of(system, offers))
+            continue;
+          SmallVector<StringRef> parts;
+          SplitString(branch, parts);
+          if (!branch.contains("assert") && !branch.contains("//"))
+            ways.insert(join(parts, " "));
+          firsts.insert(first.str());
+        }
+    for (const std::string &first : firsts)
+      for (StringRef rest : {";", "; return;", "; break;"})
+        ways.insert(cat(first, rest));
+    return ways;
+  }
+
+  /// The alternatives that another process has where it can also do this step.
+  void borrow(const Outline::Row &row, size_t at, const SourceEdit &probe) {
+    const Outline::Step &step = row.steps[at];
+    auto firstOf = [](const ast::Alternative *one) { return spellingOf(one->actions.front()->range); };
+    StringRef all = spellingOf(row.alternative->range);
+    for (const Outline &partner : system)
+      for (const Outline::Choice &choice : &partner == &own ? std::nullopt : ArrayRef(partner.choices)) {
+        ArrayRef<const ast::Alternative *> theirs = choice.body ? choice.body->alternatives : std::nullopt;
+        auto isAlike = [&](const ast::Alternative *one) { return lastPartOf(firstOf(one)) == lastPartOf(step.plain); };
+        for (const ast::Alternative *other : any_of(theirs, isAlike) ? theirs : std::nullopt)
+          for (const std::string &state : isAlike(other) || isErrorBody(other->body) ? Texts() : statesIn(step.scope)) {
+            std::string added =
+                cat(prefixOf(step.plain), firstOf(other).substr(prefixOf(firstOf(other)).size()), " -> ", state);
+            StringRef rest = between(step.text.begin(), all.end());
+            add(EditKind::Borrow,
+                {at == 0 ? edit(all.take_back(0), cat(" | ", added)) : edit(rest, cat("(", rest, " | ", added, ")"))},
+                cat("the alternative ", quote(added), " is added beside ", quote(step.plain)),
+                at == 0 ? std::nullopt : std::optional(probe));
+            edits.back().familiarity = 1;
+          }
+      }
+  }
+
+  /// A statement goes into a block beside it, or out of the block that it is in.
+  void moveAcross(const Outline::Row &row, size_t at) {
+    auto contains = [](const Outline::Row &outer, const Outline::Row &inner) {
+      return outer.steps.front().text.begin() < inner.steps.front().text.begin() &&
+             inner.steps.back().text.end() <= outer.steps.back().text.end();
+    };
+    const Outline::Step &step = row.steps[at];
+    for (const Outline::Row &other : own.rows)
+      if (!other.alternative && (contains(row, other) || contains(other, row)))
+        for (size_t to = 0; to < other.steps.size() && (!other.lacksBraces || contains(row, other)); ++to)
+          add(EditKind::Move, {insertion(other, to, step.text), removal(row, at)},
+              cat(quote(step.plain), " is moved", placeIn(other, to)));
+  }
+
+  /// A call or a store to a shared variable goes to another component, as when a counter is raised before a thread
+  /// starts.
+  void handOver(const Outline::Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    if (step.scope.isAtomic || (!usesShared(step.plain) && !step.plain.ends_with(")")))
+      return;
+    for (const Outline &other : system)
+      for (const Outline::Row &target :
+           &other != &own && is_contained(words.editable, &other.definition) ? ArrayRef(other.rows) : std::nullopt)
+        for (size_t to = 0; to < target.steps.size() && !target.alternative && !target.steps[to].scope.isAtomic; ++to)
+          add(EditKind::Reshape, {removal(row, at), insertion(target, to, step.text)},
+              cat(quote(step.plain), " is moved to ", nameOf(other.definition), placeIn(target, to)));
+  }
+
+  static std::string placeIn(const Outline::Row &row, size_t at) {
+    return row.steps.size() == 1       ? ""
+           : at + 1 < row.steps.size() ? " before " + quote(row.steps[at].text)
+                                       : " after " + quote(row.steps[at - 1].text);
   }
 
   /// Notes how familiar the last edit makes a row, by which `count` steps from `at` become these.
   void weigh(const Outline::Row &row, size_t at, size_t count, ArrayRef<StringRef> steps) {
-    SmallVector<StringRef> all(map_range(row.steps, std::mem_fn(&Outline::Step::plain)));
+    SmallVector<StringRef> all = wordsOf(row);
     for (int sign : {-1, 1}) {
       for (auto [first, second] : zip(all, drop_begin(all)))
         for (auto pair : pairsOf(first, second))
@@ -619,11 +926,7 @@ private:
 
   void editRow(const Outline::Row &row) {
     size_t count = row.steps.size() - 1;
-    auto placeOf = [&](size_t at) {
-      return count == 0   ? ""
-             : at < count ? " before " + quote(row.steps[at].text)
-                          : " after " + quote(row.steps[at - 1].text);
-    };
+    auto placeOf = [&](size_t at) { return placeIn(row, at); };
     for (auto [at, step] : enumerate(row.steps)) {
       function = step.scope.function;
       SourceEdit probe = insertion(row, at, ProbeAction);
@@ -634,41 +937,67 @@ private:
             ownSteps.contains(other) && none_of(step.scope.variables, [](const auto &v) { return v.type.empty(); })
                 ? std::optional(probe)
                 : std::nullopt;
-        add(EditKind::Insert, {insertion(row, at, other)}, cat(quote(other), " is put in", placeOf(at)), reached);
+        // People seldom do a step twice, or begin two alternatives alike.
+        bool isOdd = other == step.plain || (at > 0 ? other == row.steps[at - 1].plain : beginsSibling(row, other));
+        add(isKnown(other) && !isOdd ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other)},
+            cat(quote(other), " is put in", placeOf(at)), reached);
         weigh(row, at, 0, {other});
         if (step.isSimple && !step.plain.contains('{') && assigns(step.plain) == assigns(other))
           replace(EditKind::Replace, step.plain, other, {}, probe);
         if (step.isSimple && !hasData && other != step.plain)
           replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other, "}"), {}, probe);
       }
+      for (StringRef block : row.alternative || step.scope.isAtomic ? std::nullopt : ArrayRef(blocks))
+        if (step.text.begin() < block.begin() || step.text.begin() > block.end())
+          add(EditKind::Copy, {insertion(row, at, movedTo(block, step.text))},
+              cat(quote(block), " is repeated", placeOf(at)));
       if (at == count)
         break;
+      if (row.alternative && step.isSimple)
+        borrow(row, at, probe);
+      // Only what waits for another can use a way out.
+      if (!row.alternative && step.isSimple && !step.scope.isAtomic &&
+          (step.plain.find_first_of("!?") != StringRef::npos || step.plain.ends_with(")")) && !assigns(step.plain))
+        for (const std::string &way : ways)
+          if (!StringRef(way).starts_with(step.plain))
+            add(step.plain.ends_with(")") ? EditKind::Offer : EditKind::Borrow,
+                {edit(step.text, cat("select { ", step.text, " or ", way, " }"))},
+                cat(quote(step.plain), " gets the alternative ", quote(way)), probe);
       guard(row, at, probe);
       enclose(row, at);
       if (StringRef next = row.steps[at + 1].text;
           at + 1 < count && next != step.text && !next.starts_with("assert") && !step.text.starts_with("assert")) {
-        add(EditKind::Exchange, {edit(step.text, next.str()), edit(next, step.text.str())},
+        // Two whole blocks are not swapped by a slip.
+        add(is_contained(blocks, step.text) && is_contained(blocks, next) ? EditKind::Move : EditKind::Exchange,
+            {edit(step.text, next.str()), edit(next, step.text.str())},
             cat(quote(step.text), " and ", quote(next), " change places"), probe);
         weigh(row, at, 2, {row.steps[at + 1].plain, step.plain});
       }
-      if (step.text.starts_with("if") && !row.alternative && !step.isSimple)
-        replace(EditKind::Operand, step.text.take_front(2), "while", step.text);
+      // Only a call or a store can end the loop.
+      if (StringRef body = step.text.split(") ").second; step.text.starts_with("if") && !row.alternative &&
+                                                         !step.isSimple && (body.contains('(') || handlesValues(body)))
+        replace(EditKind::Sibling, step.text.take_front(2), "while", step.text);
       if (step.text.starts_with("assume") && !step.isSimple && row.steps[at + 1].isSimple) {
         StringRef guard = step.text.drop_front(strlen("assume")).trim("; ");
         replace(EditKind::Guard, between(step.text.begin(), row.steps[at + 1].text.begin()), cat("when ", guard, " "));
         edits.back().condition = guard.starts_with("(") ? guard.drop_front().drop_back() : guard;
       }
+      for (size_t to = 0; to <= count && (step.isSimple || is_contained(blocks, step.text)); ++to)
+        if (to + 1 < at || to > at + 2)
+          add(row.alternative ? EditKind::Replace : EditKind::Move, {insertion(row, to, step.text), removal(row, at)},
+              cat(quote(step.isSimple ? step.plain : step.text), " is moved", placeOf(to)),
+              insertion(row, std::min(to, at), ProbeAction));
       if (!step.isSimple)
         continue;
+      if (!row.alternative) {
+        moveAcross(row, at);
+        handOver(row, at);
+      }
       for (auto [one, other] : {std::pair("++", "--"), {"--", "++"}, {"+=", "-="}, {"-=", "+="}})
         if (size_t sign = step.plain.find(one); sign != StringRef::npos)
           replace(EditKind::Operator, step.plain.substr(sign, 2), other, step.plain);
       if (count > 1 || !row.alternative)
         add(EditKind::Remove, {removal(row, at)}, cat(quote(step.plain), " is left out"));
-      for (size_t to = 0; to <= count; ++to)
-        if (to + 1 < at || to > at + 2)
-          add(EditKind::Move, {insertion(row, to, step.text), removal(row, at)},
-              cat(quote(step.plain), " is moved", placeOf(to)), insertion(row, std::min(to, at), ProbeAction));
     }
   }
 
@@ -705,11 +1034,13 @@ private:
     };
     StringRef gap = between(choice.branches[k - 1].end(), choice.branches[k].begin());
     std::string both = cat(restOf(one), gap.contains('/') ? gap : " | ", restOf(other));
-    if (common > 0 && textOf(one.guard) == textOf(other.guard) && !restOf(one).empty() && !restOf(other).empty())
+    if (common > 0 && textOf(one.guard) == textOf(other.guard) && !restOf(one).empty() && !restOf(other).empty()) {
       add(EditKind::Reshape,
           {edit(restOf(one), common < one.actions.size() ? cat("(", both, ")") : both),
            edit(between(gap.begin(), choice.branches[k].end()), "")},
           cat("the choice is made after ", quote(textOf(one.actions[common - 1]))));
+      edits.back().ownWeight = weightOf({}); // It only moves a parenthesis.
+    }
   }
 
   void editChoice(const Outline::Choice &choice) {
@@ -724,7 +1055,9 @@ private:
       std::vector<StringRef> others = choice.branches, unblocked;
       others.erase(others.begin() + static_cast<ptrdiff_t>(i));
       std::string description = cat(alternative ? "the alternative " : "the branch ", quote(branch), " is left out");
-      add(EditKind::LeaveOut, {withoutBranch(choice, i)}, description);
+      // A branch of nothing but a call is what a client asks for, and nothing would show that it is lost.
+      if (alternative || branch.count(';') > 1 || !branch.ends_with(");"))
+        add(EditKind::LeaveOut, {withoutBranch(choice, i)}, description);
       if (!alternative) {
         if (others.size() == 1)
           replace(EditKind::Turns, choice.text, cat("{ ", branch, " ", others.front(), " }"));
@@ -745,6 +1078,17 @@ private:
       for (size_t k = i + 1; k < choice.branches.size(); ++k)
         joinAlike(choice, i, k);
     }
+    // A process that has nothing left to do may be meant to end.
+    if (const ast::Alternative *only =
+            choice.local && choice.branches.size() == 1 ? choice.body->alternatives.front() : nullptr;
+        only && only->guard)
+      replace(EditKind::NextState, choice.text,
+              cat("if (", spellingOf(unwrapped(*only->guard).range), ") then (",
+                  spellingOf({only->actions.front()->range.Start, only->range.End}), ") else END"));
+    for (const std::string &way :
+         choice.body || choice.scope.isAtomic || choice.branches.empty() ? std::nullopt : ways.getArrayRef())
+      add(EditKind::Borrow, {edit(choice.branches.back().take_back(0), cat(" or ", way))},
+          cat("the branch ", quote(way), " is added"));
     for (const std::string &state : choice.body ? statesIn(choice.scope) : Texts())
       for (const std::string &step : stepsIn(choice.scope))
         if (!assigns(step))
@@ -828,16 +1172,31 @@ private:
     return {};
   }
 
+  void editRelabel(StringRef renamed, StringRef old) {
+    StringRef both = between(renamed.begin(), old.end());
+    size_t first = edits.size();
+    add(EditKind::Sibling, {edit(renamed, old.str()), edit(old, renamed.str())}, cat(quote(both), " is turned around"));
+    Texts others;
+    for (const Outline &other : system)
+      for (const Outline::Row &row : other.rows)
+        for (const Outline::Step &step : row.steps)
+          if (step.isSimple && !assigns(step.plain))
+            others.insert(lastPartOf(step.plain).str());
+    for (StringRef label : {renamed, old})
+      for (const std::string &word : others)
+        if (is_contained(others.getArrayRef(), lastPartOf(label)))
+          replace(EditKind::Sibling, lastPartOf(label), word, both);
+    for (ModelEdit &made : drop_begin(edits, first))
+      made.ownWeight = weightOf(EditKind::Move);
+  }
+
   void editOperand(const Outline::Operand &operand) {
     StringRef all = spellingOf(operand.instance->range), callee = spellingOf(operand.instance->name.range);
     if (words.fixed.contains(callee))
       return;
-    // A process that stands here only once has a part to play.
-    bool isRepeated =
-        count_if(own.operands, [&](const Outline::Operand &o) { return o.instance->name.name == callee; }) > 1;
     for (const ast::Definition *other : words.system)
       if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(other) && !words.fixed.contains(other->name.name))
-        replace(isRepeated ? EditKind::Reshape : EditKind::Recast, callee, other->name.name.str(), all);
+        replace(EditKind::Recast, callee, other->name.name.str(), all);
     StringRef prefix = between(all.begin(), callee.begin());
     for (const Outline::Operand &other : own.operands)
       for (StringRef theirs = spellingOf({other.instance->range.Start, other.instance->name.range.Start}).rtrim(": ");
@@ -869,6 +1228,7 @@ private:
             {edit(all, singledOut(operand, callee, fresh)),
              edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},
             cat("one ", callee, " becomes a ", fresh, ", in which ", edits[i].description));
+        edits.back().ownWeight = SmallWeight;
       }
   }
 
@@ -879,8 +1239,13 @@ private:
   bool hasData;
   std::vector<ModelEdit> &edits;
   Texts constants;
-  StringSet<> givenEvents; ///< To hold up what the surroundings do is no small edit.
+  StringSet<> systemSteps;
+  StringMap<std::set<const Outline *>> doers; ///< These components have a statement with each word.
+  StringSet<> givenEvents;                    ///< To hold up what the surroundings do is no small edit.
 
+  std::vector<StringRef> blocks = guardedBlocks();
+  Texts ways = hasData ? waysOut() : Texts();
+  std::set<std::pair<StringRef, StringRef>> knownBrackets;
   Texts places; ///< The elements and fields that the definition reads.
 
   StringSet<> members; ///< Of sets, so that a variable may stand for them.
@@ -892,16 +1257,80 @@ private:
 
 } // namespace
 
+void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const StringSet<> &forbidden) {
+  // A variable that is only declared and stored to says to the goals where a thread is.
+  StringSet<> read, watched;
+  for (const ast::Definition *definition : words.system) {
+    bool isCode = isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition);
+    for (const TextToken &token : isCode || isa<ast::SharedDefinition>(definition)
+                                      ? std::vector<TextToken>()
+                                      : tokenize(spellingOf(definition->range)))
+      watched.insert(token.text);
+    for (Outline outline(*definition, words.system);
+         const Outline::Expression &expression : isCode ? ArrayRef(outline.expressions) : std::nullopt)
+      for (const TextToken &token : tokenize(spellingOf(expression.root->range)))
+        read.insert(token.text);
+  }
+  std::vector<StringRef> tests;
+  for (const ast::Definition *definition : words.editable) {
+    Outline outline(*definition, words.system);
+    for (const Outline::Row &row : outline.rows)
+      for (const Outline::Step &step : row.alternative ? std::nullopt : ArrayRef(row.steps)) {
+        if (StringRef target = step.plain.take_while([](char c) { return isAlnum(c) || c == '_'; });
+            assigns(step.plain) && watched.contains(target) && !read.contains(target) &&
+            none_of(tokenize(step.plain.split('=').second), [](const TextToken &token) {
+              return token.kind == TextToken::Kind::LowerName && token.text != "true" && token.text != "false";
+            }))
+          tests.push_back(step.text);
+        if (step.text != "assert(false);" &&
+            (!step.isSimple || handlesValues(step.plain) || !forbidden.contains(lastPartOf(step.plain))))
+          continue;
+        // The innermost condition is the test. A step without one is a fault of the model, and may go.
+        StringRef condition;
+        for (auto [own, way] : outline.tested)
+          if (way.begin() <= step.text.begin() && step.text.end() <= way.end() &&
+              (condition.empty() || own.begin() > condition.begin()))
+            condition = own;
+        if (!condition.empty())
+          tests.insert(tests.end(), {step.text, condition});
+      }
+  }
+  // What such a condition calls is part of it.
+  std::string conditions = join(tests, " ");
+  for (const ast::Definition *definition : words.editable)
+    for (Outline outline(*definition, words.system); const ast::FunctionStatement *function : outline.functions)
+      if (function->body && StringRef(conditions).contains(cat(function->name.name, "(")))
+        tests.push_back(spellingOf(function->body->range));
+  erase_if(edits, [&](const ModelEdit &edit) {
+    return any_of(tests, [&](StringRef test) {
+      size_t begin = static_cast<size_t>(test.begin() - words.text.begin()), end = begin + test.size();
+      auto touches = [&](const SourceEdit &change) {
+        return change.offset + change.length + (restricts(edit.kind) ? 1 : 0) > begin && change.offset < end;
+      };
+      auto movesWhole = [&](const SourceEdit &change) {
+        return edit.kind == EditKind::Exchange ||
+               (edit.kind == EditKind::Move && words.text.substr(change.offset, change.length).trim() != test);
+      };
+      return any_of(edit.changes, [&](const SourceEdit &change) { return touches(change) && !movesWhole(change); });
+    });
+  });
+}
+
+StringRef nameOf(const ast::Definition &definition) {
+  const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition);
+  return channel ? spellingOf(channel->names.front()->range) : definition.name.name;
+}
+
 std::vector<ModelEdit> editsOf(const EditWords &words) {
   std::deque<Outline> system;
   for (const ast::Definition *definition : words.system)
     system.emplace_back(*definition, words.system);
-  std::vector<ModelEdit> edits;
+  std::vector<ModelEdit> edits = words.computed;
   // A composition may take an edited copy of a process that itself has to stay.
   bool copies = any_of(words.editable, IsaPred<ast::CompositeDefinition>);
   for (bool isComposite : {false, true})
     for (const Outline &outline : system)
-      if (!words.fixed.contains(outline.definition.name.name) &&
+      if (!words.fixed.contains(nameOf(outline.definition)) &&
           words.text.begin() <= outline.definition.range.Start.getPointer() &&
           outline.definition.range.End.getPointer() <= words.text.end() &&
           (is_contained(words.editable, &outline.definition) ||
@@ -909,7 +1338,7 @@ std::vector<ModelEdit> editsOf(const EditWords &words) {
           isComposite == isa<ast::CompositeDefinition>(outline.definition))
         EditMaker(words, system, outline, edits).run();
   erase_if(edits, [&](const ModelEdit &edit) {
-    return none_of(words.editable, [&](const ast::Definition *own) { return own->name.name == edit.definition; });
+    return none_of(words.editable, [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; });
   });
   // A slip is often copied with its line.
   std::map<std::pair<StringRef, std::string>, ModelEdit> alike;
@@ -929,7 +1358,26 @@ std::vector<ModelEdit> editsOf(const EditWords &words) {
                        {},
                        0,
                        edit.changesValues});
-  std::ranges::stable_sort(edits, {}, [](const ModelEdit &edit) { return std::pair(edit.weight(), edit.kind); });
+  for (ModelEdit &edit : edits) {
+    const SourceEdit &change = edit.changes.front();
+    StringRef old = words.text.substr(change.offset, change.length);
+    // A name in a condition has its purpose, so a condition that loses one is less familiar than one that gets a part.
+    bool losesName = edit.kind == EditKind::Operand && !edit.isAbduced && !edit.condition.empty() &&
+                     (edit.isComputed || any_of(old, isLower));
+    if (losesName || (edit.kind == EditKind::Number && old == "0"))
+      --edit.familiarity;
+    // Another number changes what the system is about, and not only when it does it.
+    if (edit.changesValues && edit.weight() < SmallWeight && old != "true" && old != "false")
+      edit.ownWeight = SmallWeight;
+  }
+  std::ranges::stable_sort(edits, {}, [](const ModelEdit &edit) {
+    // What is known to win comes before all guesses but those of a typo, names before numbers, and short before long.
+    const SourceEdit &change = edit.changes.front();
+    bool isInExpression = edit.kind == EditKind::Number || !edit.condition.empty();
+    return std::tuple(edit.weight(), !edit.isComputed || edit.weight() < SmallWeight, edit.kind,
+                      isInExpression && hasNumber(change.text),
+                      isInExpression ? std::ssize(change.text) - static_cast<ptrdiff_t>(change.length) : 0);
+  });
   StringSet<> seen;
   erase_if(edits, [&](const ModelEdit &edit) {
     std::string key;

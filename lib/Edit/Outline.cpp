@@ -156,9 +156,12 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
       Scope inner = scope;
       for (const ast::IndexSpec &index : clause->indices)
         add(index, inner);
-      for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause))
+      for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause)) {
         for (const ast::LabelElement *label : {one->newLabel, one->oldLabel})
           add(label, inner);
+        if (one->newLabel && one->oldLabel)
+          relabels.emplace_back(spellingOf(one->newLabel->range), spellingOf(one->oldLabel->range));
+      }
     }
     add(decoration.share, scope);
     add(decoration.prefix, scope);
@@ -205,6 +208,8 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
     for (const ast::LabelElement *label : {simple->step.target, simple->step.place})
       add(label, inner);
     add(simple->step.value, scope);
+    if (simple->step.kind == ast::SimpleStatement::Kind::Call)
+      callees.push_back(spellingOf(simple->step.target->range));
     for (const ast::Expr *argument : simple->step.arguments)
       add(argument, scope);
   } else if (const auto *declare = dyn_cast<ast::DeclareStatement>(&statement)) {
@@ -221,9 +226,12 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
     for (const ast::IfStatement::Branch &branch : conditional->branches) {
       expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
       addBody(branch.body, scope);
-      for (const ast::Statement *way : {branch.body, conditional->otherwise})
+      for (const ast::Statement *way : {branch.body, conditional->otherwise}) {
+        if (way)
+          tested.emplace_back(spellingOf(branch.condition->range), spellingOf(way->range));
         if (way && !step.text.contains("assert"))
           branches.emplace_back(spellingOf(statement.range), spellingOf(way->range));
+      }
     }
     addBody(conditional->otherwise, scope);
   } else if (const auto *loop = dyn_cast<ast::LoopStatement>(&statement)) {

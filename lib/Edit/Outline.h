@@ -62,6 +62,9 @@ struct Outline {
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches; ///< Of each `if`: all of it, and one way.
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> relabels; ///< Each has the new and the old label.
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> tested;   ///< Each has the condition of an `if`, and a way.
+  std::vector<llvm::StringRef> callees; ///< Of each call, with the prefixes: `cond[i].signal`.
 
 private:
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);

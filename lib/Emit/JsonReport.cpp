@@ -267,6 +267,8 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     });
     if (!report.cycle.empty())
       writeTexts(json, "cycle", report.cycle);
+    if (!report.diagnosis.empty())
+      writeTexts(json, "diagnosis", report.diagnosis);
     if (report.source.empty())
       return;
     writeTexts(json, "costs", report.costs);
@@ -276,6 +278,8 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
     writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
       writeTexts(json, "changes", alternative.changes);
       writeTexts(json, "costs", alternative.costs);
+      if (!alternative.difference.empty())
+        json.attribute("difference", utf8(alternative.difference));
       json.attribute("source", utf8(alternative.source));
       json.attribute("diff", utf8(alternative.diff));
     });

@@ -79,7 +79,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
   MutationStatistics &statistics = report.statistics;
   statistics.units = found->editable.size();
   statistics.mutations = statistics.candidates = found->candidates;
-  statistics.refutedByRuns = found->replayed;
+  statistics.refutedByRuns = found->refuted;
   statistics.solverCalls = found->proved;
   statistics.undecided = found->undecided;
   statistics.seconds = statistics.secondsToFirst = watch.seconds();

@@ -360,9 +360,16 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
        << '\n';
     for (const std::string &cost : alternative.costs)
       os << "    but: " << cost << '\n';
-    for (StringRef line : split(StringRef(alternative.diff).split("\n@@").second, '\n'))
-      if (line.starts_with("-") || line.starts_with("+"))
-        os << "    | " << line << '\n';
+    if (!alternative.difference.empty())
+      os << "    " << alternative.difference << '\n';
+    SmallVector<StringRef> lines;
+    StringRef(alternative.diff).split(lines, '\n');
+    for (size_t i = 0; i < lines.size(); ++i)
+      if (i + 2 < lines.size() && lines[i].starts_with("--- ") && lines[i + 1].starts_with("+++ ") &&
+          lines[i + 2].starts_with("@@"))
+        ++i; // These two lines name a file.
+      else if (lines[i].starts_with("-") || lines[i].starts_with("+"))
+        os << "    | " << lines[i] << '\n';
   }
 }
 
@@ -387,6 +394,8 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       writeInterface(*result.interface(), os);
     for (const std::string &note : result.notes)
       os << "  " << note << '\n';
+    for (const std::string &sentence : result.repair() ? ArrayRef(result.repair()->diagnosis) : std::nullopt)
+      os << "  " << sentence << '\n';
     if (result.repair() && result.repair()->alternatives.size() > 1)
       writeAlternatives(result.repair()->alternatives, os);
     if (result.repair() && options.verbose)

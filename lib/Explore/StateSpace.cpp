@@ -9,11 +9,13 @@
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 
 #include <deque>
 #include <map>
 #include <random>
 #include <set>
+#include <unordered_map>
 
 using namespace llvm;
 
@@ -50,6 +52,8 @@ public:
           blocked.insert(network.labelOf(alphabet.label(action)));
         if (LabelId label = network.labelOf(alphabet.label(action)); label != LabelTable::Tau)
           ++partners[label];
+        if (network.visible(alphabet.label(action)) == LabelTable::Tau)
+          hidden.insert(network.labelOf(alphabet.label(action)));
       }
       work += 4 * uint64_t(alphabet.size()) + component.lts->transitionCount();
     }
@@ -113,8 +117,9 @@ private:
 class DataSpace final : public StateSpace {
 public:
   DataSpace(ProgramSystem source, const SpaceOptions &options)
-      : system(std::move(source)), showsHidden(options.showsHidden) {
+      : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores) {
     labels = system.labels;
+    findRoles();
     for (const Rational &number : options.numbers)
       for (int64_t step : {-1, 0, 1}) {
         samples.emplace(number.numerator / number.denominator + step);
@@ -148,18 +153,47 @@ public:
         watched.insert(id);
   }
 
+  uint64_t resting(StateId state) const override {
+    uint64_t bits = 0;
+    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+      if (component.locations[location].end || component.locations[location].idle)
+        bits |= bit;
+    return bits;
+  }
+
+  bool isQuiescent(StateId state) const override {
+    uint64_t busy = 0;
+    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+      busy |= location == component.initial ? 0 : bit;
+    return (busy & ~resting(state)) == 0;
+  }
+
   size_t unvisited() const override {
     size_t count = 0;
-    for (const Program &component : system.components)
-      count += component.locations.size();
-    return count - visited.size();
+    for (const BitVector &own : visited)
+      count += own.size() - own.count();
+    return count;
+  }
+
+  uint64_t changedProviders(StateId one, StateId other) const override {
+    if (!packed)
+      return UINT64_MAX;
+    uint64_t bits = 0;
+    auto rowOf = [&](StateId state) { return state == 0 ? firstRow : packed->row(state - 1); };
+    for (VariableId id : changedIn(rowOf(one), rowOf(other)))
+      bits |= providerBit[system.variables[id].component];
+    return bits;
+  }
+
+  bool isBack(size_t provider, StateId state) override {
+    auto number = static_cast<uint32_t>(find(providerBit, uint64_t(1) << provider) - providerBit.begin());
+    return !packed || std::ranges::includes(offersOf(number, packed->row(state - 1)), offersOf(number, firstRow));
   }
 
   std::vector<std::string> varying() const override {
     std::vector<std::string> names;
-    RowLayout layout(system.variables);
     for (auto [id, variable] : enumerate(system.variables))
-      if (!hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0)
+      if (varies(id) && !variable.isScratch)
         names.push_back(variable.name);
     return names;
   }
@@ -168,13 +202,118 @@ private:
   static constexpr uint64_t FewValues = 32, EdgeWork = 4;
   using Values = std::vector<DataValue>;
 
+  Place placeOf(StateId state) const {
+    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : states[state - 1].place;
+  }
+
+  void findRoles() {
+    hidden.insert(system.hidden.begin(), system.hidden.end());
+    for (const Program &component : system.components) {
+      bool provides = component.isShared || any_of(component.transitions, [](const ProgramTransition &t) {
+                        return t.action.kind == ActionKind::Read && t.action.isOperation();
+                      });
+      if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
+        providers.push_back(component.name);
+      for (LabelId label : concat<const LabelId>(component.channels, component.events))
+        if (component.isShared && hidden.contains(label))
+          accesses.insert(label);
+      // An operation that nobody calls has no transitions.
+      if (provides && !component.isShared)
+        calls.insert(component.channels.begin(), component.channels.end());
+    }
+    for (const Program &component : system.components)
+      for (const ProgramTransition &t : component.transitions)
+        if (!t.action.isOperation())
+          calls.erase(t.action.label);
+        else if (!t.action.isAccess() && system.seenAs.contains(t.action.label))
+          calls.insert(system.visible(t.action.label));
+    for (auto [number, component] : enumerate(system.components)) {
+      bool isThread = !providerBit[number] && !component.isBuffer && component.process.empty() && threads.size() < 64;
+      uint64_t bit = bitOf.emplace_back(isThread ? uint64_t(1) << threads.size() : 0);
+      if (isThread)
+        threads.push_back(component.name);
+      visited.emplace_back(component.locations.size(), !isThread);
+      bool onlyCalls = none_of(component.locations, std::mem_fn(&ProgramLocation::end));
+      for (const ProgramTransition &t : component.transitions) {
+        ownerOf[&t.action] = number;
+        if (!isQuiet(t.action)) {
+          sharers[t.action.label] |= bit;
+          onlyCalls = false;
+        }
+      }
+      quietThreads |= onlyCalls ? bit : 0;
+    }
+  }
+
+  bool isQuiet(const ProgramAction &action) const {
+    return action.label == LabelTable::Tau || accesses.contains(action.label) ||
+           (action.isOperation() && !action.isAccess());
+  }
+
+  bool varies(VariableId id) const {
+    return !hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
+  }
+
+  /// The variables of providers that differ in two rows.
+  std::vector<VariableId> changedIn(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
+    std::vector<VariableId> changed;
+    for (auto [id, variable] : enumerate(system.variables))
+      if (providerBit[variable.component] &&
+          one.slice(layout.offset(id), layout.size(id)) != other.slice(layout.offset(id), layout.size(id)))
+        changed.push_back(id);
+    return changed;
+  }
+
+  /// The calls that a provider takes in a row, each with its arguments and its result. What a step reads from a shared
+  /// variable is no result, because any value may be left there.
+  std::set<std::pair<LabelId, std::vector<Rational>>> offersOf(uint32_t provider, const std::vector<int64_t> &row) {
+    std::set<std::pair<LabelId, std::vector<Rational>>> offers;
+    RowEvaluator &terms = packed->evaluator();
+    for (const ProgramTransition &t : system.components[provider].transitions) {
+      const ProgramAction &action = t.action;
+      if (t.to == ErrorLocation || !isQuiet(action) || countValues(action.inputs) > FewValues * FewValues)
+        continue;
+      forEachValue(action.inputs, [&](ArrayRef<DataValue> inputs) {
+        terms.inputs = inputs;
+        ++work;
+        for (Term condition : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+          if (!terms.holds(condition, row))
+            return;
+        std::vector<Rational> values;
+        for (const DataValue &input : inputs)
+          append_range(values, input.elements);
+        for (Term result : action.isAccess() ? std::nullopt : ArrayRef(action.sent))
+          append_range(values, terms.evaluate(result, row).elements);
+        offers.emplace(action.label, std::move(values));
+      });
+    }
+    return offers;
+  }
+
   Edge edgeOf(const ProgramAction &action, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
-    if (!showsHidden && binary_search(system.hidden, action.label))
-      return {LabelTable::Tau, LabelTable::Tau, target};
-    if (LabelId seen = system.seenAs.lookup(action.label))
-      return {labels->intern(nameOfRule(labels->text(valueLabel(*labels, action, message)))), seen, target};
-    return {message.empty() ? action.label : valueLabel(*labels, action, message), action.label, target};
+    Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
+    if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
+      edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
+    if (accesses.contains(action.label) || (!showsHidden && hidden.contains(action.label)))
+      return edge;
+    LabelId seen = system.seenAs.lookup(action.label);
+    edge.action = seen ? seen : action.label;
+    edge.label = seen              ? labels->intern(nameOfRule(labels->text(valueLabel(*labels, action, message))))
+                 : message.empty() ? action.label
+                                   : valueLabel(*labels, action, message);
+    return edge;
+  }
+
+  /// `n = 1 by t[0]`, or tau if the step has changed nothing.
+  LabelId storesOf(const Edge &edge, ArrayRef<int64_t> before) {
+    std::vector<int64_t> after = packed->row(edge.target - 1);
+    std::vector<std::string> stores;
+    for (VariableId id : changedIn(before, after))
+      stores.push_back(system.variables[id].name + " = " +
+                       printValue(layout.valueOf(id, after), system.variables[id].enumeration.get()));
+    return stores.empty() ? LabelTable::Tau
+                          : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
   }
 
   /// Where the environment has few choices, all are taken, on packed states.
@@ -198,7 +337,9 @@ private:
       SmallVector<DataValue, 4> message;
       for (Term value : next.message)
         message.push_back(packed->evaluator().evaluate(value, row));
-      found.push_back(edgeOf(next.action, message, numbered(next.state)));
+      Edge &edge = found.emplace_back(edgeOf(next.action, message, numbered(next.state)));
+      if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(next.action.label))
+        edge.label = edge.action = storesOf(edge, row);
     });
     isSampled |= packed->hasOverflowed();
   }
@@ -256,10 +397,9 @@ private:
   }
 
   void expand(StateId state, std::vector<Edge> &found) override {
-    if (state > 0)
-      for (Place place = packed ? packed->place(state - 1) : states[state - 1].place;
-           uint32_t i : llvm::seq<uint32_t>(system.components.size()))
-        visited.insert({i, place[i]});
+    if (state != 0)
+      for (Place place = placeOf(state); auto [own, location] : zip(visited, place))
+        own.set(location);
     if (packed)
       return expandPacked(state, found);
     if (state == 0)
@@ -284,20 +424,36 @@ private:
            any_of(places[place].steps, [](const auto &step) { return mentionsInputs(step.first.guard); });
   }
 
+  /// To order large fractions takes two products, so they are hashed.
+  struct HashOfNumbers {
+    size_t operator()(const std::vector<Rational> &numbers) const {
+      hash_code hash = 0;
+      for (const Rational &number : numbers)
+        hash = hash_combine(hash, number.numerator);
+      return hash;
+    }
+  };
   struct AtPlace {
     std::vector<std::pair<SystemStep, std::vector<Values>>> steps;
-    std::map<std::vector<Rational>, StateId> states;
+    std::unordered_map<std::vector<Rational>, StateId, HashOfNumbers> states;
   };
   ProgramSystem system;
   PlacesOfRest rest{system};
-  bool showsHidden;
+  RowLayout layout{system.variables};
+  bool showsHidden, showsStores;
+
+  std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
+  DenseMap<const ProgramAction *, uint32_t> ownerOf;
+  DenseMap<LabelId, uint64_t> sharers; ///< These threads have an action that is not quiet.
+  DenseSet<LabelId> accesses;          ///< These rules only use shared variables.
   std::optional<FiniteStates> packed;
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
   std::set<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
   std::vector<std::vector<BitVector>> live;
   DenseSet<VariableId> watched;
-  DenseSet<std::pair<uint32_t, Location>> visited;
+  std::vector<BitVector> visited; ///< It has the locations of each component.
+
   std::map<Place, AtPlace> places;
   std::deque<ConcreteState> states;
 };
@@ -312,16 +468,19 @@ std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef p
 
 std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const SpaceOptions &options) {
   if (const SystemModel *data = lowering.theModel().findSystem(system)) {
-    std::optional<ProgramSystem> programs = watchedSystem(*data, options.property, lowering);
+    std::optional<ProgramSystem> programs = watchedSystem(*data, options.formula ? "" : options.property, lowering);
     if (!programs)
       return nullptr;
+    if (options.formula)
+      followValues(programs->monitor.emplace(monitorOf(*options.formula)).program, *data, lowering.theModel(),
+                   *programs->terms);
     programs->reading = options.reading;
     return std::make_unique<DataSpace>(std::move(*programs), options);
   }
   std::optional<Network> network = lowering.networkNamed(system);
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
-  return network ? std::make_unique<NetworkSpace>(std::move(*network), property ? lowering.lts(*property) : nullptr,
-                                                  options.showsHidden)
+  return network ? std::make_unique<NetworkSpace>(
+                       std::move(*network), property ? lowering.lts(*property) : options.formula, options.showsHidden)
                  : nullptr;
 }
 

@@ -4,6 +4,7 @@
 
 #include "tenon/Behavior/Behavior.h"
 #include "tenon/Lower/Participants.h"
+#include "tenon/Repair/EditSearch.h"
 #include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/SetOperations.h"
@@ -31,34 +32,16 @@ private:
   const Lts &lts;
 };
 
-class HintSearch {
+constexpr uint64_t MaxHintWork = 8'000'000;
+
+/// Judges edits by the reference. A text that behaves in another way, which the exercise allows, is the second choice.
+class HintJudge final : public EditJudge {
 public:
-  HintSearch(Exercise &exercise, const GradedSystem &system)
+  HintJudge(Exercise &exercise, const GradedSystem &system)
       : exercise(exercise), system(system), reference(*system.reference.visible) {}
 
-  std::optional<MendedText> run(LoadedModel &submission, StringRef file) {
-    constexpr size_t MaxSecondTries = 4;
-    if (std::optional<MendedText> found = tryEdits(submission, {}))
-      return found;
-    size_t tries = 0;
-    for (const auto &[distance, first] : closer) {
-      if (passing || ++tries > MaxSecondTries)
-        break;
-      LoadedModel version(first.text, file, exercise.settings, unlimited, submission.frontend().overlay);
-      std::optional<MendedText> found = version.isGood() ? tryEdits(version, first.hints) : std::nullopt;
-      if (!found && !(found = passing))
-        continue;
-      // The first edit may have moved the line of the second.
-      int &line = found->hints.back().line, firstLine = first.hints.front().line;
-      if (line > firstLine)
-        line = std::max(firstLine, line + int(submission.text().count('\n')) - int(version.text().count('\n')));
-      return found;
-    }
-    return passing;
-  }
-
 private:
-  static constexpr uint64_t MaxWork = 4'000'000;
+  using Outcome = Assessment::Outcome;
 
   /// Slips that only a reference can show: another number than the task has, and another name for an action.
   std::vector<ModelEdit> editsTowardReference(const EditWords &words) const {
@@ -94,13 +77,22 @@ private:
     return edits;
   }
 
-  std::vector<ModelEdit> editsFor(LoadedModel &base, const Mentions &mentions) const {
-    EditWords words = cantFail(wordsFor(base, mentions, {system.name, "", ""}, {}));
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &mentions) override {
+    constexpr uint64_t MaxGrowth = 4;
+    base = &loaded;
+    before.emplace(exercise.unwatched(loaded.lowering(), system));
+    LtsRef original = before->ltsNamed(system.name);
+    if (!original)
+      return {};
+    known = exercise.compare(visiblePart(*original), reference);
+    maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
+    forget();
+    EditWords words = cantFail(wordsFor(loaded, mentions, {system.name, "", ""}, {}));
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
       for (LabelId label : reference.alphabet().labels())
-        if (StringRef word = lastWordOf(base.theModel().labels->text(label));
-            none_of(entry.second, [&](StringRef known) { return lastWordOf(known) == word; }))
+        if (StringRef word = lastWordOf(loaded.theModel().labels->text(label));
+            none_of(entry.second, [&](StringRef own) { return lastWordOf(own) == word; }))
           entry.second.push_back(word.str());
     std::vector<ModelEdit> edits = editsOf(words), more = editsTowardReference(words);
     edits.insert(find_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Operator; }), more.begin(),
@@ -111,7 +103,7 @@ private:
   bool canRun(StateSpace &space, ArrayRef<std::string> trace) {
     SetVector<std::pair<StateId, size_t>> seen;
     seen.insert({0, 0});
-    for (size_t i = 0; i < seen.size() && space.work < MaxWork; ++i, ++work) {
+    for (size_t i = 0; i < seen.size() && space.work < MaxHintWork; ++i, ++work) {
       auto [state, done] = seen[i];
       if (done == trace.size())
         return true;
@@ -128,16 +120,16 @@ private:
     differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
   }
 
-  /// Most versions are ruled out without being composed. One that only differs later than `first` does may be good for
-  /// a second edit, as long as there is work to spare.
-  bool differsAsKnown(Lowering &lowering, const Mark &first) {
+  /// Most versions are ruled out without being composed. One that only differs later than the text before the edit may
+  /// be good for a second edit, as long as there is work to spare.
+  bool differsAsKnown(Lowering &lowering) {
     bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.name);
     std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.name, lowering, {}) : nullptr;
     if (!space)
       return false;
     bool differs = any_of(differences, [&](const auto &difference) {
       const auto &[length, trace, isWanted] = difference;
-      return (length < first.trace.size() || trace == first.trace || work > MaxWork / 8) &&
+      return (length < known.trace.size() || trace == known.trace || work > MaxHintWork / 8) &&
              canRun(*space, trace) != isWanted;
     });
     work += space->work;
@@ -148,77 +140,72 @@ private:
     return hidden(whole, {LabelMatcher(system.labels, system.visiblePart(whole.alphabet()).labels()), /*expose=*/true});
   }
 
-  bool passes(Lowering &lowering, LoadedModel &base, StringRef text) {
+  bool passes(Lowering &lowering, StringRef text) {
     SystemVersions versions = exercise.lowerSystems(lowering, system);
     return !versions.empty() &&
-           all_of(exercise.checkGoals(versions, lowering, base, text), std::mem_fn(&Mark::holds)) &&
+           all_of(exercise.checkGoals(versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
            (!exercise.needsSameBehavior() || exercise.compareAll(versions, lowering).holds());
   }
 
-  /// The first version that behaves as the reference does and meets all goals.
-  std::optional<MendedText> tryEdits(LoadedModel &base, ArrayRef<GradeHint> earlier) {
-    constexpr uint64_t MaxGrowth = 4;
-    Lowering before = exercise.unwatched(base.lowering(), system);
-    LtsRef original = before.ltsNamed(system.name);
-    if (!original)
-      return std::nullopt;
-    Mark known = exercise.compare(visiblePart(*original), reference);
+  void forget() override {
+    differences.clear();
     keepDifference(known);
-    uint64_t maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
-    Mentions mentions(base);
-    for (const ModelEdit &edit : editsFor(base, mentions)) {
-      // Two large edits are no slip, but another solution.
-      if (work > MaxWork || (!earlier.empty() && edit.kind > EditKind::Widen))
-        break;
-      ModelVersion version(base, mentions, edit.changes, exercise.settings, unlimited, maxStates);
-      if (!version.lowering())
-        continue;
-      Lowering lowering = exercise.unwatched(*version.lowering(), system);
-      lowering.reuse(before, version.changed);
-      LtsRef whole = differsAsKnown(lowering, known) ? nullptr : lowering.ltsNamed(system.name);
-      work += version.work + (whole ? whole->transitionCount() : 0);
-      if (!whole || !version.lowering())
-        continue;
-      MendedText mended{applyEdits(base.text(), edit.changes), earlier};
-      mended.hints.push_back(
-          {int(base.text().take_front(edit.changes.front().offset).count('\n') + 1), edit.description});
-      Lts visible = visiblePart(*whole);
-      Mark mark = exercise.compare(visible, reference);
-      keepDifference(mark);
-      bool mayPass = mark.holds() || (!passing && !exercise.needsSameBehavior() &&
-                                      set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
-      if (mayPass && passes(lowering, base, mended.text)) {
-        if (mark.holds())
-          return mended;
-        passing = std::move(mended);
-      } else if (earlier.empty() && edit.kind <= EditKind::Widen && mark.trace.size() >= known.trace.size() &&
-                 mark.trace != known.trace) {
-        ComposedSpace wanted(reference), found(visible);
-        RunCounts runs = compareRuns(wanted, found, known.trace.size() + RunCounts::Length);
-        work += found.work;
-        closer.try_emplace({~mark.trace.size(), runs.lost + runs.added}, std::move(mended));
-      }
-    }
-    return std::nullopt;
   }
+
+  Assessment look(Lowering &version, const Revision &revision) override {
+    Lowering lowering = exercise.unwatched(version, system);
+    lowering.reuse(*before, revision.changed);
+    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.name);
+    if (!whole || version.theDiagnostics().hasErrors())
+      return {};
+    work += whole->transitionCount();
+    Lts visible = visiblePart(*whole);
+    Mark mark = exercise.compare(visible, reference);
+    keepDifference(mark);
+    bool mayPass = mark.holds() || (!exercise.needsSameBehavior() &&
+                                    set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
+    if (mayPass && passes(lowering, revision.repair.text))
+      return {.outcome = Outcome::Passes, .unmended = !mark.holds()};
+    if (mark.trace.size() < known.trace.size() || mark.trace == known.trace)
+      return {};
+    ComposedSpace wanted(reference), found(visible);
+    RunCounts runs = compareRuns(wanted, found, known.trace.size() + RunCounts::Length);
+    work += found.work;
+    return {.outcome = Outcome::FailsLater,
+            .depth = static_cast<uint32_t>(mark.trace.size()),
+            .distance = runs.lost + runs.added};
+  }
+
+  /// A look has composed the version, and asked all goals.
+  void prove(Revision &revision, bool) override { revision.outcome = Outcome::Proved; }
 
   Exercise &exercise;
   const GradedSystem &system;
   const Lts &reference;
-  Budget unlimited;
-  uint64_t work = 0;
+  // These are about the text whose edits are being tried.
+  LoadedModel *base = nullptr;
+  std::optional<Lowering> before;
+  Mark known;
   /// Runs in which some version has differed, the shortest first, and whether the reference has them.
   std::set<std::tuple<size_t, std::vector<std::string>, bool>> differences;
-  /// Versions that get past the first difference: first those that differ latest, and in the fewest runs.
-  std::map<std::pair<size_t, double>, MendedText> closer;
-  std::optional<MendedText> passing; ///< It behaves in another way, which the exercise allows.
 };
 
 } // namespace
 
 std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     StringRef file) {
-  return HintSearch(exercise, system).run(submission, file);
+  HintJudge judge(exercise, system);
+  RepairSettings settings = exercise.settings;
+  settings.check.jobs = 1; // The jobs mark other submissions.
+  Budget unlimited;
+  EditSearchResult found =
+      searchEdits(submission, file, judge, settings, {.maxEdits = 2, .maxWork = MaxHintWork}, unlimited);
+  if (found.repairs.empty())
+    return std::nullopt;
+  MendedText mended{std::move(found.repairs.front().text), {}};
+  for (const FoundRepair::Change &change : found.repairs.front().changes)
+    mended.hints.push_back({static_cast<int>(change.line), change.description});
+  return mended;
 }
 
 } // namespace tenon

@@ -12,9 +12,8 @@ struct MendedText {
   std::vector<GradeHint> hints;
 };
 
-/// Tries the edits of a repair, the commonest slips first, and then a second edit on the versions that come closest.
-/// Unlike a repair it has a reference, so it needs no order of preference. The limit counts work, not time. It composes
-/// each version, and needs the visible part of the reference.
+/// Runs the search of a repair for up to two edits, with the reference as its judge. The limit counts work, not time.
+/// It composes each version, and needs the visible part of the reference.
 std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     llvm::StringRef file);
 

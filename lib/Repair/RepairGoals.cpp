@@ -3,17 +3,20 @@
 #include "tenon/Repair/RepairGoals.h"
 
 #include "AssumptionText.h"
+#include "Diagnosis.h"
 #include "ErrorSearch.h"
 #include "RepairText.h"
 
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Logic/Smt.h"
+#include "tenon/Repair/JoinedSource.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Repair/SourceRepair.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -49,26 +52,37 @@ public:
   Expected<Answer> run() {
     if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
       return error;
+    std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
+    if (!answer)
+      return original.failure();
+    asWritten = std::move(*answer);
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
     isLoopNamed =
         hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
-    Expected<RepairAttempt> attempt =
-        isLoopNamed ? loopAsNamed() : search(settings.method == RepairMethod::Restriction);
-    if (!attempt)
-      return attempt.takeError();
-    if (hasLoop && isBest && !isLoopNamed && attempt->outcome != Outcome::Verified &&
-        attempt->outcome != Outcome::Repaired)
-      briefly([&](const Budget &limits) {
-        if (auto other = expectedToStdOptional(loopOnEach(limits)); other && other->counts())
-          *attempt = std::move(*other);
-      });
-    if (hasLoop && attempt->result.assumptions.empty() && holds(*attempt)) {
+    RepairAttempt attempt;
+    Error error =
+        (isLoopNamed ? loopAsNamed() : search(settings.method == RepairMethod::Restriction)).moveInto(attempt);
+    if (Error left = handleErrors(std::move(error),
+                                  [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
+      return left;
+    endedBy = budget.exceeded();
+    if (hasLoop && isBest && !isLoopNamed && attempt.outcome != Outcome::Verified &&
+        attempt.outcome != Outcome::Repaired)
+      briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
+    if (hasLoop && attempt.result.assumptions.empty() && holds(attempt) && endedBy == Budget::Limit::None) {
       if (isLoopNamed || settings.needsAssumption)
-        learnAssumption(*attempt, budget);
+        learnAssumption(attempt, budget);
       else
-        briefly([&](const Budget &limits) { learnAssumption(*attempt, limits); });
+        briefly([&](const Budget &limits) { learnAssumption(attempt, limits); });
     }
-    return report(std::move(*attempt));
+    if (!holds(attempt))
+      endedBy = budget.exceeded();
+    if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
+      attempt.report.diagnosis = diagnosis();
+      if (std::string names = join(editableInIncludes(), ", "); !names.empty())
+        advice.push_back("--edit-includes lets a repair change included files, which define " + names);
+    }
+    return report(std::move(attempt));
   }
 
 private:
@@ -83,7 +97,45 @@ private:
     Budget limits;
     limits.inherit(budget);
     limits.limitTo(Seconds);
-    task(limits);
+    if (limits.exceeded() == Budget::Limit::None)
+      task(limits);
+  }
+
+  std::vector<std::string> diagnosis() {
+    if (budget.exceeded() != Budget::Limit::Time)
+      return diagnose(question, asWritten, original.lowering(), settings);
+    // The diagnosis is all that a search without time has to show, so it gets a moment of its own.
+    Budget moment;
+    moment.inherit(budget);
+    moment.setTimeout(1);
+    LoadedModel loaded(text, file, settings, moment);
+    std::optional<Answer> answer = loaded.isGood() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
+    return answer ? diagnose(question, *answer, loaded.lowering(), settings) : std::vector<std::string>();
+  }
+
+  /// The definitions that could be edited if the included files were part of the text.
+  std::vector<std::string> editableInIncludes() {
+    JoinedSource joined(original.frontend());
+    if (!joined.hasIncludes())
+      return {};
+    LoadedModel whole(joined.text(), file, settings, budget);
+    std::optional<EditWords> words =
+        whole.isGood() ? expectedToStdOptional(wordsFor(whole, Mentions(whole), question, {})) : std::nullopt;
+    std::vector<std::string> names;
+    for (const ast::Definition *definition : words ? ArrayRef(words->editable) : std::nullopt)
+      if (none_of(original.frontend().files().back().definitions,
+                  [&](const ast::Definition *own) { return own->name.name == definition->name.name; }))
+        names.push_back(definition->name.name.str());
+    return names;
+  }
+
+  /// The end of the budget only leaves the goal undecided, so that the repairs of earlier goals are kept.
+  Error reconsider(std::unique_ptr<StringError> error) {
+    if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
+      return Error::success();
+    if (StringRef(error->getMessage()).ends_with("in this file") && !editableInIncludes().empty())
+      return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
+    return {std::move(error)};
   }
 
   /// Returns the steps of a counterexample in which the copy of a definition that moves last takes part. If no copy
@@ -105,19 +157,46 @@ private:
     return join(own, ", ");
   }
 
+  /// Whether a goal checks nothing although its names are right. Edits that merely make something happen do not help.
+  bool isVacuousByBehavior() {
+    return asWritten.vacuous && !asWritten.counterexample &&
+           !expectsVacuous(original.theModel(), question.system, question.property) &&
+           !watchesUnknownAction(question, original.lowering());
+  }
+
+  /// Searches for edits, if there is something to repair. Otherwise it only finds out which definitions it would edit.
+  Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
+    bool isPointless = isVacuousByBehavior();
+    if (asWritten.verdict == Verdict::Violated && !isPointless)
+      return searchRepairs(text, file, question, settings, options, budget);
+    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    if (!words)
+      return words.takeError();
+    RepairSearchResult result;
+    result.asWritten = asWritten;
+    for (const ast::Definition *definition : words->editable)
+      result.editable.push_back(definition->name.name.str());
+    if (isPointless) {
+      result.asWritten.verdict = Verdict::Holds;
+      result.why = {"no edit was tried for this vacuous goal, since no name is wrong: " + question.system +
+                    " has the actions that are watched, but never gets to them"};
+    }
+    return result;
+  }
+
   Expected<RepairAttempt> search(bool onlyRestricts) {
     RepairSearchOptions options;
     options.alternatives = settings.alternatives;
     if (onlyRestricts)
       options.allows = [](const ModelEdit &edit) { return restricts(edit.kind); };
-    Expected<RepairSearchResult> found = searchRepairs(text, file, question, settings, options, budget);
+    Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
       return found.takeError();
     RepairAttempt attempt;
     attempt.repairs = std::move(found->repairs);
     why = std::move(found->why);
-    attempt.report.details = {formatv("{0} edits tried, {1} ruled out by known counterexamples, {2} checked in full",
-                                      found->candidates, found->replayed, found->proved)};
+    attempt.report.details = {formatv("{0} edits tried, {1} ruled out by counterexamples, {2} checked in full",
+                                      found->candidates, found->refuted, found->proved)};
     if (found->editable.size() == 1)
       attempt.report.component = found->editable.front();
     if (found->asWritten.verdict == Verdict::Holds) {
@@ -149,14 +228,10 @@ private:
   // The loop of the paper
   //===--------------------------------------------------------------------===//
 
-  RepairMethod loopMethod() const {
-    return settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
-  }
-
   AgrOptions loopOptions(const Budget &limits) const {
     constexpr uint64_t BriefWork = 100'000;
     AgrOptions options;
-    options.method = static_cast<SyntacticMethod>(loopMethod());
+    options.method = static_cast<SyntacticMethod>(loopMethod);
     options.place = settings.place;
     options.learner = settings.learner;
     options.check.jobs = settings.check.jobs;
@@ -254,7 +329,7 @@ private:
       if (target->copies.size() == 1)
         break;
     }
-    return judged(std::move(attempt), written);
+    return judged(std::move(attempt), written, loopMethod == RepairMethod::Approximate ? budget : limits);
   }
 
   static RepairAttempt undecided(RepairAttempt attempt, std::string reason) {
@@ -264,8 +339,8 @@ private:
     return attempt;
   }
 
-  Expected<RepairAttempt> judged(RepairAttempt attempt, const RepairedText &written) const {
-    Expected<std::optional<FoundRepair>> found = judgeRepair(text, written.text, file, question, settings, budget);
+  Expected<RepairAttempt> judged(RepairAttempt attempt, const RepairedText &written, const Budget &limits) const {
+    Expected<std::optional<FoundRepair>> found = judgeRepair(text, written.text, file, question, settings, limits);
     if (!found)
       return found.takeError();
     std::optional<FoundRepair> &repair = *found;
@@ -286,7 +361,7 @@ private:
     if (!target)
       return target.takeError();
     if (!target->extended.empty())
-      return problem("'" + target->extended + "' has constructs that the method '" + repairMethodName(loopMethod()) +
+      return problem("'" + target->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
                      "' does not know, such as guards, operations or buffers; --method=best knows them");
     std::vector<RepairAttempt> attempts;
     for (const std::string &component : question.component.empty() ? target->editable : std::vector{question.component})
@@ -295,14 +370,31 @@ private:
     return std::ranges::min(attempts, {}, &RepairAttempt::rank);
   }
 
+  /// A repair of `approximate` that counts is taken. Otherwise the report names the first method that has any.
+  void tryMethodsOfPaper(RepairAttempt &attempt, const Budget &limits) {
+    for (RepairMethod method : {RepairMethod::Approximate, RepairMethod::Exact, RepairMethod::Aggressive}) {
+      SaveAndRestore own(loopMethod, method);
+      std::optional<RepairAttempt> other = expectedToStdOptional(loopOnEach(limits));
+      if (other && other->counts() && method == RepairMethod::Approximate) {
+        attempt = std::move(*other);
+        return;
+      }
+      if (other && other->outcome == Outcome::Repaired && !other->repairs.empty() && !holds(attempt)) {
+        std::string costs = join(other->repairs.front().costs, "; ");
+        advice.push_back(formatv("--method={0} repairs {1} by taking runs away{2}{3}", repairMethodName(method),
+                                 other->report.component, costs.empty() ? "" : ", but ", costs));
+        return;
+      }
+      if (!other || holds(attempt) || limits.exceeded() != Budget::Limit::None)
+        return;
+    }
+  }
+
   /// The check says whether there is anything to repair, so that the two commands cannot disagree.
   Expected<RepairAttempt> loopAsNamed() {
-    std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
-    if (!answer)
-      return original.failure();
-    if (answer->verdict == Verdict::Unknown)
-      return undecided({}, answer->reason);
-    if (answer->verdict == Verdict::Holds || (answer->vacuous && !answer->counterexample)) {
+    if (asWritten.verdict == Verdict::Unknown)
+      return undecided({}, asWritten.reason);
+    if (asWritten.verdict == Verdict::Holds || (asWritten.vacuous && !asWritten.counterexample)) {
       if (Error error = targetOf(original, question, settings).takeError())
         return error;
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
@@ -322,7 +414,8 @@ private:
   //===--------------------------------------------------------------------===//
 
   RepairReport::Alternative describe(const FoundRepair &repair) const {
-    RepairReport::Alternative result{repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs};
+    RepairReport::Alternative result{
+        repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
     for (const FoundRepair::Change &change : repair.changes)
       result.changes.push_back("in " + change.definition + ", " + change.description);
     return result;
@@ -334,8 +427,8 @@ private:
     bool lacksSolver = !hasSolver() && original.theModel().findSystem(question.system);
     if (lacksSolver && !holds(attempt))
       attempt = undecided(attempt, needsSolver());
-    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None && !holds(attempt))
-      attempt = undecided(attempt, budget.describe(limit));
+    if (endedBy != Budget::Limit::None && !holds(attempt))
+      attempt = undecided(attempt, budget.describe(endedBy));
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.aim();
@@ -358,15 +451,15 @@ private:
     if (repair.component.empty())
       repair.component = question.component.empty() ? question.system : question.component;
     if (repair.method.empty())
-      repair.method = repairMethodName(loopMethod());
+      repair.method = repairMethodName(loopMethod);
     repair.details.insert(repair.details.begin(), "method: " + repair.method);
-    if (attempt.repairs.empty())
-      return result;
-    RepairReport::Alternative best = describe(attempt.repairs.front());
+    RepairReport::Alternative best =
+        attempt.repairs.empty() ? RepairReport::Alternative() : describe(attempt.repairs.front());
     for (const std::string &change : best.changes)
       result.notes.push_back((holds(attempt) ? "" : "not taken: ") + change);
     append_range(result.notes, best.costs);
-    if (!holds(attempt))
+    append_range(result.notes, advice);
+    if (!holds(attempt) || attempt.repairs.empty())
       return result;
     if (!attempt.repairs.front().isCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
@@ -377,7 +470,10 @@ private:
     repair.remarks = best.changes;
     repair.costs = best.costs;
     result.certified = attempt.repairs.front().certified;
-    if (!result.certified)
+    if (endedBy != Budget::Limit::None)
+      result.notes.push_back(formatv("this is the best repair so far, proved{0}; the search was cut short, as {1}",
+                                     result.certified ? "" : " but not certified", budget.describe(endedBy)));
+    else if (!result.certified)
       result.notes.push_back(lacksSolver ? needsSolver("proved, but the independent check")
                                          : "proved, but too large for the independent check");
     return result;
@@ -388,9 +484,12 @@ private:
   const RepairSettings &settings;
   const Budget &budget;
   LoadedModel original;
+  Answer asWritten;
   bool isLoopNamed = false;
-  std::string unwritable; ///< Why a definition has no words for what the loop has made of it.
-  std::vector<std::string> why;
+  RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
+  Budget::Limit endedBy = Budget::Limit::None; ///< What has cut the search short.
+  std::string unwritable;                      ///< Why a definition has no words for what the loop has made of it.
+  std::vector<std::string> why, advice;
 };
 
 } // namespace

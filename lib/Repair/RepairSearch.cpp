@@ -2,162 +2,53 @@
 
 #include "tenon/Repair/RepairSearch.h"
 
+#include "Regret.h"
+#include "RepairAnswers.h"
 #include "RepairTarget.h"
 
+#include "tenon/Repair/ConditionGame.h"
+
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-//===----------------------------------------------------------------------===//
-// Questions
-//===----------------------------------------------------------------------===//
-
-static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews = false, bool certifies = false) {
-  CheckOptions options = settings.check;
-  options.review = reviews;
-  options.certify = certifies;
-  options.maxCertifiedMoves = 8'000'000; // That takes some seconds.
-  return options;
-}
-
-static RepairQuestion questionOf(const Answer &result) {
-  bool isDefault = result.kind == CheckKind::Progress && result.property.empty();
-  return {result.system, "",
-          isDefault                          ? DefaultProgress.str()
-          : result.kind == CheckKind::Safety ? ""
-                                             : result.property,
-          result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
-}
-
-std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings) {
-  std::vector<RepairQuestion> questions;
-  transform(lowering.theModel().goals, std::back_inserter(questions), RepairQuestion::of);
-  if (questions.empty())
-    transform(Checker(lowering, checkOptionsOf(settings)).run(), std::back_inserter(questions), questionOf);
-  return questions;
-}
-
-static std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering,
-                                           const RepairSettings &settings, bool reviews, bool certifies) {
-  CheckOptions options = checkOptionsOf(settings, reviews, certifies);
-  Question asked(options, question.system, question.kind, question.property);
-  const Model &model = lowering.theModel();
-  for (const Goal *goal : model.goalsAbout(question.system, question.property))
-    if (goal->kind == question.kind && goal->fairness == question.fairness) {
-      Question written(options, *goal);
-      asked.method = written.method;
-      asked.meaning = written.meaning;
-    }
-  asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
-  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
-  bool isDefault = question.kind == Goal::Kind::DeadlockFree
-                       ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
-                       : question.kind == Goal::Kind::Satisfies &&
-                             (question.property.empty() || question.property == DefaultProgress);
-  Checker checker(lowering, options);
-  std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
-  asked.method = {};
-  for (Answer &result : results)
-    if (result.tree && result.answeredBy) // A repair starts from a run.
-      for (Answer &other : checker.ask(asked))
-        if (other.counterexample)
-          result = std::move(other);
-  erase_if(results, [&](const Answer &result) { return isDefault && !question.asksTheSame(questionOf(result)); });
-  if (lowering.theDiagnostics().hasErrors())
-    return std::nullopt;
-  // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
-  if (reviews && expectsVacuous(model, question.system, question.property))
-    for (Answer &result : results)
-      result.vacuous = result.verdict == Verdict::Holds && !result.vacuous;
-  auto badness = [](const Answer &r) {
-    return std::tuple(r.verdict == Verdict::Violated, r.verdict == Verdict::Unknown, r.vacuous, r.certified != true);
-  };
-  return results.empty() ? Answer() : std::move(*std::ranges::max_element(results, {}, badness));
-}
-
-std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
-                               bool isFinal) {
-  std::optional<Answer> answer = worstResultOf(question, lowering, settings, /*reviews=*/true, isFinal);
-  if (answer && answer->vacuous)
-    answer->verdict = Verdict::Violated;
-  return answer;
-}
-
-/// Adds the actions that a formula is against whatever else happens, as `[]!a` and `<>[]!a` are.
-static void addForbidden(const TemporalFormula &formula, bool isPositive, const Model &model,
-                         DenseSet<LabelId> &actions) {
-  using Op = TemporalFormula::Op;
-  for (LabelId label :
-       formula.op == Op::Fluent ? ArrayRef(model.fluents[formula.fluent].starting) : ArrayRef(formula.labels))
-    if (!isPositive)
-      actions.insert(label);
-  for (const auto &part : {formula.lhs, formula.rhs})
-    if (part && (!formula.rhs || formula.op == (isPositive ? Op::And : Op::Or)) &&
-        !(formula.op == Op::Always && part->op == Op::Eventually))
-      addForbidden(*part, isPositive != (formula.op == Op::Not), model, actions);
-}
-
-/// The last two steps of a component between which another one has changed what the first of them had looked at. The
-/// second one changes something, or fails.
-static std::optional<std::string> describeRace(ArrayRef<Run::Step> trace) {
-  auto changes = [](const Run::Step &step, StringRef shared) {
-    return any_of(step.values, [&](const Valuation &value) { return isLabelPrefix(shared, value.variable); });
-  };
-  for (size_t second = trace.size(); second-- > 0;)
-    for (size_t first = second; first-- > 0 && trace[second].movers.size() > 1 &&
-                                (second + 1 == trace.size() || changes(trace[second], trace[second].movers[1]));) {
-      StringRef who = trace[second].movers.front();
-      if (trace[first].movers.size() < 2 || trace[first].movers.front() != who)
-        continue;
-      StringRef shared = trace[first].movers[1];
-      if (changes(trace[first], shared))
-        break;
-      for (const Run::Step &other : trace.slice(first, second - first))
-        if (changes(other, shared) && other.movers.front() != who)
-          return ("between `" + trace[first].shown() + "` and `" + trace[second].shown() + "` of " + who + ", " +
-                  other.movers.front() + " comes with `" + other.shown() + "`")
-              .str();
-    }
-  return std::nullopt;
-}
-
 namespace {
 
 // The limits of the search, in StateSpace::work, of which a second has some millions.
 constexpr uint64_t ShortWork = 30'000;      ///< For a look at one version.
-constexpr uint64_t PatientWork = 3'000'000; ///< After it, no further kind of edit is begun if there is a repair.
-constexpr uint64_t SearchWork = 40'000'000; ///< For all versions.
+constexpr uint64_t ProofWork = 1'500'000;   ///< For the comparison of a version that is proved.
+constexpr uint64_t GameWork = 8'000'000;    ///< For computing the conditions of the faulty model.
+constexpr uint64_t SearchWork = 42'000'000; ///< For all versions.
 constexpr double ProofSeconds = 2;          ///< For a first attempt; a solver does not count its work.
 
-/// A budget that ends with another, or after some seconds. Without data, the states of so many seconds are counted.
+/// A budget that ends with another, or after some seconds. Finite systems count the work of so many seconds.
 struct Allowance : Budget {
-  Allowance(const Budget &outer, double seconds, bool hasData = true) {
-    constexpr double StatesPerSecond = 1'500'000;
+  Allowance(const Budget &outer, double seconds, bool isTimed) {
     inherit(outer);
-    if (hasData)
-      limitTo(seconds);
-    else
-      onProgress = [this, seconds](const SearchProgress &progress) {
-        if (static_cast<double>(progress.states) > seconds * StatesPerSecond)
-          cancel();
-      };
+    isTimed ? limitTo(seconds) : limitWork(static_cast<Work>(seconds * 1000) * WorkPerMillisecond);
   }
 };
 
-class RepairSearch {
+/// Judges edits by the goals of the model, and by what the faulty model could do.
+class RepairJudge final : public EditJudge {
 public:
-  RepairSearch(StringRef text, StringRef file, const RepairQuestion &question, RepairSettings given,
-               const RepairSearchOptions &options, const Budget &budget)
+  RepairJudge(StringRef text, StringRef file, const RepairQuestion &question, RepairSettings given,
+              const RepairSearchOptions &options, const Budget &budget)
       : file(file), question(question), settings(std::move(given)), options(options), budget(budget),
-        original(text, file, settings, budget) {}
+        original(text, file, settings, budget) {
+    maxStates = ShortWork;
+  }
 
   /// Answers the questions of the file as it is.
   Error prepare() {
     if (!original.isGood())
       return original.failure();
     settings.sema.labels = original.theModel().labels;
+    alone = settings;
+    alone.check.jobs = 1;
     std::vector<RepairQuestion> all{question};
     append_range(all, questionsOf(original.lowering(), settings));
     for (const RepairQuestion &one : all) {
@@ -170,16 +61,19 @@ public:
         continue; // What stops is judged by the comparison, which knows what may.
       if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
         continue; // Nobody has said that this has to hold.
-      aims.push_back({one, answer->verdict, {}});
+      aims.push_back({one, answer->verdict, {}, {}});
       if (aims.size() > 1)
         continue;
-      result.asWritten = *answer;
+      asWritten = *answer;
       if (answer->verdict != Verdict::Violated)
         return Error::success();
     }
-    numbers = numbersOf(question.system, original.lowering(), isTraceAim(question) ? question.property : "");
-    learn(aims.front(), result.asWritten);
-    findExempt();
+    numbers = numbersOf(question.system, original.lowering(),
+                        isTraceAim(question) && !regret.processOf(question.property) ? question.property : "");
+    learn(aims.front(), asWritten, /*takesValues=*/true);
+    for (const Aim &aim : aims)
+      if (aim.before == Verdict::Violated)
+        regret.allowFor(aim.question);
     return Error::success();
   }
 
@@ -189,90 +83,47 @@ public:
     Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
     if (!words)
       return words.takeError();
+    RepairSearchResult result;
+    // The faulty model is looked at before there are workers, so that they need not each do it.
+    if (Revision unchanged; asWritten.verdict == Verdict::Violated &&
+                            regret.weigh(unchanged, question.system, original.lowering(), ShortWork, true, work)) {
+      // A goal that is only vacuous stays that, unless a repair counts.
+      bool isVacuous = asWritten.vacuous && !asWritten.counterexample;
+      static_cast<EditSearchResult &>(result) = searchEdits(
+          original, file, *this, settings, {options.alternatives, options.maxEdits, SearchWork, !isVacuous}, budget);
+      if (result.repairs.empty() && isVacuous)
+        asWritten.verdict = Verdict::Holds;
+      result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) { return !certify(repair); });
+      if (const std::optional<Run> &run = asWritten.counterexample; run && isTraceAim(question))
+        result.why.push_back(
+            question.system +
+            (question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
+             : run->condition || run->culprit == question.property || regret.processOf(question.property)
+                 ? " violates " + question.property
+                 : " comes to ERROR in " + run->culprit) +
+            " after " + describeSteps(*run));
+    }
     for (const ast::Definition *definition : words->editable)
-      result.editable.push_back(definition->name.name.str());
-    if (result.asWritten.verdict != Verdict::Violated || !baselineOf(question.system))
-      return result;
-    explain();
-    for (StringRef definition : result.editable)
-      if (Allowance allowance(budget, 3 * ProofSeconds);
-          original.theModel().findComponent(definition) && isTraceAim(question) && !question.property.empty())
-        conditions[definition] =
-            abducedConditions(original, {question.system, definition.str(), question.property}, settings, allowance);
-    std::vector<Candidate> level(1);
-    level.front().repair.text = original.text();
-    for (unsigned edits = 1; edits <= options.maxEdits && mayBeBetter(edits * weightOf({})); ++edits) {
-      if (edits > 1)
-        keepPromising(level);
-      for (const Candidate &parent : std::exchange(level, {}))
-        expand(parent, level);
-    }
-    proveSurvivors(/*areTrivial=*/false, 4 * ProofSeconds);
-    if (result.repairs.empty() && result.asWritten.vacuous && !result.asWritten.counterexample)
-      result.asWritten.verdict = Verdict::Holds; // It stays vacuous, and is reported as that.
-    else if (result.repairs.empty())
-      proveSurvivors(/*areTrivial=*/true, ProofSeconds);
-    result.undecided = std::erase_if(result.repairs, [&](FoundRepair &repair) { return !certify(repair); });
-    for (Candidate &candidate : survivors) {
-      result.undecided += candidate.repair.counts && candidate.verdict == Verdict::Unknown && candidate.seconds > 0;
-      result.trivial += !candidate.repair.counts && candidate.verdict != Verdict::Violated;
-    }
+      result.editable.push_back(nameOf(*definition).str());
+    result.asWritten = std::move(asWritten);
     return result;
   }
 
   std::optional<FoundRepair> judge(StringRef text) {
-    Candidate candidate;
-    candidate.repair.text = text;
-    prove(candidate, budget);
-    return candidate.verdict == Verdict::Holds && certify(candidate.repair) ? std::optional(candidate.repair)
-                                                                            : std::nullopt;
+    Revision revision;
+    revision.repair.text = text;
+    proveWithin(revision, budget);
+    revision.repair.counts = revision.counts();
+    return revision.outcome == Outcome::Proved && certify(revision.repair) ? std::optional(revision.repair)
+                                                                           : std::nullopt;
   }
 
 private:
+  using Outcome = Assessment::Outcome;
   struct Aim {
     RepairQuestion question;
     Verdict before;
-    std::vector<BadRun> known; ///< Counterexamples of any version.
-  };
-  struct Baseline {
-    std::unique_ptr<StateSpace> space;
-    std::set<std::string> varying;
-    DenseSet<LabelId> loose; ///< One does them alone, although others with the same word are done together.
-    std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors; ///< By the work and what is avoided.
-  };
-  struct Candidate {
-    FoundRepair repair;
-    EditKind kind = EditKind::Operator;
-    StringSet<> changed;
-    std::string place; ///< Of its steps, whose order the counts of a behavior may not tell.
-    Verdict verdict = Verdict::Unknown;
-    double seconds = 0;              ///< That its proof has been given.
-    size_t depth = 0;                ///< Violated: after how many actions.
-    size_t mended = 0, unmended = 0; ///< Of the other violated goals that it bears on.
-    size_t possible = 0, alive = 0;  ///< Actions that can happen, and those that can go on until the system ends.
-    size_t unvisited = 0;
-    size_t lostValues = 0; ///< Labels that have stopped, while others of their name go on.
-
-    size_t loose = 0; ///< Those of the baseline that still have no partner.
-    int familiarity = 0;
-    unsigned weight = 0;
-    bool isAbduced = false, changesValues = false;
-    bool doesHarm = false; ///< The system can get stuck, wholly or in part, as it could not before.
-
-    bool isEvasive = false; ///< It changes who takes part, or values, which an observer is there to judge.
-
-    Behavior behavior;
-    size_t digits = 0; ///< Of the text, but for 0: names are better than numbers.
-
-    /// The order of preference, the best first.
-    auto rank() const {
-      return std::tuple(!repair.counts, ~mended, isEvasive,                                       // the goals
-                        ~possible, loose,                                                         // what can happen
-                        flaws() + unsigned(doesHarm), kind > EditKind::Widen, ~alive, lostValues, // what goes on
-                        weight, std::max(kind, EditKind::Widen), -familiarity,                    // the edits
-                        repair.runs.lost + repair.runs.added, kind, digits);
-    }
-    unsigned flaws() const { return unsigned(behavior.reachesError) + unsigned(behavior.deadlock.has_value()); }
+    std::vector<BadRun> known, recent; ///< These are the counterexamples of proofs, and those of the last looks.
   };
 
   /// Whether one run to ERROR or to a deadlock is a counterexample.
@@ -280,511 +131,365 @@ private:
     const Model &model = original.theModel();
     return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
            (asked.kind == Goal::Kind::Satisfies &&
-            (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property)));
+            (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property) ||
+             regret.processOf(asked.property)));
   }
 
-  std::unique_ptr<StateSpace> spaceFor(StringRef system, StringRef property, Lowering &lowering) const {
-    return spaceOf(system, lowering, {property, /*showsHidden=*/true, settings.check.meaning.reading, numbers});
+  bool isUnbounded(StringRef system) const {
+    const SystemModel *data = original.theModel().findSystem(system);
+    return data && !whyInfinite(*data).empty();
   }
 
-  Baseline *baselineOf(const std::string &system) {
-    Baseline &baseline = baselines[system];
-    if (baseline.space)
-      return &baseline;
-    baseline.space = spaceFor(system, "", original.lowering());
-    if (!baseline.space)
-      return nullptr;
-    DenseSet<StringRef> joint;
-    for (auto [action, partners] : baseline.space->partners)
-      if (partners > 1)
-        joint.insert(wordOf(action));
-    for (auto [action, partners] : baseline.space->partners)
-      if (partners == 1 && joint.contains(wordOf(action)))
-        baseline.loose.insert(action);
-    return &baseline;
+  //===--------------------------------------------------------------------===//
+  // Edits
+  //===--------------------------------------------------------------------===//
+
+  /// Where the game is solved, no condition has to be guessed.
+  void addComputed(EditWords &words) {
+    std::vector<RepairQuestion> questions;
+    for (const Aim &aim : aims)
+      if (aim.before != Verdict::Unknown)
+        questions.push_back(aim.question);
+    ComputedConditions computed = computeConditions(*base, *mentions, words, questions, settings, budget,
+                                                    base == &original ? GameWork : GameWork / 4);
+    work += computed.work;
+    // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
+    words.guessesConditions = !computed.isComplete || options.allows || isUnbounded(question.system);
+    for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
+      for (ModelEdit &edit : *edits) {
+        // To skip statements gets around many a goal, so it is a large edit.
+        StringRef text = edit.changes.front().text;
+        bool skips = text.ltrim("{ ").starts_with("if (");
+        // Between two calls, a lock may be let go.
+        if (skips && text.count("();") > 1)
+          continue;
+        if (skips)
+          edit.ownWeight = SmallWeight + 1;
+        edit.familiarity = edits == &computed.beaten ? -1 : 0;
+        words.computed.emplace_back(std::move(edit)).isComputed = true;
+      }
   }
 
-  /// Keeps the counterexample of a proof, and its values as samples.
-  void learn(Aim &aim, const Answer &answer) {
-    constexpr size_t MaxNumbers = 12;
-    if (!answer.counterexample || !isTraceAim(aim.question))
-      return;
-    BadRun &run = aim.known.emplace_back(BadRun{aim.question.kind == Goal::Kind::DeadlockFree, {}});
-    for (const Run::Step &step : answer.counterexample->trace) {
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known) override {
+    base = &loaded;
+    mentions = &known;
+    isOffTheRun.clear();
+    std::vector<RepairQuestion> questions;
+    for (const Aim &aim : aims) {
+      questions.push_back(aim.question);
+      if (isTraceAim(aim.question)) // What is lowered here, the versions take over.
+        regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
+    }
+    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions));
+    if (!words)
+      return {};
+    failure.reset();
+    if (BadRun run; isTraceAim(question) && refute(aims.front(), loaded.lowering(), &run))
+      failure = std::move(run);
+    if (&loaded == &original || failure)
+      addComputed(*words);
+    if (&loaded == &original && words->guessesConditions && isTraceAim(question) && !question.property.empty())
+      for (const ast::Definition *definition : words->editable)
+        if (StringRef name = definition->name.name; original.theModel().findComponent(name))
+          abduced[name] = abducedConditions(original, {question.system, name.str(), question.property}, settings,
+                                            Allowance(budget, 3 * ProofSeconds, /*isTimed=*/true));
+    words->conditions = abduced;
+    std::vector<ModelEdit> edits = editsOf(*words);
+    // A step that lacks its partner is as good as named.
+    StringSet<> lone = regret.loneWords(question.system);
+    for (ModelEdit &edit : edits)
+      if (edit.kind == EditKind::Insert &&
+          lone.contains(wordOfLabel(StringRef(edit.changes.front().text).take_while([](char c) {
+            return isAlnum(c) || c == '_' || c == '.';
+          }))))
+        edit.ownWeight = weightOf({});
+    spareTests(edits, *words, regret.forbiddenWords());
+    erase_if(edits, [&](const ModelEdit &edit) {
+      return (edit.kind == EditKind::Recast && question.component.empty()) || (options.allows && !options.allows(edit));
+    });
+    // A goal that looks at values is there to judge them, so that changing them is the last resort.
+    for (ModelEdit &edit : edits)
+      if (edit.changesValues && original.theModel().findObserver(question.property))
+        edit.ownWeight = weightOf(EditKind::Recast);
+    return edits;
+  }
+
+  /// An edit at a place that the counterexample does not reach leaves it as it is. A probe that is hidden shows
+  /// nothing.
+  bool canHelp(const ModelEdit &edit) override {
+    if (!failure || !edit.probe)
+      return true;
+    auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text}, false);
+    if (!isNew)
+      return !entry->second;
+    ModelVersion version(*base, *mentions, *edit.probe, settings, budget, ShortWork);
+    if (auto space =
+            version.lowering() ? regret.spaceFor(question.system, question.property, *version.lowering()) : nullptr) {
+      auto isProbe = [&](const auto &action) {
+        return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
+      };
+      entry->second = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
+      work += version.work + space->work;
+    }
+    return !entry->second;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Looks
+  //===--------------------------------------------------------------------===//
+
+  BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
+    BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
+    for (const Run::Step &step : run.trace) {
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
       if (LabelId label = 0; settings.sema.labels->lookup(action.take_front(action.find_first_of("!?(")), label) &&
                              label != LabelTable::Tau)
-        run.steps.push_back(label);
-      // Transition systems have tried all values already.
-      for (const DataValue &value : answer.counterexample->network ? std::nullopt : ArrayRef(step.inPrograms.inputs))
-        if (baselines.empty() && numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
-          numbers.push_back(value.scalar());
+        bad.steps.push_back(label);
     }
+    return bad;
   }
 
-  /// What the violated properties never allow, or allow only a few times, may stop.
-  void findExempt() {
-    const Model &model = original.theModel();
-    for (const Aim &aim : aims) {
-      if (aim.before != Verdict::Violated || aim.question.system != question.system ||
-          aim.question.kind == Goal::Kind::Simulates || aim.question.kind == Goal::Kind::Reaches)
-        continue;
-      if (auto watched = model.findObserver(aim.question.property)
-                             ? spaceFor(question.system, aim.question.property, original.lowering())
-                             : nullptr)
-        forbidden.insert(watched->blocked.begin(), watched->blocked.end());
-      if (const AssertionModel *assertion = model.findAssertion(aim.question.property))
-        addForbidden(*assertion->formula, true, model, forbidden);
-      if (auto space = model.findDefinition(aim.question.property)
-                           ? spaceFor(aim.question.property, "", original.lowering())
-                           : nullptr) {
-        Behavior allowed = behaviorOf(*space, ThoroughWork, budget);
-        for (LabelId label : make_first_range(space->partners))
-          if (!allowed.recurring.contains(label))
-            (allowed.possible.contains(label) ? limited : forbidden).insert(label);
-      }
-    }
+  /// A run without actions is told by its length.
+  std::string describeSteps(const Run &run) const {
+    BadRun actions = badRunOf(run, question);
+    return actions.steps.empty() && !run.trace.empty()
+               ? std::to_string(run.trace.size()) + (run.trace.size() == 1 ? " step" : " steps")
+               : describeRun(actions, *settings.sema.labels);
   }
 
-  void explain() {
-    const std::optional<Run> &run = result.asWritten.counterexample;
-    if (!aims.front().known.empty())
-      result.why.push_back(question.system +
-                           (question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
-                            : run->condition || run->culprit == question.property
-                                ? " violates " + question.property
-                                : " comes to ERROR in " + run->culprit) +
-                           " after " + describeRun(aims.front().known.front(), *settings.sema.labels));
-    if (std::optional<std::string> race = run ? describeRace(run->trace) : std::nullopt)
-      result.why.push_back(*race);
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Judging one version
-  //===--------------------------------------------------------------------===//
-
-  /// A label without the numbers at its end, which are values and not names.
-  StringRef nameOf(LabelId label) const {
-    return settings.sema.labels->text(label).rtrim("0123456789").ends_with(".")
-               ? settings.sema.labels->text(label).rtrim(".-0123456789")
-               : settings.sema.labels->text(label);
-  }
-
-  /// The name without its prefixes.
-  StringRef wordOf(LabelId label) const { return nameOf(label).substr(nameOf(label).rfind('.') + 1); }
-
-  /// Counts the names of those actions that the system was built to do.
-  size_t countNames(const std::map<LabelId, uint64_t> &actions, const StateSpace &before,
-                    ArrayRef<LabelId> exempt) const {
-    DenseSet<StringRef> names;
-    for (LabelId action : make_first_range(actions))
-      if (before.partners.contains(action) && !before.blocked.contains(action) && !binary_search(exempt, action))
-        names.insert(nameOf(action));
-    return names.size();
-  }
-
-  /// Adds what has become worse in a system to the costs.
-  void compareWithBefore(Candidate &candidate, const std::string &system, Lowering &lowering, uint64_t effort) {
-    Baseline *before = baselineOf(system);
-    std::unique_ptr<StateSpace> space = before ? spaceFor(system, "", lowering) : nullptr;
-    if (!space)
+  /// Keeps the counterexample of a proof, and perhaps its values as samples.
+  void learn(Aim &aim, const Answer &answer, bool takesValues) {
+    constexpr size_t MaxNumbers = 12, MaxKnown = 8;
+    if (!answer.counterexample || !isTraceAim(aim.question))
       return;
-    auto without = [&](const std::set<LabelId> &avoided) -> const Behavior & {
-      auto [entry, isNew] = before->behaviors.try_emplace({effort, avoided});
-      // A fresh space makes the same work reach equally far.
-      if (auto fresh = isNew ? spaceFor(system, "", original.lowering()) : nullptr) {
-        entry->second = behaviorOf(*fresh, effort, budget, {avoided.begin(), avoided.end()});
-        work += fresh->work;
-        for (const std::string &variable : fresh->varying())
-          before->varying.insert(variable);
-      }
-      return entry->second;
-    };
-    Behavior after = behaviorOf(*space, effort, budget);
-    // What followed from an action that lacked its partner was part of the fault.
-    std::set<LabelId> faulty(forbidden.begin(), forbidden.end());
-    DenseSet<StringRef> loose;
-    for (LabelId action : before->loose)
-      if (space->partners.lookup(action) > 1)
-        faulty.insert(action);
-      else if (after.possible.contains(action) || !space->partners.contains(action))
-        loose.insert(nameOf(action));
-
-    BehaviorChange change = compare(without({}), after), unwanted = change.impossible.empty() && change.ceasing.empty()
-                                                                        ? change
-                                                                        : compare(without(faulty), after);
-    for (const std::string &cost : change.describe(*space->labels))
-      candidate.repair.costs.push_back(system == question.system ? cost : join_items("", "in ", system, ", ", cost));
-    auto hasStopped = [&](ArrayRef<LabelId> actions, const auto &left) {
-      return any_of(actions, [&](LabelId action) {
-        return none_of(left, [&](const auto &other) { return nameOf(other.first) == nameOf(action); });
-      });
-    };
-    erase_if(unwanted.ceasing, [&](LabelId action) { return limited.contains(action); });
-    candidate.repair.counts &= !hasStopped(unwanted.impossible, after.possible) &&
-                               !hasStopped(unwanted.ceasing, after.recurring) && unwanted.abandoned.empty() &&
-                               !change.reachesError;
-    if (candidate.kind == EditKind::Recast)
-      candidate.repair.counts &= change.impossible.empty() && space->partners.size() <= before->space->partners.size();
-    if (after.canEnd && !limited.empty() && without({}).canEnd && !without({limited.begin(), limited.end()}).canEnd &&
-        behaviorOf(*space, effort, budget, limited).canEnd) {
-      candidate.repair.counts = false;
-      candidate.repair.costs.push_back("a run can now end without this: " +
-                                       describeActions(to_vector(limited), *space->labels));
-    }
-    // A counter that does not count can no longer go wrong.
-    if (candidate.changesValues && after.isComplete && !space->isSampled)
-      for (std::vector<std::string> varying = space->varying(); const std::string &variable : before->varying)
-        if (!is_contained(varying, variable)) {
-          candidate.repair.counts = false;
-          candidate.repair.costs.push_back(variable + " no longer changes");
-        }
-    candidate.repair.isCompared &= change.isCertain;
-    if (system == question.system && (candidate.repair.counts || effort > ShortWork))
-      candidate.repair.runs = compareRuns(*before->space, *space);
-    if (system == question.system) {
-      std::vector<LabelId> exempt = compare(without({}), without({forbidden.begin(), forbidden.end()})).impossible;
-      candidate.possible = countNames(after.possible, *before->space, exempt);
-      candidate.alive = countNames(after.canEnd && !after.deadlock       ? after.possible
-                                   : after.isComplete && !after.deadlock ? after.lasting
-                                                                         : after.recurring,
-                                   *before->space, exempt);
-      candidate.lostValues = unwanted.impossible.size();
-      candidate.doesHarm = !without({}).reachesError && (change.deadlock || !unwanted.endangered.empty());
-      candidate.unvisited = space->unvisited();
-      candidate.loose = loose.size();
-      candidate.behavior = std::move(after);
-    }
-    work += space->work;
+    aim.known.resize(std::min(aim.known.size(), MaxKnown));
+    aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
+    // Transition systems have tried all values already.
+    for (const Run::Step &step :
+         takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace) : std::nullopt)
+      for (const DataValue &value : step.inPrograms.inputs)
+        if (numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
+          numbers.push_back(value.scalar());
   }
 
-  /// The length of a counterexample that is known or quickly found; 0 if it is `first`.
-  std::optional<size_t> refute(Aim &aim, Lowering &lowering, const BadRun *first = nullptr) {
-    constexpr size_t MaxKnown = 16;
+  /// The length of a counterexample that is known or quickly found. It is 0 if it is `same`. `found` gets the run.
+  std::optional<size_t> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr) {
     if (!isTraceAim(aim.question)) {
-      std::optional<Answer> answer = worstResultOf(aim.question, lowering, settings, false, false);
-      work += ShortWork / 20 + (answer ? answer->statistics.transitions : 0);
+      // To find out that the components are small by themselves takes longer than to search their system.
+      lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
+      std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
+      lowering.setMaxStates(DefaultMaxStates);
+      work += ShortWork / 10 + (answer ? answer->statistics.transitions : 0);
       return answer && answer->verdict != Verdict::Violated
                  ? std::nullopt
                  : std::optional(answer && answer->counterexample ? answer->counterexample->trace.size() : 0);
     }
-    std::unique_ptr<StateSpace> space = spaceFor(aim.question.system, aim.question.property, lowering);
+    std::unique_ptr<StateSpace> space = regret.spaceFor(aim.question.system, aim.question.property, lowering);
     if (!space)
       return lowering.theDiagnostics().hasErrors() ? std::optional(0) : std::nullopt;
-    std::optional<size_t> length;
-    if (first && goesAsBadly(*space, *first)) {
-      length = 0;
-    } else if (auto known = find_if(aim.known, [&](const BadRun &run) { return goesAsBadly(*space, run); });
-               known != aim.known.end()) {
-      length = known->steps.size();
-      std::rotate(aim.known.begin(), known, known + 1); // Neighboring edits fail alike.
-    }
-    result.replayed += length.has_value();
-    if (auto run =
-            length ? std::nullopt : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)) {
-      aim.known.resize(std::min(aim.known.size(), MaxKnown));
-      length = aim.known.insert(aim.known.begin(), *run)->steps.size();
-    }
+    bool isSame = same && goesAsBadly(*space, *same);
+    std::optional<BadRun> run;
+    for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
+      if (!isSame && !run && goesAsBadly(*space, known))
+        run = known;
+    // Neighboring edits fail alike.
+    if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)))
+      aim.recent.insert(aim.recent.begin(), *run);
     work += space->work;
-    return length;
+    if (found && run)
+      *found = *run;
+    return isSame ? std::optional<size_t>(0) : run ? std::optional(run->steps.size()) : std::nullopt;
+  }
+
+  void forget() override {
+    for (Aim &aim : aims)
+      aim.recent.clear();
+  }
+
+  Assessment look(Lowering &version, const Revision &edited) override {
+    Revision revision = edited;
+    if (std::optional<size_t> depth = refute(aims.front(), version, nullptr, failure ? &*failure : nullptr))
+      return {.outcome = *depth == 0 ? Outcome::Fails : Outcome::FailsLater, .depth = static_cast<uint32_t>(*depth)};
+    std::optional<Behavior> behavior = regret.weigh(revision, question.system, version, ShortWork, true, work);
+    if (behavior && behavior->deadlock && question.kind == Goal::Kind::DeadlockFree)
+      return {};
+    revision.outcome = Outcome::Passes;
+
+    for (Aim &aim : drop_begin(aims)) {
+      bool isChanged = revision.changed.contains(aim.question.system);
+      if (revision.loses || aim.before == Verdict::Unknown)
+        continue;
+      bool fails = isChanged ? refute(aim, version).has_value() : aim.before == Verdict::Violated;
+      revision.harms |= fails && aim.before == Verdict::Holds;
+      revision.unmended += fails;
+    }
+    return revision;
+  }
+
+  void weigh(Revision &revision) override {
+    if (LoadedModel loaded(revision.repair.text, file, settings, budget); loaded.isGood())
+      regret.weigh(revision, question.system, loaded.lowering(), ShortWork, true, work);
+  }
+
+  std::optional<std::string> difference(const Revision &better, const Revision &other) override {
+    LoadedModel first(better.repair.text, file, settings, budget), second(other.repair.text, file, settings, budget);
+    auto spaceIn = [&](LoadedModel &loaded) {
+      return loaded.isGood() ? regret.spaceFor(question.system, "", loaded.lowering(), /*showsStores=*/true) : nullptr;
+    };
+    std::unique_ptr<StateSpace> one = spaceIn(first), two = spaceIn(second);
+    std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+    work += ShortWork + (two ? two->work : 0);
+    if (!found)
+      return std::nullopt;
+    return (found->isOfFirst ? "unlike the first repair, it cannot do " : "unlike the first repair, it can do ") +
+           describeRun({false, found->steps}, *settings.sema.labels);
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Proofs
+  //===--------------------------------------------------------------------===//
+
+  void prove(Revision &revision, bool isPatient) override {
+    double seconds = isPatient ? 4 * ProofSeconds : ProofSeconds;
+    proveWithin(revision, Allowance(budget, seconds, isUnbounded(question.system)));
+    if (revision.outcome == Outcome::Undecided)
+      work += static_cast<uint64_t>(2 * seconds * ProofWork);
   }
 
   /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
-  void prove(Candidate &candidate, const Budget &allowance) {
-    FoundRepair &repair = candidate.repair;
+  void proveWithin(Revision &revision, const Budget &allowance) {
+    FoundRepair &repair = revision.repair;
     LoadedModel loaded(repair.text, file, settings, allowance);
     // An earlier proof may have found a counterexample since.
-    if (!loaded.isGood() || (isTraceAim(question) && refute(aims.front(), loaded.lowering()))) {
-      candidate.verdict = Verdict::Violated;
+    revision.outcome = Outcome::Fails;
+    if (!loaded.isGood() || (isTraceAim(question) && refute(aims.front(), loaded.lowering())))
       return;
-    }
-    ++result.proved;
     repair.costs.clear();
     repair.isCompared = true;
-    candidate.mended = candidate.unmended = 0;
+    revision.loses = revision.harms = false;
+    revision.unmended = 0;
+    auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
     std::vector<SourceEdit> expectations;
-    std::set<std::string> systems;
-    std::vector<RepairQuestion> asked =
-        loaded.theModel().goals.empty() ? std::vector<RepairQuestion>() : questionsOf(loaded.lowering(), settings);
+    SetVector<StringRef> systems;
     for (Aim &aim : aims) {
       bool isAsked = &aim == &aims.front();
-      if (!candidate.changed.empty() && !candidate.changed.contains(aim.question.system) &&
-          !candidate.changed.contains(aim.question.property))
+      if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
+        revision.unmended += aim.before == Verdict::Violated;
         continue;
+      }
       std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), settings,
                                                    /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
-      candidate.verdict = answer ? answer->verdict : Verdict::Violated;
       if (!answer)
         return;
-      work +=
-          ShortWork + answer->statistics.transitions * (loaded.theModel().findSystem(aim.question.system) ? 8 : 1) / 2;
-      learn(aim, *answer);
-      if (isAsked ? candidate.verdict != Verdict::Holds
-                  : candidate.verdict == Verdict::Unknown && aim.before == Verdict::Holds)
+      work += ShortWork + answer->statistics.transitions / 2;
+      learn(aim, *answer, /*takesValues=*/false);
+      if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
+        revision.outcome = Outcome::Undecided;
+      if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
         return;
-
       systems.insert(aim.question.system);
-      candidate.unmended += answer->verdict == Verdict::Violated;
-      candidate.mended += !isAsked && aim.before == Verdict::Violated && answer->verdict != Verdict::Violated;
-      if ((answer->vacuous && (isAsked || aim.before == Verdict::Holds)) ||
-          (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds)) {
-        repair.counts = false;
+      revision.unmended += answer->verdict == Verdict::Violated;
+      if (answer->vacuous && (isAsked || aim.before == Verdict::Holds)) {
+        revision.loses = true;
         bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
-        repair.costs.push_back(answer->vacuous
-                                   ? (wantsNothing ? "something happens that " : "nothing happens that ") +
-                                         aim.question.aim() + " speaks of"
-                                   : "it held that " + aim.question.statement() + ", and it does not any more");
+        repair.costs.push_back(
+            join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
+      } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
+        blame(revision, aim.question.statement());
+      } else if (answer->verdict == Verdict::Holds) {
+        expectToHold(aim.question, loaded, expectations);
       }
-      for (auto [goal, own] : zip(loaded.theModel().goals, asked))
-        if (StringRef text = spellingOf(goal.range), word = "violated";
-            own.asksTheSame(aim.question) && answer->verdict == Verdict::Holds &&
-            goal.expectation == Goal::Expectation::Violated && text.begin() >= loaded.text().begin() &&
-            text.end() <= loaded.text().end())
-          expectations.push_back(
-              {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
     }
-    candidate.verdict = Verdict::Holds;
-    for (const std::string &system : systems) {
-      const SystemModel *data = loaded.theModel().findSystem(system);
-      compareWithBefore(candidate, system, loaded.lowering(),
-                        data && !whyInfinite(*data).empty() ? 8 * ShortWork : PatientWork / 2);
-    }
+    for (const CompositeModel &composite : original.theModel().composites)
+      if (!composite.modifiers.property && composite.control == ControlKind::None && composite.deferredErrors.empty() &&
+          isChanged(composite.name.text))
+        systems.insert(composite.name.text);
+    for (StringRef system : systems)
+      if (system == question.system || revision.counts())
+        compareSystem(revision, system.str());
+    // A comparison that the budget has cut short proves nothing.
+    revision.outcome = budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
     repair.text = withLineEndsOf(original.text(), applyEdits(repair.text, expectations));
   }
 
-  /// Whether the text that is handed out passes the independent check, where there is one.
+  static void blame(Revision &revision, StringRef statement) {
+    revision.harms = true;
+    if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
+        !is_contained(revision.repair.costs, cost))
+      revision.repair.costs.push_back(cost);
+  }
+
+  static void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
+    for (const Goal &goal : loaded.theModel().goals)
+      if (StringRef text = spellingOf(goal.range), word = "violated";
+          held.asksTheSame(RepairQuestion::of(goal)) && goal.expectation == Goal::Expectation::Violated &&
+          text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
+        edits.push_back(
+            {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
+  }
+
+  /// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.
+  /// Nobody has asked for these, so they get little work.
+  void compareSystem(Revision &revision, const std::string &system) {
+    bool isAsked = system == question.system, isSampled = isUnbounded(system);
+    Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, isSampled);
+    LoadedModel loaded(revision.repair.text, file, settings, allowance);
+    std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(),
+                                                    isSampled || !isAsked ? 8 * ShortWork : ProofWork, isAsked, work);
+    if (!behavior) {
+      revision.repair.isCompared = false;
+      return;
+    }
+
+    const Model &model = loaded.theModel();
+    bool hasMore = !model.progressTests.empty() || !model.assertions.empty() ||
+                   any_of(model.observers, std::mem_fn(&ObserverModel::isInvariant));
+    if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
+      return;
+    auto verdictsIn = [&](StringRef text) {
+      Allowance brief(budget, ProofSeconds / 4, /*isTimed=*/false);
+      LoadedModel version(text, file, settings, brief);
+      work += ShortWork;
+      return defaultVerdictsOf(system, version.lowering(), settings);
+    };
+    for (const auto &[statement, verdict] : verdictsIn(revision.repair.text)) {
+      if (verdict != Verdict::Violated)
+        continue;
+      auto [before, isNew] = defaults.try_emplace(system);
+      if (isNew)
+        before->second = verdictsIn(original.text());
+      if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds)
+        blame(revision, statement);
+    }
+  }
+
+  /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
   bool certify(FoundRepair &repair) {
     LoadedModel loaded(repair.text, file, settings, budget);
     std::optional<Answer> answer = loaded.isGood()
                                        ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
                                        : std::nullopt;
     repair.certified = answer ? answer->certified : false;
-    return repair.certified.value_or(budget.exceeded() == Budget::Limit::None);
-  }
-
-  //===--------------------------------------------------------------------===//
-  // The search
-  //===--------------------------------------------------------------------===//
-
-  /// Proves the best ones, until there are enough. One that turns out worse than it seemed takes its new place.
-  void proveSurvivors(bool areTrivial, double seconds) {
-
-    auto isBetter = [](const Candidate &a, const Candidate &b) { return a.rank() < b.rank(); };
-    stable_sort(survivors, isBetter);
-    result.repairs.clear();
-    std::set<std::tuple<std::string, double, double, std::map<LabelId, uint64_t>>> seen;
-    uint64_t end = work + SearchWork / 4;
-    for (size_t i = 0; i < survivors.size() && result.repairs.size() < (areTrivial ? 1 : options.alternatives);) {
-      Candidate &candidate = survivors[i];
-      auto likeness = std::tuple(candidate.place, candidate.repair.runs.lost, candidate.repair.runs.added,
-                                 candidate.behavior.possible);
-      if (is_contained({EditKind::Guard, EditKind::Narrow, EditKind::Widen}, candidate.kind))
-        likeness = {candidate.repair.changes.back().definition + std::to_string(int(candidate.kind)), 0, 0, {}};
-      bool isWanted = !seen.contains(likeness) && candidate.repair.counts != areTrivial;
-      if (isWanted && candidate.verdict == Verdict::Unknown && candidate.seconds < seconds && work < end &&
-          budget.exceeded() == Budget::Limit::None) {
-        prove(candidate, Allowance(budget, candidate.seconds = seconds,
-                                   original.theModel().findSystem(question.system) != nullptr));
-        if (candidate.verdict == Verdict::Unknown)
-          work += static_cast<uint64_t>(seconds * PatientWork);
-        std::stable_sort(survivors.begin() + static_cast<ptrdiff_t>(i), survivors.end(), isBetter);
-        continue;
-      }
-      if (isWanted && candidate.verdict == Verdict::Holds && seen.insert(likeness).second)
-        result.repairs.push_back(candidate.repair);
-      ++i;
-    }
-  }
-
-  bool isEvasive(const ModelEdit &edit) const {
-    return edit.kind == EditKind::Recast || (edit.changesValues && original.theModel().findObserver(question.property));
-  }
-
-  /// With a second edit to help it, one of values can bend the numbers until any test passes.
-  bool standsAlone(const ModelEdit &edit) const { return isEvasive(edit) || edit.changesValues; }
-
-  /// The best that is proved and counts, after proveSurvivors.
-  const Candidate *best() const {
-    return result.repairs.empty()
-               ? nullptr
-               : &*find_if(survivors, [](const Candidate &one) { return one.verdict == Verdict::Holds; });
-  }
-
-  /// Whether an edit of such a weight has a fair chance against it.
-  bool mayBeBetter(unsigned weight) const { return !best() || best()->isEvasive || weight < best()->weight; }
-
-  Candidate childOf(const Candidate &parent, const ModelEdit &edit, const ModelVersion &version) const {
-    StringRef text = parent.repair.text;
-    const SourceEdit &first = edit.changes.front();
-    StringRef head = text.take_front(first.offset);
-    Candidate child;
-    child.repair.text = applyEdits(text, edit.changes);
-    child.repair.changes = parent.repair.changes;
-    child.repair.changes.push_back(
-        {edit.definition.str(), edit.description, static_cast<unsigned>(head.count('\n') + 1), edit.condition});
-    child.kind = std::max(parent.kind, edit.kind);
-    child.familiarity = parent.familiarity + edit.familiarity;
-    child.place = parent.place + " " +
-                  std::to_string(is_contained({EditKind::Exchange, EditKind::Insert, EditKind::Enclose}, edit.kind) &&
-                                         !edit.changesValues
-                                     ? first.offset
-                                     : 0);
-    child.weight = parent.weight + edit.weight();
-    child.changesValues = edit.changesValues || parent.changesValues;
-    child.isAbduced = edit.isAbduced || parent.isAbduced;
-    child.isEvasive = parent.isEvasive || isEvasive(edit);
-    child.digits = count_if(child.repair.text, [](char c) { return isDigit(c) && c != '0'; });
-    child.changed = parent.changed;
-    for (StringRef name : version.changed.keys())
-      child.changed.insert(name);
-    return child;
-  }
-
-  /// Tries each edit of a version. Those that get past its counterexample, only to fail later, go to `closer`.
-  void expand(const Candidate &parent, std::vector<Candidate> &closer) {
-    LoadedModel base(parent.repair.text, file, settings, budget);
-    if (!base.isGood() || work > SearchWork)
-      return;
-    Mentions mentions(base);
-    std::optional<EditWords> words = expectedToStdOptional(
-        wordsFor(base, mentions, question, to_vector<4>(map_range(aims, std::mem_fn(&Aim::question)))));
-    if (!words)
-      return;
-    words->conditions = conditions;
-    for (const Aim &aim : aims) // What is lowered here, the versions take over.
-      if (isTraceAim(aim.question))
-        spaceFor(aim.question.system, aim.question.property, base.lowering());
-    std::optional<BadRun> run;
-    if (isTraceAim(question) && refute(aims.front(), base.lowering()) && !aims.front().known.empty())
-      run = aims.front().known.front();
-
-    std::map<std::pair<size_t, std::string>, bool> isOffTheRun;
-    EditKind kind = EditKind::Operator;
-    std::vector<ModelEdit> edits = editsOf(*words);
-    // An action of the counterexample that lacks its partner tells which step is missing.
-    DenseSet<StringRef> lacking;
-    for (LabelId step : run ? ArrayRef(run->steps) : std::nullopt)
-      if (baselineOf(question.system)->loose.contains(step))
-        lacking.insert(wordOf(step));
-    std::stable_partition(edits.begin(), edits.end(), [&](const ModelEdit &edit) {
-      return edit.kind <= EditKind::Exchange || edit.isAbduced ||
-             (edit.kind == EditKind::Insert &&
-              any_of(lacking, [&](StringRef word) { return StringRef(edit.changes.front().text).contains(word); }));
-    });
-    for (const ModelEdit &edit : edits) {
-      result.triedAll |= parent.repair.changes.empty() && &edit == &edits.back();
-      if (std::exchange(kind, edit.kind) != edit.kind && work > PatientWork && !edit.isAbduced) {
-        proveSurvivors(/*areTrivial=*/false, ProofSeconds);
-        bool isFlawless = best() && best()->unmended + best()->flaws() == 0 &&
-                          (lacking.empty() || best()->loose == 0 || work > 4 * PatientWork) && !best()->doesHarm;
-        if (best() && !best()->isEvasive &&
-            (isFlawless || best()->isAbduced || kind > (best()->doesHarm ? EditKind::Widen : EditKind::Insert)) &&
-            ((parent.weight + edit.weight() > best()->weight && (lacking.empty() || kind != EditKind::Insert)) ||
-             work > (2 + 2 * parent.weight) * PatientWork))
-          break;
-      }
-      if (work > SearchWork || budget.exceeded() != Budget::Limit::None ||
-          (!parent.repair.changes.empty() && edit.kind > EditKind::Widen))
-        break;
-      if ((options.allows && !options.allows(edit)) ||
-          (parent.weight > 0 && (standsAlone(edit) || (best() && !restricts(kind) && kind != EditKind::Widen))))
-        continue;
-      if (run && edit.probe) {
-        auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text});
-        if (isNew)
-          entry->second =
-              avoidsProbe(*run, ModelVersion(base, mentions, *edit.probe, settings, budget, ShortWork).lowering());
-        if (entry->second)
-          continue;
-      }
-      ++result.candidates;
-      ModelVersion version(base, mentions, edit.changes, settings, budget, ShortWork);
-      std::optional<size_t> depth =
-          version.lowering() ? refute(aims.front(), *version.lowering(), run ? &*run : nullptr) : 0;
-      if (depth != 0U && parent.repair.changes.empty())
-        result.suspects.insert(base.text().take_front(edit.changes.front().offset).count('\n') + 1);
-      if (!depth)
-        assess(survivors.emplace_back(childOf(parent, edit, version)), *version.lowering());
-      else if (*depth > 0 && !standsAlone(edit) && edit.kind <= EditKind::Widen)
-        closer.emplace_back(childOf(parent, edit, version)).depth = *depth;
-      work += version.work;
-    }
-    proveSurvivors(/*areTrivial=*/false, ProofSeconds);
-  }
-
-  /// A probe that a composite hides shows nothing.
-  bool avoidsProbe(const BadRun &run, Lowering *lowering) {
-    std::unique_ptr<StateSpace> space = lowering ? spaceFor(question.system, question.property, *lowering) : nullptr;
-    return space &&
-           any_of(space->partners,
-                  [&](const auto &entry) {
-                    return entry.second == 1 && space->labels->text(entry.first).contains(ProbeAction);
-                  }) &&
-           goesAsBadly(*space, run);
-  }
-
-  /// Finds what the order of preference needs, by a short look.
-  void assess(Candidate &candidate, Lowering &lowering) {
-    compareWithBefore(candidate, question.system, lowering, ShortWork);
-    if (question.kind == Goal::Kind::DeadlockFree && candidate.behavior.deadlock) {
-      candidate.verdict = Verdict::Violated;
-      return;
-    }
-    for (Aim &aim : drop_begin(aims))
-      if (candidate.repair.counts && aim.before != Verdict::Unknown &&
-          candidate.changed.contains(aim.question.system)) {
-        bool fails = refute(aim, lowering).has_value();
-        if (aim.before == Verdict::Holds)
-          candidate.repair.counts = !fails;
-        else
-          ++(fails ? candidate.unmended : candidate.mended);
-      }
-  }
-
-  /// Keeps a few versions that have given nothing up: the new conditions that lose least, and those that fail latest.
-  void keepPromising(std::vector<Candidate> &versions) {
-    constexpr size_t OfEach = 2, MaxLooks = 100;
-    stable_sort(versions, [](const Candidate &a, const Candidate &b) { return a.depth > b.depth; });
-    std::vector<Candidate> conditional, others;
-    std::array<size_t, 2> looks{};
-    for (Candidate &version : std::exchange(versions, {})) {
-      bool isCondition = restricts(version.kind) || version.kind == EditKind::Widen;
-      if ((!isCondition && (best() || others.size() == OfEach)) || work > SearchWork ||
-          ++looks[isCondition ? 1 : 0] > MaxLooks)
-        continue;
-      LoadedModel loaded(version.repair.text, file, settings, budget);
-      if (loaded.isGood())
-        compareWithBefore(version, question.system, loaded.lowering(), ShortWork);
-      if (version.repair.counts)
-        (isCondition ? conditional : others).push_back(std::move(version));
-    }
-    auto take = [&](std::vector<Candidate> &from, auto key) {
-      std::ranges::stable_sort(from, {}, key);
-      auto end = from.begin() + static_cast<ptrdiff_t>(std::min(from.size(), OfEach));
-      versions.insert(versions.end(), from.begin(), end);
-      from.erase(from.begin(), end);
-    };
-    auto latest = [](const Candidate &one) { return std::pair(one.repair.costs.size(), ~one.depth); };
-    take(conditional, latest);
-    take(conditional,
-         [](const Candidate &one) { return std::tuple(one.repair.costs.size(), one.unvisited, one.repair.runs.lost); });
-    take(others, latest);
+    return repair.certified.value_or(true);
   }
 
   StringRef file;
   const RepairQuestion &question;
-  RepairSettings settings;
+  RepairSettings settings, alone; ///< A look has one job, because the others have looks of their own.
   const RepairSearchOptions &options;
   const Budget &budget;
   LoadedModel original;
+  Answer asWritten;
   std::vector<Aim> aims; ///< The question comes first.
   std::vector<Rational> numbers;
-  DenseSet<LabelId> forbidden, limited;
-  StringMap<std::vector<std::string>> conditions;
-  std::map<std::string, Baseline> baselines;
-  std::vector<Candidate> survivors;
-  uint64_t work = 0;
-  RepairSearchResult result;
+  Regret regret{original, settings, numbers, budget};
+  std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
+  StringMap<std::vector<std::string>> abduced;
+  // These are about the text whose edits are being tried.
+  LoadedModel *base = nullptr;
+  Mentions *mentions = nullptr;
+  std::optional<BadRun> failure;
+  std::map<std::pair<size_t, std::string>, bool> isOffTheRun;
 };
 
 } // namespace
@@ -792,17 +497,17 @@ private:
 Expected<RepairSearchResult> searchRepairs(StringRef text, StringRef file, const RepairQuestion &question,
                                            const RepairSettings &settings, const RepairSearchOptions &options,
                                            const Budget &budget) {
-  return RepairSearch(text, file, question, settings, options, budget).run();
+  return RepairJudge(text, file, question, settings, options, budget).run();
 }
 
 Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef after, StringRef file,
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const Budget &budget) {
   RepairSearchOptions options;
-  RepairSearch search(before, file, question, settings, options, budget);
-  if (Error error = search.prepare())
+  RepairJudge judge(before, file, question, settings, options, budget);
+  if (Error error = judge.prepare())
     return error;
-  return search.judge(after);
+  return judge.judge(after);
 }
 
 } // namespace tenon

@@ -53,13 +53,28 @@ StringSet<> Mentions::partsOf(StringRef name) const {
 const StringSet<> &Mentions::usersOf(StringRef name) {
   if (!users.contains(name))
     for (StringRef user : mentioned.keys())
-      if (partsOf(user).contains(name))
+      if (!mentioned.contains(name) || partsOf(user).contains(name))
         users[name].insert(user);
   return users[name];
 }
 
+static bool liesIn(const SourceEdit &change, const ast::Definition &definition, StringRef file) {
+  const char *place = file.begin() + change.offset;
+  return place > definition.range.Start.getPointer() && place <= definition.range.End.getPointer();
+}
+
+StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
+  StringSet<> changed;
+  for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
+    if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
+      for (StringRef user : usersOf(definition->name.name).keys())
+        changed.insert(user);
+  return changed;
+}
+
 ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
-                           const RepairSettings &settings, const Budget &outer, uint64_t maxStates) {
+                           const RepairSettings &settings, const Budget &outer, uint64_t maxStates)
+    : changed(mentions.changedBy(base, changes)) {
   budget.inherit(outer);
   budget.onProgress = [this, maxStates](const SearchProgress &progress) {
     work += 1000;
@@ -75,7 +90,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     size_t start = text.begin() - base.text().begin();
     std::vector<SourceEdit> own;
     for (const SourceEdit &change : changes)
-      if (change.offset > start && change.offset <= start + text.size())
+      if (liesIn(change, *definition, base.text()))
         own.emplace_back(change).offset -= start;
     work += own.empty() ? text.size() / 2 : 8 * text.size();
     if (own.empty()) {
@@ -84,8 +99,6 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     }
     unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(applyEdits(text, own)), {});
     append_range(files.back().definitions, parseSource(sources, id, context, diagnostics).definitions);
-    for (StringRef user : mentions.usersOf(definition->name.name).keys())
-      changed.insert(user);
   }
   SemaOptions options = settings.sema;
   options.readFile = [&](StringRef path) {
@@ -160,6 +173,10 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (parts.contains(name) || specification.contains(name) ||
         isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
       words.system.push_back(definition);
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+        channel && !channel->given && named.empty() && model.findSystem(question.system) &&
+        is_contained(loaded.frontend().files().back().definitions, definition))
+      words.editable.push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
         !is_contained(loaded.frontend().files().back().definitions, definition) ||
         !isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition, ast::FunctionDefinition>(

@@ -76,6 +76,8 @@ static bool checkProgramRepair(const Options &options) {
                       " is for components; C programs have mutation");
   if (!options.emitSource.empty() && options.arguments.size() > 1)
     return usageError("--emit-source is for a program in one file; --diff has the changes of several");
+  if (options.editIncludes)
+    return usageError("--edit-includes is for models; the repair of a C program may always change its headers");
   if (!options.forComponents.empty())
     return usageError(options.forComponents + " is for components with goals; a C program has its assertions");
   return checkMutations(options);

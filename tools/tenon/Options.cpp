@@ -333,6 +333,8 @@ cl::opt<unsigned>
     alternatives("alternatives",
                  cl::desc("Show up to N repairs, best first (default: 1; view: 3; mutation: all; --tests: 5)"),
                  cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
+                           cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch -p0 applies"),
                    cl::sub(repairCommand), cl::cat(category));
 
@@ -556,7 +558,8 @@ static void readRepairOptions(Options &options) {
   if (alternatives.getNumOccurrences())
     options.alternatives = alternatives;
   mutation.maxRepairs = firstRepair ? 1 : options.alternatives.value_or(0);
-  options.diff = diff;
+  options.diff = diff || editIncludes;
+  options.editIncludes = editIncludes;
   options.emitSource = emitSource;
   if (options.command == Command::Repair)
     noteRepairOptions(options);

@@ -99,7 +99,7 @@ struct Options {
 
   RepairSettings repair;
   std::optional<unsigned> alternatives;
-  bool diff = false;
+  bool diff = false, editIncludes = false;
   std::string emitSource;
 
   unsigned hints = 1;

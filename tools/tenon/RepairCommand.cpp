@@ -6,7 +6,11 @@
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Repair/JoinedSource.h"
+#include "tenon/Repair/RepairSearch.h"
+#include "tenon/Repair/Versions.h"
 #include "tenon/Support/Output.h"
+#include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -20,13 +24,22 @@ namespace tenon::driver {
 // Output
 //===----------------------------------------------------------------------===//
 
+namespace {
+/// What the repairs have made of a model.
+struct RepairedFiles {
+  std::string source, diff;               ///< The main file, and the changes of all files.
+  std::vector<std::string> includes = {}; ///< The other files that have changed.
+};
+} // namespace
+
 /// As a shell reads it.
 static std::string shellQuoted(StringRef word) {
   bool isPlain = all_of(word, [](char c) { return llvm::isAlnum(c) || StringRef("_-./").contains(c); });
   return isPlain ? word.str() : "'" + word.str() + "'";
 }
 
-static Error writeAssumptions(ArrayRef<Answer> results, const Options &options) {
+static Error writeAssumptions(const Session &session, ArrayRef<Answer> results) {
+  const Options &options = session.options();
   StringRef file = options.emitAssumption;
   std::string model = shellQuoted(options.arguments[0]);
   if (!options.emitSource.empty() && options.emitSource != "-")
@@ -41,6 +54,9 @@ static Error writeAssumptions(ArrayRef<Answer> results, const Options &options) 
   bool isEmpty = all_of(results, [](const Answer &result) { return result.assumptions.empty(); });
   if (isEmpty && !isProved)
     return Error::success();
+  if (Budget::Limit limit = session.budget().exceeded(); isEmpty && limit != Budget::Limit::None)
+    return createStringError(std::make_error_code(std::errc::operation_canceled),
+                             "--emit-assumption: no assumption was learned, as " + session.budget().describe(limit));
   if (isEmpty)
     return problem("--emit-assumption: nothing was proved with an assumption");
   return writeOutput(file, [&](raw_ostream &os) {
@@ -59,7 +75,7 @@ static Error writeAssumptions(ArrayRef<Answer> results, const Options &options) 
 }
 
 /// The report; then the diff, or the source. Where the source is the only output, the report goes beside it.
-static Error writeAll(const Session &session, const FileReport &report, StringRef before, StringRef after) {
+static Error writeAll(const Session &session, const FileReport &report, const RepairedFiles &files) {
   const Options &options = session.options();
   ReportOptions style = session.outcome().style();
   if (options.json)
@@ -77,24 +93,27 @@ static Error writeAll(const Session &session, const FileReport &report, StringRe
   if ((!isRepaired && !(isFine && options.output != "-")) || (!isAsked && !options.emitSource.empty()))
     return Error::success();
   if (!options.diff)
-    return writeSource(options, options.output, after);
+    return writeSource(options, options.output, files.source);
   return writeOutput(options.output, [&](raw_ostream &os) {
-    os << diffOfFiles(FileChange{options.arguments[0], before, after});
+    os << files.diff;
     return Error::success();
   });
 }
 
-static ExitCode writeRepairs(const Session &session, const FileReport &report, StringRef before, StringRef after) {
+static ExitCode writeRepairs(const Session &session, const FileReport &report, const RepairedFiles &files) {
   const Options &options = session.options();
   ExitCode code = exitCodeOf(report.results);
   auto writeFiles = [&]() -> Error {
-    if (after != before || code == ExitCode::Success)
-      if (Error error = writeSource(options, options.emitSource, after))
+    if (!options.emitSource.empty() && !files.includes.empty())
+      return problem("--emit-source: the repair changes '" + join(files.includes, "', '") +
+                     "'; the diff has the changes of all files");
+    if (!files.diff.empty() || code == ExitCode::Success)
+      if (Error error = writeSource(options, options.emitSource, files.source))
         return error;
-    return options.emitAssumption.empty() ? Error::success() : writeAssumptions(report.results, options);
+    return options.emitAssumption.empty() ? Error::success() : writeAssumptions(session, report.results);
   };
   return writeWithFiles(
-      session, code, [&] { return writeAll(session, report, before, after); }, writeFiles);
+      session, code, [&] { return writeAll(session, report, files); }, writeFiles);
 }
 
 //===----------------------------------------------------------------------===//
@@ -112,6 +131,68 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
   }
   session.printDiagnostics(workspace);
   return writeMutations(session, reports);
+}
+
+static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef version) {
+  RepairSettings settings = workspace.repairSettings();
+  const SourceMgr &sources = workspace.frontend().sourceManager();
+  LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings,
+                     workspace.lowering().theBudget());
+  std::optional<Answer> answer = loaded.isGood() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
+  return !answer || answer->vacuous;
+}
+
+/// Each task is about the text that the repairs before it have made.
+static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
+  const Options &options = session.options();
+  std::optional<JoinedSource> joined;
+  if (options.editIncludes)
+    joined.emplace(workspace.frontend());
+  FileReport report{options.arguments[0], {}};
+  std::string text = joined ? joined->text() : workspace.text().str();
+  auto repair = [&](const RepairTask &task) {
+    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
+    Expected<Answer> result = workspace.repair(task, options.repair, text);
+    if (!result)
+      return result;
+    std::string repaired = result->repair()->source;
+    if (joined)
+      joined->separate(*result, text);
+    if (!repaired.empty())
+      text = std::move(repaired);
+    return result;
+  };
+  auto fail = [&](Error error) {
+    // A mistake in the model is shown at its place in its own file.
+    if (joined && error.isA<PrintedDiagnostics>())
+      workspace.diagnose();
+    if (!workspace.diagnostics().hasErrors())
+      return session.fail(std::move(error));
+    consumeError(std::move(error));
+    session.printDiagnostics(workspace);
+    return ExitCode::BadInput;
+  };
+  size_t lastRepaired = 0;
+  for (const RepairTask &task : tasks) {
+    Expected<Answer> result = repair(task);
+    if (!result)
+      return fail(result.takeError());
+    if (!result->repair()->source.empty())
+      lastRepaired = report.results.size();
+    session.outcome().keep(FileReport{report.file, {*result}});
+    report.results.push_back(std::move(*result));
+  }
+  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
+  for (auto [task, result] : zip(tasks.take_front(lastRepaired), report.results))
+    if (result.verdict == Verdict::Violated ||
+        (result.vacuous && !result.asWanted() && !isVacuous(task, workspace, text)))
+      if (Error error = repair(task).moveInto(result))
+        return fail(std::move(error));
+  session.printDiagnostics(workspace);
+  if (joined)
+    return writeRepairs(session, report,
+                        {joined->mainOf(text), joined->diff(joined->text(), text), joined->changedIncludes(text)});
+  return writeRepairs(session, report, {text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), text})});
 }
 
 ExitCode runRepair(Session &session) {
@@ -139,6 +220,9 @@ ExitCode runRepair(Session &session) {
                                   "choose among them, --method says the same for all"));
     if (!options.emitAssumption.empty())
       return session.fail(problem("--emit-assumption: mutations are proved without an assumption"));
+    if (options.editIncludes)
+      return session.fail(
+          problem("--edit-includes: mutations change only the file itself; --method=best changes more"));
     if (Error error = checkReplaceable(options.output)) // It would get a list of repairs, not source.
       return session.fail(std::move(error));
     return runMutations(session, *workspace, *tasks);
@@ -157,31 +241,7 @@ ExitCode runRepair(Session &session) {
   if (options.repairMethod == RepairMethod::Restriction && all_of(*tasks, isComponent))
     return session.fail(problem("--method=restriction is for processes; a component with data gets constraints, by "
                                 "the other methods"));
-  FileReport report{options.arguments[0], {}};
-  std::string text = workspace->text().str();
-  auto repair = [&](const RepairTask &task) {
-    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
-    Expected<Answer> result = workspace->repair(task, options.repair, text);
-    if (result && !result->repair()->source.empty())
-      text = result->repair()->source;
-    return result;
-  };
-  size_t lastRepaired = 0;
-  for (const RepairTask &task : *tasks) {
-    Expected<Answer> result = repair(task);
-    if (!result)
-      return session.fail(result.takeError());
-    if (!result->repair()->source.empty())
-      lastRepaired = report.results.size();
-    session.outcome().keep(FileReport{report.file, {*result}});
-    report.results.push_back(std::move(*result));
-  }
-  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
-  for (auto [task, result] : zip(ArrayRef(*tasks).take_front(lastRepaired), report.results))
-    if (Error error = result.verdict == Verdict::Violated ? repair(task).moveInto(result) : Error::success())
-      return session.fail(std::move(error));
-  session.printDiagnostics(*workspace);
-  return writeRepairs(session, report, workspace->text(), text);
+  return runInTurn(session, *workspace, *tasks);
 }
 
 } // namespace tenon::driver

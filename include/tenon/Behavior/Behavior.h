@@ -7,6 +7,7 @@
 #include "tenon/Support/LabelSets.h"
 
 #include <map>
+#include <set>
 
 namespace tenon {
 
@@ -21,7 +22,20 @@ struct Behavior {
   bool canEnd = false;    ///< The system can end other than in a deadlock.
   bool isComplete = true; ///< All states of the space were seen.
   bool isSampled = false;
+
+  using Names = std::set<std::string>;
+  Names spinning; ///< These threads can go on for ever by themselves, with nothing but calls and computing.
+  // The following are known only if the behavior is complete.
+  Names stuck;      ///< While others go on, these threads can get to where they neither rest nor change anything again.
+  Names varying;    ///< These variables have several values.
+  Names restored;   ///< These providers are used, and are back in their first state whenever no thread is at work.
+  Names displaced;  ///< These are not always back then.
+  Names inevitable; ///< Each run that ends or deadlocks has done a visible action with each of these words.
+  size_t unvisited = 0; ///< So many places in the threads are never reached.
 };
+
+/// The last word of a label: `enter` for `p[1].enter[2]`.
+llvm::StringRef wordOfLabel(llvm::StringRef label);
 
 /// Summarizes a system's behavior by visiting all states, in linear time. If that takes more than `maxWork`
 /// (StateSpace::work) or the budget, it looks at the nearest ones and at a repeatable sample of long runs. Actions and
@@ -42,6 +56,16 @@ struct RunCounts {
 /// Counts the lost, added and kept runs. The spaces must share one table of labels. Where runs branch very widely,
 /// shorter ones are counted.
 RunCounts compareRuns(StateSpace &before, StateSpace &after, unsigned length = RunCounts::Length);
+
+/// A run that one of two systems has and the other has not.
+struct RunDifference {
+  bool isOfFirst = false;
+  std::vector<LabelId> steps;
+};
+
+/// Finds a shortest such run, by making both spaces deterministic on the way. There is none if they have the same runs,
+/// or if none shows within `maxWork`. The spaces must share one table of labels.
+std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &second, uint64_t maxWork);
 
 /// Lists the ways in which a change has made a system worse. Each action is in the first list that applies.
 struct BehaviorChange {

@@ -121,9 +121,11 @@ struct RepairReport {
   struct Alternative {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< In words.
+    std::string difference = {};             ///< A sentence with a shortest run that only this or the best one has.
   };
-  std::vector<Alternative> alternatives; ///< The best comes first, and is the repair itself.
-  std::vector<std::string> details;      ///< Methods and counts, for --verbose.
+  std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
+  std::vector<std::string> details;        ///< Methods and counts, for --verbose.
+  std::vector<std::string> diagnosis = {}; ///< Without a repair, these sentences say where the failure becomes certain.
 };
 
 /// A controller, or why there is none (ControlCheck.h).

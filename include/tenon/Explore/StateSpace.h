@@ -23,19 +23,33 @@ public:
     LabelId label = LabelTable::Tau;  ///< With the values of a message.
     LabelId action = LabelTable::Tau; ///< Without them.
     StateId target = 0;
+    bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
+    uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
   };
   /// Returns the edges that leave a state. They stay valid as long as the space lives.
   llvm::ArrayRef<Edge> edges(StateId state);
   bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
 
+  /// The threads that have ended or are idle in a state, a bit for each.
+  virtual uint64_t resting(StateId) const { return 0; }
+  /// Whether no thread is in the middle of its work: each rests, or stands where it began.
+  virtual bool isQuiescent(StateId) const { return false; }
   /// Counts the places in the components' source that no state has reached so far.
   virtual size_t unvisited() const { return 0; }
+  /// The `providers` whose values differ in two states, a bit for each. This is known only where all values are tried.
+  virtual uint64_t changedProviders(StateId, StateId) const { return UINT64_MAX; }
+  /// Whether a provider is back in its first state: it takes every call that it took at first, with the same result.
+  virtual bool isBack(size_t, StateId) { return true; }
 
   /// The variables that have had several values so far, where all values are tried.
   virtual std::vector<std::string> varying() const { return {}; }
 
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
+  llvm::DenseSet<LabelId> calls, hidden;      ///< These actions are means, and nothing that a user sees.
+  std::vector<std::string> threads;           ///< These are the first 64 components that move by themselves.
+  std::vector<std::string> providers;         ///< These are the first 64 that provide operations or shared variables.
+  uint64_t quietThreads = 0;                  ///< These have no end and no action, so that their calls are their work.
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
   bool isSampled = false;          ///< Only some values of unbounded data were tried.
   uint64_t work = 0; ///< The work done so far. One unit takes about as long as one edge between processes.
@@ -55,6 +69,8 @@ struct SpaceOptions {
   ConstraintReading reading = ConstraintReading::Urgent;
   /// These numbers and their neighbors are tried where there are too many possible values.
   llvm::ArrayRef<Rational> numbers = {};
+  LtsRef formula = {};      ///< This is the property process of `property`, if that is a formula.
+  bool showsStores = false; ///< A step that changes shared variables is named after that, and is not silent.
 };
 
 /// The space of a definition, or of DEFAULT. Returns null after an error or at a limit, which `lowering` tells.

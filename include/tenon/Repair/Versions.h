@@ -43,8 +43,10 @@ public:
 
   /// Returns the name and all definitions that it is built from.
   llvm::StringSet<> partsOf(llvm::StringRef name) const;
-  /// Returns the name and all definitions that are built from it.
+  /// Returns the name and all definitions that are built from it. Any definition may use a channel.
   const llvm::StringSet<> &usersOf(llvm::StringRef name);
+  /// Returns the users of the definitions in which these changes lie.
+  llvm::StringSet<> changedBy(LoadedModel &loaded, llvm::ArrayRef<SourceEdit> changes);
 
 private:
   llvm::StringMap<llvm::StringSet<>> mentioned, users;

@@ -86,10 +86,12 @@ function repairSection(repair, number) {
   return make("section", { class: "repair", id: `repair-${number}` },
     make("h2", {}, `Repair of ${who}`, repair.property ? ` for ${repair.property}` : "", make("span", { class: `badge ${outcome.kind}` }, `${outcome.sign} ${outcome.text}`)),
     repair.reason ? make("p", {}, sentence(repair.reason)) : null,
+    (repaired?.diagnosis || []).map((line) => make("p", {}, withCode(sentence(line)))),
     repaired && repaired.steps.length ? make("details", {}, make("summary", {}, `How it was found: ${count(repaired.steps.length, "step")}`),
       make("ol", {}, repaired.steps.map((step) => make("li", {}, make("code", {}, step.trace), step.constraint ? [": inserted ", make("code", {}, step.constraint)] : ": this run was removed", ` ${step.location}`)))) : null,
-    make("div", { class: isChoice ? "alternatives" : "" }, diffs.map(({ diff, title, changes = [], costs = [] }) => make("div", {},
+    make("div", { class: isChoice ? "alternatives" : "" }, diffs.map(({ diff, title, changes = [], costs = [], difference }) => make("div", {},
       title ? make("h3", {}, title) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
+      difference ? make("p", {}, withCode(sentence(difference))) : null,
       costs.length ? costsBlock(costs) : null, diffTable(diff)))));
 }
 

@@ -1,0 +1,101 @@
+//===- RepairAnswers.cpp - The questions of a repair, put to the checker --===//
+
+#include "RepairAnswers.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews = false, bool certifies = false) {
+  CheckOptions options = settings.check;
+  options.review = reviews;
+  options.certify = certifies;
+  options.maxCertifiedMoves = 3'000'000; // That takes about two seconds.
+  return options;
+}
+
+static RepairQuestion questionOf(const Answer &result) {
+  bool isDefault = result.kind == CheckKind::Progress && result.property.empty();
+  return {result.system, "",
+          isDefault                          ? DefaultProgress.str()
+          : result.kind == CheckKind::Safety ? ""
+                                             : result.property,
+          result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
+}
+
+std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings) {
+  std::vector<RepairQuestion> questions;
+  transform(lowering.theModel().goals, std::back_inserter(questions), RepairQuestion::of);
+  if (questions.empty())
+    transform(Checker(lowering, checkOptionsOf(settings)).run(), std::back_inserter(questions), questionOf);
+  return questions;
+}
+
+/// Whether actions cease only because the system ends properly, which is no fault.
+static bool onlyEnds(const Answer &progress) {
+  const auto *sets = std::get_if<TerminalSets>(&progress.evidence);
+  return sets &&
+         all_of(sets->listed, [](const TerminalSetReport &set) { return set.run.ending == Run::Ending::Ended; });
+}
+
+std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
+                                    bool reviews, bool certifies) {
+  CheckOptions options = checkOptionsOf(settings, reviews, certifies);
+  Question asked(options, question.system, question.kind, question.property);
+  const Model &model = lowering.theModel();
+  for (const Goal *goal : model.goalsAbout(question.system, question.property))
+    if (goal->kind == question.kind && goal->fairness == question.fairness) {
+      Question written(options, *goal);
+      asked.method = written.method;
+      asked.meaning = written.meaning;
+    }
+  asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
+  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
+  bool isDefault = question.kind == Goal::Kind::DeadlockFree
+                       ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
+                       : question.kind == Goal::Kind::Satisfies &&
+                             (question.property.empty() || question.property == DefaultProgress);
+  Checker checker(lowering, options);
+  std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
+  asked.method = {};
+  for (Answer &result : results)
+    if (result.tree && result.answeredBy) // A repair starts from a run.
+      for (Answer &other : checker.ask(asked))
+        if (other.counterexample)
+          result = std::move(other);
+  erase_if(results, [&](const Answer &result) { return isDefault && !question.asksTheSame(questionOf(result)); });
+  if (lowering.theDiagnostics().hasErrors())
+    return std::nullopt;
+  if (question.property == DefaultProgress)
+    for (Answer &result : results)
+      if (onlyEnds(result)) {
+        result.verdict = Verdict::Holds;
+        result.counterexample.reset();
+      }
+  // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
+  if (reviews && expectsVacuous(model, question.system, question.property))
+    for (Answer &result : results)
+      result.vacuous = result.verdict == Verdict::Holds && !result.vacuous;
+  auto badness = [](const Answer &r) {
+    return std::tuple(r.verdict == Verdict::Violated, r.verdict == Verdict::Unknown, r.vacuous, r.certified != true);
+  };
+  return results.empty() ? Answer() : std::move(*std::ranges::max_element(results, {}, badness));
+}
+
+std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
+                               bool isFinal) {
+  std::optional<Answer> answer = worstResultOf(question, lowering, settings, /*reviews=*/true, isFinal);
+  if (answer && answer->vacuous)
+    answer->verdict = Verdict::Violated;
+  return answer;
+}
+
+std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &lowering, const RepairSettings &settings) {
+  std::map<std::string, Verdict> verdicts;
+  for (const Answer &result : Checker(lowering, checkOptionsOf(settings)).run(system))
+    if (RepairQuestion question = questionOf(result); question.property != DefaultProgress)
+      verdicts[question.statement()] = result.verdict;
+  return verdicts;
+}
+
+} // namespace tenon

@@ -1,0 +1,293 @@
+//===- TurningPoint.cpp - Where a failure becomes certain -----------------===//
+
+#include "TurningPoint.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Searches the product of a graph and the automaton of a formula. A run that ends goes on by silent links.
+class RescueSearch {
+public:
+  RescueSearch(RunGraph &graph, const Success &success, const Budget &budget)
+      : graph(graph), success(success), budget(budget), start(graph.work) {}
+
+  std::optional<TurningPoint> run(const RunGraph::Path &counterexample, size_t stemLength) {
+    std::vector<std::vector<uint32_t>> after{{nodeOf(0, Lts::initial())}};
+    for (uint32_t move : counterexample) {
+      SetVector<uint32_t> next;
+      for (uint32_t node : after.back())
+        for (const Link &link : linksOf(node))
+          if (link.move == move)
+            next.insert(link.target);
+      after.emplace_back(next.begin(), next.end());
+    }
+    for (size_t steps = after.size(); steps-- > 0;) {
+      std::optional<TurningPoint::Rescue> rescue = searchFrom(after[steps]);
+      if (rescue && !result.certainAfter && steps != stemLength)
+        rescue = searchFrom(after[steps = stemLength]);
+      if (rescue) {
+        rescue->path.insert(rescue->path.begin(), counterexample.begin(),
+                            counterexample.begin() + static_cast<ptrdiff_t>(steps));
+        rescue->shared = steps;
+        rescue->cycleStart += steps;
+        result.rescue = std::move(rescue);
+        break;
+      }
+      if (!result.isFirst)
+        break;
+      result.certainAfter = steps;
+    }
+    return result.certainAfter || result.rescue ? std::optional(result) : std::nullopt;
+  }
+
+private:
+  static constexpr uint32_t NoMove = UINT32_MAX;
+  static constexpr Work ArcWork = 100, LinkWork = 2000, MaxWork = 1000 * WorkPerMillisecond;
+
+  struct Link {
+    uint32_t target, move;
+    /// It has a bit for each thread that gets its due, and a last one for the formula or the recurring actions.
+    SmallBitVector serves;
+    bool isCrash;
+  };
+  struct Node {
+    StateId state, automaton;
+    std::optional<std::vector<Link>> links = {};
+    SmallBitVector demands = {}; ///< A cycle through this node has to serve these.
+    bool isDoomed = false;
+  };
+  /// The links that leave a node of the region, with the positions of their targets in it.
+  using Arcs = SmallVector<std::pair<uint32_t, const Link *>, 4>;
+
+  uint32_t nodeOf(StateId state, StateId automaton) {
+    auto [entry, isNew] = numbers.try_emplace({state, automaton}, nodes.size());
+    if (isNew)
+      nodes.push_back({state, automaton});
+    return entry->second;
+  }
+
+  void addLinks(Node &node, const RunGraph::State &state, const RunGraph::Move &move, uint32_t position) {
+    SmallBitVector serves = success.needsAllThreads ? move.acting | state.resting : move.threads;
+    serves.push_back(success.formula ? success.formula->accepting[node.automaton]
+                                     : success.recurring.empty() || success.recurring.contains(move.label));
+    graph.work += LinkWork;
+    if (!success.formula)
+      return node.links->push_back({nodeOf(move.target, node.automaton), position, serves, move.isCrash});
+    const Lts &lts = success.formula->lts;
+    for (const Transition &t : lts.successors(node.automaton, lts.alphabet().find(move.label).value_or(TauAction)))
+      node.links->push_back({nodeOf(move.target, t.target), position, serves, move.isCrash});
+  }
+
+  ArrayRef<Link> linksOf(uint32_t number) {
+    Node &node = nodes[number];
+    if (node.links)
+      return *node.links;
+    node.links.emplace();
+    const RunGraph::State &state = graph.at(node.state);
+    node.demands.resize(graph.threadCount, success.needsAllThreads);
+    for (auto [position, move] : enumerate(state.moves)) {
+      if (!move.isCrash)
+        node.demands |= move.threads;
+      if (move.target != ErrorState)
+        addLinks(node, state, move, position);
+    }
+    node.demands.push_back(true);
+    if (SmallBitVector nobody(graph.threadCount); standsStill(state) && (state.mayRest || success.mayDeadlock))
+      addLinks(node, state, {node.state, LabelTable::Tau, nobody, nobody}, NoMove);
+    return *node.links;
+  }
+
+  static bool standsStill(const RunGraph::State &state) {
+    return all_of(state.moves, std::mem_fn(&RunGraph::Move::isCrash));
+  }
+  bool isOpen(const Link &link) const { return !link.isCrash && !nodes[link.target].isDoomed; }
+  bool hasWorkLeft() const { return graph.work - start < MaxWork; }
+
+  void addSuccessors(uint32_t node) {
+    for (const Link &link : linksOf(node))
+      if (isOpen(link))
+        region.insert(link.target);
+  }
+
+  /// In a large system, the ends and cycles are too far for a breadth-first search. Threads that take turns get there.
+  void walkFrom(uint32_t root, size_t steps) {
+    std::vector<size_t> lastTurn(graph.threadCount + 1);
+
+    for (uint32_t step = 1, node = root; step <= steps && hasWorkLeft(); ++step) {
+      addSuccessors(node);
+      const Link *next = nullptr;
+      std::pair<size_t, uint64_t> least;
+      for (const Link &link : linksOf(node))
+        if (std::pair<size_t, uint64_t> key(lastTurn[std::max(link.serves.find_first(), 0)], random());
+            isOpen(link) && (!next || key < least))
+          std::tie(next, least) = std::pair(&link, key);
+      for (unsigned thread : next ? next->serves.set_bits() : nodes[node].demands.set_bits())
+        lastTurn[thread] = step;
+      node = next ? next->target : root;
+    }
+  }
+
+  /// Without a result, either all that the roots reach is doomed, or `isFirst` has become false.
+  std::optional<TurningPoint::Rescue> searchFrom(ArrayRef<uint32_t> roots) {
+    constexpr size_t FirstRound = 4096;
+    region.clear();
+    for (uint32_t root : roots)
+      if (!nodes[root].isDoomed)
+        region.insert(root);
+    size_t rootCount = region.size();
+    for (size_t next = 0, end = FirstRound;; end *= 2) {
+      for (; next < std::min(region.size(), end) && hasWorkLeft(); ++next)
+        addSuccessors(region[next]);
+      if (next < region.size())
+        walkFrom(region[random() % rootCount], end / 2);
+      bool starves = false;
+      if (std::optional<TurningPoint::Rescue> rescue = rescueInRegion(rootCount, starves))
+        return rescue;
+      if (next == region.size()) {
+        result.byStarving |= starves;
+        for_each(region, [&](uint32_t node) { doom(nodes[node]); });
+        return std::nullopt;
+      }
+      if (!hasWorkLeft() || budget.exceeded() != Budget::Limit::None) {
+        result.isFirst = false;
+        return std::nullopt;
+      }
+    }
+  }
+
+  void doom(Node &node) {
+    node.isDoomed = true;
+    const RunGraph::State &state = graph.at(node.state);
+    result.isSampled |= state.isSampled;
+    result.byDeadlock |= standsStill(state) && !state.mayRest && !success.mayDeadlock;
+    for (const RunGraph::Move &move : state.moves) {
+      result.byError |= move.target == ErrorState;
+      result.byCrash |= move.isCrash;
+    }
+  }
+
+  std::vector<Arcs> arcsOfRegion() {
+    DenseMap<uint32_t, uint32_t> positions;
+    for (auto [position, node] : enumerate(region))
+      positions[node] = position;
+    std::vector<Arcs> arcs(region.size());
+    for (auto [own, node] : zip(arcs, region))
+      for (const Link &link : nodes[node].links ? ArrayRef(*nodes[node].links) : std::nullopt)
+        if (isOpen(link) && positions.contains(link.target))
+          own.emplace_back(positions[link.target], &link);
+    return arcs;
+  }
+
+  /// Leaves the arcs of those strongly connected components that serve all demands of their nodes. `starves` is set if
+  /// one has to go although it has what the formula or the progress test wants.
+  void keepFairCycles(std::vector<Arcs> &arcs, bool &starves) {
+    for (bool hasChanged = true; std::exchange(hasChanged, false);) {
+      Components parts = findComponents(arcs.size(), [&](uint32_t node, size_t i) {
+        graph.work += ArcWork;
+        return i < arcs[node].size() ? std::optional(arcs[node][i].first) : std::nullopt;
+      });
+      std::vector<SmallBitVector> served(parts.count(), SmallBitVector(graph.threadCount + 1));
+      for (auto [own, part] : zip(arcs, parts.of)) {
+        erase_if(own, [&, home = part](const auto &arc) { return parts.of[arc.first] != home; });
+        for (const Link *link : make_second_range(own))
+          served[part] |= link->serves;
+      }
+      for (auto [own, part, node] : zip(arcs, parts.of, region))
+        if (!own.empty() && nodes[node].demands.test(served[part])) {
+          starves |= served[part][graph.threadCount];
+          own.clear();
+          hasChanged = true;
+        }
+    }
+  }
+
+  /// A shortest way from one of the `sources` whose last arc is wanted, or an empty one if there is none.
+  static Arcs shortestWay(ArrayRef<Arcs> arcs, ArrayRef<uint32_t> sources,
+                          function_ref<bool(uint32_t target, const Link &)> isWanted) {
+    DenseMap<uint32_t, std::pair<uint32_t, const Link *>> parents;
+    std::vector<uint32_t> queue = sources.vec();
+    for (uint32_t source : sources)
+      parents[source] = {source, nullptr};
+    for (size_t next = 0; next < queue.size(); ++next)
+      for (auto [target, link] : arcs[queue[next]]) {
+        if (isWanted(target, *link)) {
+          Arcs way{{target, link}};
+          for (uint32_t node = queue[next]; parents[node].second; node = parents[node].first)
+            way.emplace_back(node, parents[node].second);
+          std::ranges::reverse(way);
+          return way;
+        }
+        if (parents.try_emplace(target, queue[next], link).second)
+          queue.push_back(target);
+      }
+    return {};
+  }
+
+  std::optional<TurningPoint::Rescue> rescueInRegion(size_t rootCount, bool &starves) {
+    std::vector<Arcs> arcs = arcsOfRegion(), fair = arcs;
+    keepFairCycles(fair, starves);
+    TurningPoint::Rescue rescue;
+    auto roots = to_vector(seq<uint32_t>(rootCount));
+    const uint32_t *onCycle = find_if(roots, [&](uint32_t root) { return !fair[root].empty(); });
+    uint32_t at = onCycle == roots.end() ? 0 : *onCycle;
+    auto take = [&](const Arcs &way) {
+      for (auto [target, link] : way) {
+        if (link->move != NoMove)
+          rescue.path.push_back(link->move);
+        at = target;
+      }
+      return !way.empty();
+    };
+    if (onCycle == roots.end() &&
+        !take(shortestWay(arcs, roots, [&](uint32_t target, const Link &) { return !fair[target].empty(); })))
+      return std::nullopt;
+    rescue.cycleStart = rescue.path.size();
+    rescue.deadlocks = !graph.at(nodes[region[at]].state).mayRest;
+
+    // The cycle goes to the nearest link that serves an open demand, again and again, and home when there is none.
+    uint32_t home = at;
+    SmallBitVector open = nodes[region[home]].demands, served(open.size());
+    while (open.any() || at != home) {
+      Arcs way = shortestWay(fair, at, [&](uint32_t target, const Link &link) {
+        return open.any() ? link.serves.anyCommon(open) : target == home;
+      });
+      assert(!way.empty() && "the component serves the demands of all its nodes");
+      for (auto [target, link] : way) {
+        open |= nodes[region[target]].demands;
+        served |= link->serves;
+      }
+      open.reset(served);
+      take(way);
+    }
+    return rescue;
+  }
+
+  RunGraph &graph;
+  const Success &success;
+  const Budget &budget;
+  const Work start;
+  std::deque<Node> nodes;
+  DenseMap<std::pair<StateId, StateId>, uint32_t> numbers;
+  SetVector<uint32_t, std::vector<uint32_t>> region; ///< What the present search has reached. Its roots come first.
+  std::minstd_rand random;
+  TurningPoint result;
+};
+
+} // namespace
+
+std::optional<TurningPoint> findTurningPoint(RunGraph &graph, const RunGraph::Path &counterexample, size_t stemLength,
+                                             const Success &success, const Budget &budget) {
+  return RescueSearch(graph, success, budget).run(counterexample, stemLength);
+}
+
+} // namespace tenon
