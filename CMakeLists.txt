@@ -127,6 +127,7 @@ endfunction()
 
 add_subdirectory(lib)
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
+add_subdirectory(lib/Api)
 add_subdirectory(tools/tenon)
 # Cluster is not among TENON_LIBRARIES, so that nothing else needs MPI.
 find_program(MPI_C_COMPILER mpicc)

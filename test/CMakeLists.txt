@@ -61,7 +61,7 @@ endif()
 
 add_custom_target(check-lit COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} -sv ${CMAKE_CURRENT_BINARY_DIR}
                   USES_TERMINAL VERBATIM)
-foreach(tool tenon tenon-opt tenon-mpi)
+foreach(tool tenon tenon-opt tenon-mpi tenon-client)
   if(TARGET ${tool})
     add_dependencies(check-lit ${tool})
   endif()
@@ -71,3 +71,4 @@ add_subdirectory(unit)
 add_subdirectory(bench)
 add_subdirectory(fuzz)
 add_subdirectory(plain)
+add_subdirectory(client)

@@ -9,6 +9,7 @@ namespace tenon::detail {
 Contestant::~Contestant() {
   std::unique_lock lock(venue.mutex);
   isDismissed = true;
+  outer.cancel();
   lock.unlock();
   venue.change.notify_all();
   thread.clear();
@@ -51,7 +52,8 @@ void Contestant::run(bool canWait) {
     progress = now;
     venue.onProgress();
   };
-  std::optional<Finding> result = expectedToStdOptional(turn.engine->attempt(task, budget));
+  std::optional<Finding> result;
+  runGuarded([&] { result = expectedToStdOptional(turn.engine->attempt(task, budget)); });
   if (result) {
     result->network = network;
     result->programs = programs;

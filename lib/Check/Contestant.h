@@ -24,7 +24,9 @@ class Contestant {
 public:
   /// It ends with Limit::Memory when the whole process has more than this share of the memory.
   Contestant(const Turn &given, Task own, const Budget &budget, double share, Venue &shared)
-      : turn(given), task(std::move(own)), outer(budget), memoryShare(share), venue(shared) {}
+      : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
+    outer.inherit(budget);
+  }
   /// Ends the run, and waits for that. The caller must not hold the mutex.
   ~Contestant();
   Contestant(const Contestant &) = delete;
@@ -49,7 +51,7 @@ private:
   void run(bool canWait);
   bool spend(Work work, bool canWait);
 
-  const Budget &outer;
+  Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
   double memoryShare;
   Venue &venue;
   State state = State::Waiting;

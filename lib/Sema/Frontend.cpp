@@ -28,7 +28,7 @@ bool Frontend::parse(StringRef path) {
     diagnostics.error(SMRange(), "cannot read '" + path + "': it is a directory");
     return false;
   }
-  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = path == "-" ? readInput(path) : read(path);
   if (std::error_code error = buffer.getError()) {
     diagnostics.error(SMRange(), "cannot read '" + path + "': " + error.message());
     return false;

@@ -18,7 +18,8 @@ void Budget::setTimeout(double seconds) {
   deadline = Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
 }
 
-void Budget::setMaxMemory(double gib) {
+void Budget::setMaxMemory(double gib, size_t foreignBytes) {
+  uncountedBytes = foreignBytes;
   maxBytes = static_cast<size_t>(gib * 1024 * 1024 * 1024);
 }
 
@@ -27,6 +28,7 @@ void Budget::inherit(const Budget &outer, double memoryShare) {
   deadline = outer.deadline;
   timeoutSeconds = outer.timeoutSeconds;
   maxStates = outer.maxStates;
+  uncountedBytes = outer.uncountedBytes;
   if (outer.maxBytes)
     maxBytes = static_cast<size_t>(static_cast<double>(*outer.maxBytes) * memoryShare);
   // Workers share a container as they share the machine.
@@ -78,7 +80,7 @@ bool Budget::allows(size_t bytes) const {
   const SystemLimits &system = systemLimits();
   if (use.addressSpace + bytes > mostOf(system.addressSpace) || use.data + bytes > mostOf(system.data))
     noteShortage(Shortage::Allocation);
-  else if (use.resident + bytes > std::min(*maxBytes, mostOf(system.container)))
+  else if (use.resident + bytes > std::min(uncountedBytes + *maxBytes, mostOf(system.container)))
     noteShortage(Shortage::Budget);
   else
     return true;
@@ -122,7 +124,7 @@ std::string Budget::describe(Limit limit) const {
       return describeShortage(last);
     if (systemLimits().reservable() < std::min(*maxBytes, systemLimits().container))
       return describeShortage(Shortage::Allocation);
-    if (mostOf(systemLimits().container) < *maxBytes)
+    if (mostOf(systemLimits().container) < uncountedBytes + *maxBytes)
       return describeShortage(Shortage::Container);
     std::snprintf(buffer, sizeof buffer, "the memory limit of %.4g GiB was reached; --max-memory raises it",
                   static_cast<double>(*maxBytes) / (1024.0 * 1024 * 1024));

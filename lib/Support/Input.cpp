@@ -96,10 +96,11 @@ std::string withLineFeeds(StringRef text) {
 std::string withSavedLineEnds(StringRef path, StringRef text) {
   std::scoped_lock lock(notedInputs().mutex);
   auto found = notedInputs().savedTexts.find(path.str());
-  if (found == notedInputs().savedTexts.end())
-    return text.str();
+  return found == notedInputs().savedTexts.end() ? text.str() : withLineEndsOf(found->second, text);
+}
+
+std::string withLineEndsOf(StringRef saved, StringRef text) {
   // A file may mix line ends. Its unchanged beginning and end keep theirs, and the rest gets the most common kind.
-  StringRef saved = found->second;
   std::string read = withLineFeeds(saved);
   size_t head = 0, tail = 0, shared = std::min(read.size(), text.size());
   while (head < shared && read[head] == text[head])

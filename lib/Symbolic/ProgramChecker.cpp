@@ -126,6 +126,8 @@ private:
   bool analyzeIntervals();
   bool factsExclude(uint32_t node);
   bool advanceProvers();
+  bool advanceProverInPlace();
+  Prover *nextProver();
   bool race();
   void look();
   bool takeTurns();
@@ -421,16 +423,22 @@ void Portfolio::addProvers() {
          [](const BlockGraph &blocks, uint64_t, const Budget &limits) { return solveBackwards(blocks, limits); }});
 }
 
-/// As many as there are jobs beside the search, but at least one; those that have had the fewest turns first.
+/// Of those that wait, the first with the fewest turns; null if none waits.
+Portfolio::Prover *Portfolio::nextProver() {
+  Prover *next = nullptr;
+  for (Prover &prover : provers)
+    if (isWaiting(prover) && (!next || prover.turns < next->turns))
+      next = &prover;
+  return next;
+}
+
+/// As many as there are jobs beside the search, but at least one.
 void Portfolio::startProvers() {
   constexpr double TurnSeconds = 2;
   size_t slots = std::max(2U, options.jobs) - 1;
   size_t running = count_if(provers, [](const Prover &prover) { return prover.worker != nullptr; });
   for (; running < slots; ++running) {
-    Prover *next = nullptr;
-    for (Prover &prover : provers)
-      if (isWaiting(prover) && (!next || prover.turns < next->turns))
-        next = &prover;
+    Prover *next = nextProver();
     if (!next)
       return;
     next->worker = Worker::start([&] {
@@ -475,11 +483,34 @@ bool Portfolio::takeAnswer(Prover &prover, std::optional<EngineAnswer> found) {
   return accept(prover.engine, invariantOf(found->lemmas));
 }
 
+/// On a host without workers, a prover has its turn in this thread, and then the searches get as much time.
+bool Portfolio::advanceProverInPlace() {
+  constexpr double FirstTurnSeconds = 0.5;
+  Prover *next = nextProver();
+  if (!next)
+    return false;
+  Stopwatch proving;
+  Budget limits;
+  limits.inherit(budget);
+  limits.limitTo(FirstTurnSeconds * static_cast<double>(1U << std::min(2 * next->turns++, 30U)));
+  EngineAnswer found = next->solve(BlockGraph(graph, facts), 0, limits);
+  if ((found.verdict != Verdict::Unknown || limits.exceeded() == Budget::Limit::None) && takeAnswer(*next, found))
+    return true;
+  double seconds = proving.seconds();
+  for (Stopwatch searching;
+       (isSearching() || isEnumerating()) && searching.seconds() < seconds && budget.exceeded() == Budget::Limit::None;)
+    if (advanceSearches())
+      return true;
+  return false;
+}
+
 bool Portfolio::advanceProvers() {
   if (provers.empty())
     addProvers();
   // Who knows that there is a violation leaves it to the searches to find it.
   if (violatedBy.empty()) {
+    if (!hasWorkers())
+      return advanceProverInPlace();
     endTurns();
     startProvers();
   } else {
@@ -565,12 +596,12 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
   }
   if (budget.spend(share) != Budget::Limit::None)
     return false;
-  prover.worker =
-      Worker::start([&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits).pack(); });
+  auto solve = [&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits); };
+  prover.worker = Worker::start([&] { return solve().pack(); });
   while (prover.worker && !Worker::waitForAny(prover.worker.get(), PollMilliseconds))
     if (budget.spend(0) != Budget::Limit::None)
       return false;
-  std::optional<EngineAnswer> found = answerOfWorker(prover);
+  std::optional<EngineAnswer> found = hasWorkers() ? answerOfWorker(prover) : solve();
   bool isCut = found && found->verdict == Verdict::Unknown &&
                (StringRef(found->reason).contains("resource") || StringRef(found->reason).contains("cancel"));
   return !isCut && takeAnswer(prover, std::move(found));

@@ -1,14 +1,13 @@
 //===- RepairCommand.cpp - tenon repair -----------------------------------===//
 
-#include "RepairTasks.h"
 #include "Session.h"
 
+#include "tenon/Ask/RepairInTurn.h"
+#include "tenon/Ask/RepairTasks.h"
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Emit/MutationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/JoinedSource.h"
-#include "tenon/Repair/RepairSearch.h"
-#include "tenon/Repair/Versions.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
@@ -133,36 +132,22 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
   return writeMutations(session, reports);
 }
 
-static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef version) {
-  RepairSettings settings = workspace.repairSettings();
-  const SourceMgr &sources = workspace.frontend().sourceManager();
-  LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings,
-                     workspace.lowering().theBudget());
-  std::optional<Answer> answer = loaded.isGood() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
-  return !answer || answer->vacuous;
-}
-
-/// Each task is about the text that the repairs before it have made.
 static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
   std::optional<JoinedSource> joined;
   if (options.editIncludes)
     joined.emplace(workspace.frontend());
-  FileReport report{options.arguments[0], {}};
-  std::string text = joined ? joined->text() : workspace.text().str();
-  auto repair = [&](const RepairTask &task) {
-    session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), repairMethodName(*task.method));
-    Expected<Answer> result = workspace.repair(task, options.repair, text);
-    if (!result)
-      return result;
-    std::string repaired = result->repair()->source;
-    if (joined)
-      joined->separate(*result, text);
-    if (!repaired.empty())
-      text = std::move(repaired);
-    return result;
-  };
-  auto fail = [&](Error error) {
+  RepairListener listener{[&](const RepairTask &task) {
+                            session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
+                                                  repairMethodName(*task.method));
+                          },
+                          [&](const Answer &result) {
+                            session.outcome().keep(FileReport{options.arguments[0], {result}});
+                          }};
+  Expected<RepairedModel> repaired =
+      repairInTurn(workspace, tasks, options.repair, joined ? &*joined : nullptr, listener);
+  if (!repaired) {
+    Error error = repaired.takeError();
     // A mistake in the model is shown at its place in its own file.
     if (joined && error.isA<PrintedDiagnostics>())
       workspace.diagnose();
@@ -171,23 +156,9 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
     consumeError(std::move(error));
     session.printDiagnostics(workspace);
     return ExitCode::BadInput;
-  };
-  size_t lastRepaired = 0;
-  for (const RepairTask &task : tasks) {
-    Expected<Answer> result = repair(task);
-    if (!result)
-      return fail(result.takeError());
-    if (!result->repair()->source.empty())
-      lastRepaired = report.results.size();
-    session.outcome().keep(FileReport{report.file, {*result}});
-    report.results.push_back(std::move(*result));
   }
-  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
-  for (auto [task, result] : zip(tasks.take_front(lastRepaired), report.results))
-    if (result.verdict == Verdict::Violated ||
-        (result.vacuous && !result.asWanted() && !isVacuous(task, workspace, text)))
-      if (Error error = repair(task).moveInto(result))
-        return fail(std::move(error));
+  FileReport report{options.arguments[0], std::move(repaired->results)};
+  const std::string &text = repaired->text;
   session.printDiagnostics(workspace);
   if (joined)
     return writeRepairs(session, report,
@@ -203,7 +174,8 @@ ExitCode runRepair(Session &session) {
   if (!workspace)
     return ExitCode::BadInput;
   const Model &model = workspace->model();
-  Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, options);
+  Expected<std::vector<RepairTask>> tasks =
+      repairTasks(*workspace, {options.system, options.property, options.component});
   if (workspace->diagnostics().hasErrors()) {
     consumeError(tasks.takeError());
     session.printDiagnostics(*workspace);
@@ -213,11 +185,10 @@ ExitCode runRepair(Session &session) {
     return session.fail(tasks.takeError());
   for (RepairTask &task : *tasks)
     task.method = options.repairMethod.value_or(task.method.value_or(RepairMethod::Best));
-  auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
-  if (any_of(*tasks, isMutation)) {
-    if (!all_of(*tasks, isMutation))
-      return session.fail(problem("some goals ask for mutation and others do not: --component, --system and --property "
-                                  "choose among them, --method says the same for all"));
+  Expected<bool> byMutation = asksForMutations(*tasks);
+  if (!byMutation)
+    return session.fail(byMutation.takeError());
+  if (*byMutation) {
     if (!options.emitAssumption.empty())
       return session.fail(problem("--emit-assumption: mutations are proved without an assumption"));
     if (options.editIncludes)

@@ -13,12 +13,6 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-static ExitCode exitCodeOf(const MutationReport &report) {
-  if (report.isVacuous || report.verdict == Verdict::Violated)
-    return ExitCode::Failure;
-  return report.verdict == Verdict::Holds ? ExitCode::Success : ExitCode::Undecided;
-}
-
 /// As of other repairs: what there is to say, then the diff, which alone is the output that a file gets.
 static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> reports) {
   const Options &options = session.options();

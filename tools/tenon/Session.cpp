@@ -9,7 +9,6 @@
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
-#include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
@@ -97,10 +96,6 @@ void Session::logProgress(void (*listener)(const SearchProgress &)) {
     if (!settings.quiet)
       line.show(p);
   };
-}
-
-double defaultMaxMemory(size_t grantedBytes) {
-  return static_cast<double>(std::min(physicalMemory(), grantedBytes)) * 0.85 / 1073741824.0;
 }
 
 Session::Session(const Options &options) : settings(options), known(options) {
@@ -242,12 +237,6 @@ void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
                                       why + ", which a transition system cannot say: all runs count");
 }
 
-Error checkIsProperty(const Model &model, StringRef name) {
-  if (isDeclaredProperty(name, model))
-    return Error::success();
-  return problem("'" + name + "' is not a property: 'property' is missing in front of its definition");
-}
-
 Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asSource) {
   const Options &options = session.options();
   return session.outcome().print([&](raw_ostream &os) {
@@ -276,42 +265,6 @@ ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Erro
 Error writeSource(const Options &options, StringRef path, StringRef text) {
   StringRef source = options.arguments.front();
   return path.empty() ? Error::success() : writeNewVersion(path, source, withSavedLineEnds(source, text));
-}
-
-ExitCode exitCodeOf(ArrayRef<Answer> results) {
-  bool undecided = false;
-  for (const Answer &result : results) {
-    if (result.certified == false || (result.vacuous && result.expectation != Expectation::Vacuous))
-      return ExitCode::Failure;
-    if (result.verdict == Verdict::Unknown)
-      undecided = true;
-    else if (!result.asWanted())
-      return ExitCode::Failure;
-  }
-  return undecided ? ExitCode::Undecided : ExitCode::Success;
-}
-
-ExitCode worseOf(ExitCode first, ExitCode second) {
-  return first == ExitCode::Success || second == ExitCode::Failure ? second : first;
-}
-
-Expected<DefinitionRef> findDefinition(const Model &model, StringRef name) {
-  if (std::optional<DefinitionRef> definition = model.findDefinition(name))
-    return *definition;
-  if (model.definitions.empty())
-    return problem("the model has no process");
-  std::vector<StringRef> known;
-  for (const DefinitionRef &definition : model.definitions)
-    known.push_back(model.definitionName(definition));
-  return problem("no process named '" + name + "'" + suggestion(name, known));
-}
-
-Error checkSystemName(const Model &model, StringRef name) {
-  bool hasProcess =
-      any_of(model.definitions, [](const DefinitionRef &d) { return d.kind != DefinitionKind::Composite; });
-  if (name == "DEFAULT" && hasProcess)
-    return Error::success();
-  return findDefinition(model, name).takeError();
 }
 
 } // namespace tenon::driver

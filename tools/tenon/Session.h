@@ -6,6 +6,8 @@
 #include "Options.h"
 #include "Outcome.h"
 
+#include "tenon/Ask/ExitCodes.h"
+#include "tenon/Ask/GivenNames.h"
 #include "tenon/CProgram/CFrontend.h"
 
 namespace tenon::driver {
@@ -61,10 +63,6 @@ private:
   Stopwatch watch;
 };
 
-/// Most of the machine's memory or of `grantedBytes`, in GiB, so that a run ends with a verdict of its own rather than
-/// the kernel's.
-double defaultMaxMemory(size_t grantedBytes = SIZE_MAX);
-
 /// Runs a command and ends the process, also if the command does not notice an interrupt or a limit.
 [[noreturn]] void supervise(Session &session, ExitCode (*command)(Session &));
 
@@ -92,12 +90,6 @@ LtsRef loadGiven(Session &session, llvm::StringRef file, llvm::StringRef wanted,
 /// Prints what was found by mutation. 0 if everything is repaired, 1 if something is not, 3 if it is not known.
 ExitCode writeMutations(const Session &session, llvm::ArrayRef<MutationReport> reports);
 
-/// 0 if every result is as wanted, 1 if one is not or was not certified, 3 if one is unknown.
-ExitCode exitCodeOf(llvm::ArrayRef<Answer> results);
-
-/// The code of a run with two such parts. A failure counts before what is not known.
-ExitCode worseOf(ExitCode first, ExitCode second);
-
 /// In the format that was asked for, to where the output goes.
 llvm::Error writeReport(const Session &session, llvm::ArrayRef<FileReport> reports, bool asSource = false);
 /// Writes the report, and returns the exit code for its results.
@@ -108,17 +100,8 @@ ExitCode writeWithFiles(const Session &session, ExitCode code, llvm::function_re
 /// Writes a repaired version of the first file of the call, with its line ends, unless `path` is empty.
 llvm::Error writeSource(const Options &options, llvm::StringRef path, llvm::StringRef text);
 
-/// The definition of that name, a process before a composite of the same name; an error with a suggestion otherwise.
-llvm::Expected<DefinitionRef> findDefinition(const Model &model, llvm::StringRef name);
-
-/// An error if `name` is neither that of a definition nor DEFAULT, of a model with processes.
-llvm::Error checkSystemName(const Model &model, llvm::StringRef name);
-
 /// Warns if the transition system of a definition loses the `accept` and `reject` marks of its components.
 void warnOfDroppedAcceptance(Lowering &lowering, llvm::StringRef name);
-
-/// An error if the definition of that name, which there must be, is not a `property`.
-llvm::Error checkIsProperty(const Model &model, llvm::StringRef name);
 
 } // namespace tenon::driver
 

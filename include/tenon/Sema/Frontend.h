@@ -36,7 +36,8 @@ public:
   /// Parses a source text that is in memory already. `name` may be that of a file, from which `include` and `import`
   /// start.
   bool parseText(llvm::StringRef text, llvm::StringRef name);
-  /// This is called before an included or imported file is read. If it returns a text, that is used instead.
+  /// This is called before a file is read, also an included or imported one. If it returns a text, that is used
+  /// instead.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay;
   /// Analyzes all files parsed so far as one model; null if errors were reported (or if there is nothing to analyze).
   const Model *analyze(SemaOptions options);

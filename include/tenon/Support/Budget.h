@@ -60,8 +60,8 @@ public:
 
   /// The run ends `seconds` after this call.
   void setTimeout(double seconds);
-  /// The process may use `gib` GiB of resident memory.
-  void setMaxMemory(double gib);
+  /// The process may use `gib` GiB of resident memory, beside `foreignBytes` that are not Tenon's.
+  void setMaxMemory(double gib, size_t foreignBytes = 0);
   /// Each search or composition may store this many states. To need more is to reach Limit::Memory, as it is when a
   /// table cannot grow: that search ends, and the next one starts afresh.
   void setMaxStates(std::optional<uint64_t> states) { maxStates = states; }
@@ -120,6 +120,7 @@ private:
   std::optional<Clock::time_point> deadline;
   double timeoutSeconds = 0;
   std::optional<size_t> maxBytes;
+  size_t uncountedBytes = 0;
   std::optional<uint64_t> maxStates;
   std::atomic<bool> cancelled{false};
   mutable std::atomic<bool> spent{false};

@@ -35,6 +35,8 @@ bool isWithin(llvm::StringRef path, llvm::StringRef folder);
 std::string withLineFeeds(llvm::StringRef text);
 /// Gives a version of a file's text the line ends back that readInput() has replaced. The time is linear.
 std::string withSavedLineEnds(llvm::StringRef path, llvm::StringRef text);
+/// The same for a version of withLineFeeds(saved).
+std::string withLineEndsOf(llvm::StringRef saved, llvm::StringRef text);
 
 } // namespace tenon
 

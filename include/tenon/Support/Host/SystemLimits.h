@@ -28,9 +28,11 @@ struct SystemLimits {
 
 /// The limits of this process as they were at the first call.
 const SystemLimits &systemLimits();
+/// Asks the system for them. Only the hosts for Linux define it.
+SystemLimits readSystemLimits();
 
 /// The smallest memory limit of the process's cgroup (version 1 or 2) and of those around it, or SystemLimits::None.
-/// `root` stands in front of /proc and /sys. Only the host for Linux defines it.
+/// `root` stands in front of /proc and /sys. Only the hosts for Linux define it.
 size_t containerMemory(const std::string &root = "");
 
 /// The reason why a request for more memory or threads was refused.
@@ -52,6 +54,11 @@ MemoryUse memoryUse();
 size_t peakMemoryUse();
 /// The memory of the machine, or SystemLimits::None if that is not known.
 size_t physicalMemory();
+/// Most of the machine's memory or of `grantedBytes`, in GiB, so that a run ends with a verdict of its own rather than
+/// the kernel's.
+inline double defaultMaxMemory(size_t grantedBytes = SIZE_MAX) {
+  return static_cast<double>(std::min(physicalMemory(), grantedBytes)) * 0.85 / 1073741824.0;
+}
 /// Has the system refuse data beyond so many bytes to this process, where it can.
 void limitData(size_t bytes);
 

@@ -5,6 +5,8 @@
 
 #include "tenon/Support/Budget.h"
 
+#include "llvm/ADT/STLFunctionalExtras.h"
+
 #include <memory>
 #include <vector>
 
@@ -23,6 +25,12 @@ std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)
 /// Runs `work` in a thread that nobody waits for, with a stack for models that are nested thousands deep. Returns false
 /// if the system has no such thread.
 bool startWithLargeStack(const std::function<void()> &work);
+/// The same for a thread that is waited for. Returns null if the system has none.
+Thread threadWithLargeStack(const std::function<void()> &work);
+
+/// Runs `work`, and returns false if it has thrown, as the solvers and the standard library do where the system refuses
+/// memory or a thread. Only a host that must not end the process catches that.
+bool runGuarded(llvm::function_ref<void()> work);
 
 /// Interrupts a solver when the budget ends. Solvers cannot be asked to call back, and cutting a long search into
 /// slices would have it start over.

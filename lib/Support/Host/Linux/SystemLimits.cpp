@@ -7,7 +7,6 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 
-#include <atomic>
 #include <cstdio>
 
 #include <sys/mman.h>
@@ -38,31 +37,16 @@ size_t containerMemory(const std::string &root) {
   return least;
 }
 
-const SystemLimits &systemLimits() {
+SystemLimits readSystemLimits() {
   auto limitOn = [](auto resource) -> size_t {
     rlimit limit{};
     return getrlimit(resource, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? limit.rlim_cur : SystemLimits::None;
   };
-  static const SystemLimits limits{limitOn(RLIMIT_AS), limitOn(RLIMIT_DATA), containerMemory()};
-  return limits;
-}
-
-static std::atomic_ref<Shortage> sharedShortage() {
-  static Shortage own = Shortage::Unknown;
-  static void *page = mmap(nullptr, sizeof own, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  return std::atomic_ref(page == MAP_FAILED ? own : *static_cast<Shortage *>(page));
-}
-
-void noteShortage(Shortage shortage) {
-  sharedShortage() = shortage;
-}
-
-Shortage lastShortage() {
-  return sharedShortage();
+  return {limitOn(RLIMIT_AS), limitOn(RLIMIT_DATA), containerMemory()};
 }
 
 MemoryUse memoryUse() {
-  std::FILE *statm = std::fopen("/proc/self/statm", "r");
+  std::FILE *statm = std::fopen("/proc/self/statm", "re");
   if (!statm)
     return {};
   size_t total = 0, resident = 0, data = 0, page = static_cast<size_t>(sysconf(_SC_PAGESIZE));
@@ -78,15 +62,6 @@ size_t peakMemoryUse() {
 
 size_t physicalMemory() {
   return static_cast<size_t>(sysconf(_SC_PHYS_PAGES)) * static_cast<size_t>(sysconf(_SC_PAGESIZE));
-}
-
-void limitData([[maybe_unused]] size_t bytes) {
-#ifndef __SANITIZE_ADDRESS__ // It takes more than all.
-  rlimit limit{};
-  getrlimit(RLIMIT_DATA, &limit);
-  limit.rlim_cur = std::min<rlim_t>(limit.rlim_cur, bytes);
-  setrlimit(RLIMIT_DATA, &limit);
-#endif
 }
 
 /// A mapping longer than needed is cut to the alignment of large pages.

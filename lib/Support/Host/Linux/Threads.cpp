@@ -28,23 +28,41 @@ std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)
 }
 
 /// Only what is used of a stack takes memory, but ulimit counts all of it.
-bool startWithLargeStack(const std::function<void()> &work) {
+static bool createWithLargeStack(pthread_t &thread, int detachState, const std::function<void()> &work) {
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
   pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, systemLimits().reservable() / 8));
-  pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+  pthread_attr_setdetachstate(&attributes, detachState);
   auto *handed = new std::function(work);
   auto run = [](void *argument) -> void * {
     std::unique_ptr<std::function<void()>> own(static_cast<std::function<void()> *>(argument));
     (*own)();
     return nullptr;
   };
-  pthread_t thread;
   bool isStarted = pthread_create(&thread, &attributes, run, handed) == 0;
   pthread_attr_destroy(&attributes);
   if (!isStarted)
     delete handed;
   return isStarted;
+}
+
+bool startWithLargeStack(const std::function<void()> &work) {
+  pthread_t thread;
+  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, work);
+}
+
+Thread threadWithLargeStack(const std::function<void()> &work) {
+  struct Joined {
+    pthread_t thread = {};
+    bool isStarted = false;
+    ~Joined() {
+      if (isStarted)
+        pthread_join(thread, nullptr);
+    }
+  };
+  auto joined = std::make_shared<Joined>();
+  joined->isStarted = createWithLargeStack(joined->thread, PTHREAD_CREATE_JOINABLE, work);
+  return joined->isStarted ? joined : nullptr;
 }
 
 Watch::Watch(const std::function<void()> &interrupt, const Budget &budget) {

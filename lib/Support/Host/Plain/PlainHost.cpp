@@ -57,6 +57,8 @@ Shortage lastShortage() { return latestShortage; }
 unsigned processorCount() { return 1; }
 std::vector<Thread> startThreads(size_t, const std::function<void(unsigned)> &) { return {}; }
 bool startWithLargeStack(const std::function<void()> &) { return false; }
+Thread threadWithLargeStack(const std::function<void()> &) { return nullptr; }
+bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
 Watch::Watch(const std::function<void()> &, const Budget &) {}
 
 bool hasWorkers() { return false; }

@@ -1,8 +1,8 @@
 //===- RepairTasks.cpp - What a repair is asked about ---------------------===//
 
-#include "RepairTasks.h"
-#include "Session.h"
+#include "tenon/Ask/RepairTasks.h"
 
+#include "tenon/Ask/GivenNames.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Sema/Conditions.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -15,7 +15,7 @@
 
 using namespace llvm;
 
-namespace tenon::driver {
+namespace tenon {
 
 //===----------------------------------------------------------------------===//
 // Names
@@ -57,8 +57,8 @@ static std::vector<StringRef> propertiesOf(const Model &model) {
   return names;
 }
 
-static RepairQuestion questionAbout(StringRef system, const Options &options, StringRef property) {
-  RepairQuestion question{system.str(), options.component, property.str()};
+static RepairQuestion questionAbout(StringRef system, const RepairScope &scope, StringRef property) {
+  RepairQuestion question{system.str(), scope.component, property.str()};
   if (std::optional<Goal::Kind> kind = goalKindNamed(property)) {
     question.kind = *kind;
     question.property.clear();
@@ -77,12 +77,12 @@ static Error missing(StringRef what, StringRef name, ArrayRef<StringRef> known) 
   return problem("there is no " + what + " '" + name + "'" + (meant.empty() ? listed(known) : meant));
 }
 
-static Error checkNames(const Model &model, const Options &options) {
-  bool isSystem = options.system.empty() || options.system == "DEFAULT" || model.findSystem(options.system) ||
-                  model.findDefinition(options.system);
+static Error checkNames(const Model &model, const RepairScope &scope) {
+  bool isSystem = scope.system.empty() || scope.system == "DEFAULT" || model.findSystem(scope.system) ||
+                  model.findDefinition(scope.system);
   if (!isSystem)
-    return missing("system", options.system, systemsOf(model));
-  StringRef property = options.property;
+    return missing("system", scope.system, systemsOf(model));
+  StringRef property = scope.property;
   bool isKnown = property.empty() || goalKindNamed(property) || model.findObserver(property) ||
                  model.findDefinition(property) || model.findAssertion(property) ||
                  !model.findProgressTests(property).empty();
@@ -126,12 +126,12 @@ static bool fits(StringRef wanted, StringRef name) {
   return wanted.empty() || wanted == name;
 }
 
-/// The goals of the file that fit what the command line says.
-static std::vector<RepairTask> goalsFor(const Model &model, const Options &options) {
+/// The goals of the file that fit the scope.
+static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &scope) {
   std::vector<RepairTask> tasks;
   for (const Goal &goal : model.goals)
-    if (goal.kind == Goal::Kind::Repair && fits(options.component, goal.subject.text) &&
-        fits(options.system, goal.system.text) && fits(options.property, goal.property.text))
+    if (goal.kind == Goal::Kind::Repair && fits(scope.component, goal.subject.text) &&
+        fits(scope.system, goal.system.text) && fits(scope.property, goal.property.text))
       tasks.push_back(RepairTask::of(goal));
   return tasks;
 }
@@ -143,15 +143,15 @@ static bool isExpectedToFail(const Model &model, const RepairQuestion &question)
 }
 
 /// What the file asks besides `known`, each once, as far as it fits --system and --property.
-static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const Options &options,
+static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const RepairScope &scope,
                                          ArrayRef<RepairTask> known) {
   std::vector<RepairTask> tasks;
   for (RepairQuestion &question : questionsOf(lowering, settings)) {
     auto isSame = [&](const RepairTask &other) { return other.question.asksTheSame(question); };
-    question.component = options.component;
-    if (fits(options.system, question.system) &&
-        (fits(options.property, question.property) || fits(options.property, question.aim())) &&
-        none_of(known, isSame) && none_of(tasks, isSame))
+    question.component = scope.component;
+    if (fits(scope.system, question.system) &&
+        (fits(scope.property, question.property) || fits(scope.property, question.aim())) && none_of(known, isSame) &&
+        none_of(tasks, isSame))
       tasks.push_back(
           {question,
            !known.empty() && known.front().method == RepairMethod::Mutation ? known.front().method : std::nullopt,
@@ -161,52 +161,52 @@ static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSetting
 }
 
 /// Half a question, which no goal completes: there may be only one other half.
-static Expected<std::vector<RepairTask>> completed(const Model &model, const Options &options) {
-  std::vector<StringRef> systems{options.system}, properties{options.property};
-  if (options.system.empty())
+static Expected<std::vector<RepairTask>> completed(const Model &model, const RepairScope &scope) {
+  std::vector<StringRef> systems{scope.system}, properties{scope.property};
+  if (scope.system.empty())
     systems = systemsOf(model);
-  if (options.property.empty())
+  if (scope.property.empty())
     properties = propertiesOf(model);
   if (systems.size() == 1 && properties.size() == 1)
-    return std::vector<RepairTask>{{questionAbout(systems.front(), options, properties.front()), std::nullopt, false}};
-  if (options.system.empty())
-    return problem("the file has no goal about the property '" + options.property +
+    return std::vector<RepairTask>{{questionAbout(systems.front(), scope, properties.front()), std::nullopt, false}};
+  if (scope.system.empty())
+    return problem("the file has no goal about the property '" + scope.property +
                    "': --system NAME says where it is to hold" + listed(systems));
-  return problem("the file has no goal about the system '" + options.system +
+  return problem("the file has no goal about the system '" + scope.system +
                  "': --property NAME says what it is to satisfy" + listed(properties));
 }
 
-Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Options &options) {
+Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope) {
   Lowering &lowering = workspace.lowering();
   RepairSettings settings = workspace.repairSettings();
   const Model &model = lowering.theModel();
-  if (Error wrong = checkNames(model, options))
+  if (Error wrong = checkNames(model, scope))
     return wrong;
-  std::vector<RepairTask> tasks = goalsFor(model, options);
-  bool hasRepairGoals = !tasks.empty(), isNamed = !options.system.empty() || !options.property.empty();
-  if (!options.system.empty() && !options.property.empty()) {
+  std::vector<RepairTask> tasks = goalsFor(model, scope);
+  bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
+  if (!scope.system.empty() && !scope.property.empty()) {
     // A formula means what its goal says.
-    for (const Goal *goal : hasRepairGoals ? std::nullopt : model.goalsAbout(options.system, options.property))
+    for (const Goal *goal : hasRepairGoals ? std::nullopt : model.goalsAbout(scope.system, scope.property))
       if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
-        tasks.emplace_back(RepairTask::of(*goal)).question.component = options.component;
-    return tasks.empty() ? completed(model, options) : tasks;
+        tasks.emplace_back(RepairTask::of(*goal)).question.component = scope.component;
+    return tasks.empty() ? completed(model, scope) : tasks;
   }
   // The only property of a file without goals is meant rather than its default checks, unless it is among them.
-  if (model.goals.empty() && !options.system.empty() && propertiesOf(model).size() == 1 &&
+  if (model.goals.empty() && !scope.system.empty() && propertiesOf(model).size() == 1 &&
       !isInvariant(propertiesOf(model).front(), model))
-    return completed(model, options);
-  std::vector<RepairTask> checks = checksFor(lowering, settings, options, tasks);
+    return completed(model, scope);
+  std::vector<RepairTask> checks = checksFor(lowering, settings, scope, tasks);
   auto isInterface = [](const RepairTask &task) { return task.question.kind == Goal::Kind::Interface; };
   if (!hasRepairGoals && isNamed && all_of(checks, isInterface))
-    return completed(model, options);
+    return completed(model, scope);
   auto isElsewhere = [&](const RepairTask &task) {
-    return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, options.component);
+    return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, scope.component);
   };
   // A name of a place in the system is looked up there.
-  if (!options.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
+  if (!scope.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
     erase_if(checks, isElsewhere);
-  else if (checks.size() > 1 && model.findDefinition(options.component))
-    return problem("'" + options.component + "' is in no system of the file's goals: --system NAME --property NAME " +
+  else if (checks.size() > 1 && model.findDefinition(scope.component))
+    return problem("'" + scope.component + "' is in no system of the file's goals: --system NAME --property NAME " +
                    "say which are meant");
   // A file that says what to repair has its reasons for the other violations that it expects.
   auto isOpen = [&](const RepairTask &task) {
@@ -227,4 +227,12 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Option
   return checks;
 }
 
-} // namespace tenon::driver
+Expected<bool> asksForMutations(ArrayRef<RepairTask> tasks) {
+  auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
+  if (any_of(tasks, isMutation) && !all_of(tasks, isMutation))
+    return problem("some goals ask for mutation and others do not: --component, --system and --property "
+                   "choose among them, --method says the same for all");
+  return any_of(tasks, isMutation);
+}
+
+} // namespace tenon

@@ -152,6 +152,12 @@ static bool awaitSignal() {
   interrupt();
 }
 
+/// What nobody catches comes to onUncaughtException().
+bool runGuarded(llvm::function_ref<void()> work) {
+  work();
+  return true;
+}
+
 void runSupervised(const Supervision &run) {
   supervised = {run, getpid()};
   prepareForShortage();

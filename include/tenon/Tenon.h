@@ -1,0 +1,173 @@
+//===- tenon/Tenon.h - Tenon as a library ---------------------------------===//
+//
+// This header needs C++17 and the CMake target Tenon::tenon. The following program proves one goal with a learned
+// assumption, and repairs the model for another:
+//
+//   #include <tenon/Tenon.h>
+//
+//   #include <iostream>
+//
+//   int main() {
+//     auto model = tenon::api::Model::fromText(R"(
+//       Input  = (in -> send -> ack -> Input).
+//       Output = (send -> out -> ack -> Output).
+//       Eager  = (send -> ack -> out -> Eager).
+//       ||Channel = (Input || Output).
+//       ||Hasty   = (Input || Eager).
+//       property Order = (in -> out -> Order).
+//
+//       check Channel satisfies Order using asym-learn;
+//       repair Eager in Hasty for Order;
+//     )");
+//     for (const auto &diagnostic : model.diagnostics())
+//       std::cerr << "line " << diagnostic.begin.line << ": " << diagnostic.message << '\n';
+//     if (!model)
+//       return 2;
+//
+//     tenon::api::Options options;
+//     options.timeout = 60;
+//     for (const auto &result : model.check(options).results) {
+//       bool holds = result.verdict == tenon::api::Verdict::Holds;
+//       std::cout << result.system << (holds ? " satisfies " : " may violate ") << result.property << '\n';
+//       for (const auto &assumption : result.assumptions)
+//         std::cout << assumption;
+//       if (result.trace)
+//         for (const auto &step : result.trace->steps)
+//           std::cout << "  " << step.action << '\n';
+//     }
+//
+//     tenon::api::Report repair = model.repair(options);
+//     std::cout << repair.diff;
+//     return repair.status == tenon::api::Status::Success ? 0 : 1;
+//   }
+//
+// The answers are those of `tenon check` and `tenon repair`. Bad input and limits are answers too, so nothing here
+// throws. The library prints nothing, writes no file, and neither forks nor exits nor installs signal handlers. Any
+// number of threads may call it at once, also on one model.
+//
+// Later versions may add members to the end of a struct, so set them by name.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_TENON_H
+#define TENON_TENON_H
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tenon::api {
+
+/// A place in a source. Lines and columns count from 1, and are 0 if they are not known. Columns count bytes.
+struct Position {
+  std::string file;
+  std::size_t line = 0, column = 0;
+};
+
+enum class Severity { Error, Warning, Note };
+
+struct Diagnostic {
+  Severity severity = Severity::Error;
+  std::string message;
+  std::string name;    ///< A warning has one, by which `// tenon: allow NAME` silences it.
+  Position begin, end; ///< `end` is behind the last byte.
+  std::vector<Diagnostic> notes;
+};
+
+/// The values of variables such as `Client.tries`, as the model would write them.
+using Values = std::map<std::string, std::string>;
+
+struct Step {
+  std::string action;                  ///< It is `tau` if it is hidden.
+  std::vector<std::string> components; ///< Those that take part.
+  std::vector<Position> statements;    ///< The lines that components with data carry out.
+  Values values;                       ///< The variables that the step sets.
+};
+
+struct Trace {
+  Values initialValues;
+  std::vector<Step> steps;
+  std::vector<Step> cycle; ///< If it is not empty, it repeats for ever after the steps.
+};
+
+enum class Verdict { Holds, Violated, Unknown };
+
+/// The answer to one goal. After a repair, it holds if the repaired model meets the goal.
+struct Result {
+  std::string kind;     ///< `safety`, `deadlock`, `progress`, `ltl`, `repair` and so on, as in the JSON.
+  std::string system;   ///< The system that the goal is about.
+  std::string property; ///< It is empty where the kind says it all.
+  Verdict verdict = Verdict::Unknown;
+  bool isVacuous = false;     ///< The property looked at nothing, so the verdict says nothing about the system.
+  bool isAsWanted = false;    ///< The goal holds and is not vacuous, or it is as its `expect` says.
+  std::string reason;         ///< Why the verdict is unknown, or a remark on it.
+  std::optional<Trace> trace; ///< A counterexample, or the way to the target of `reaches`.
+  std::vector<std::string> assumptions; ///< The definitions, in FSP, that a proof by parts rests on.
+};
+
+/// The values are the exit codes of the command.
+enum class Status {
+  Success = 0,  ///< Every goal is as wanted, or has been repaired.
+  Failure = 1,  ///< Some goal is not.
+  BadInput = 2, ///< The model or an option is wrong, and a diagnostic says how.
+  Undecided = 3 ///< A limit was reached, or no method decides some goal. A reason or a diagnostic says which.
+};
+
+struct Report {
+  Status status = Status::Undecided;
+  std::vector<Result> results;
+  std::vector<Diagnostic> diagnostics; ///< They include those of loading.
+  std::string repairedText;            ///< The model's text with all repairs. It is empty if nothing was changed.
+  std::string diff;                    ///< The same changes as a unified diff.
+  std::string text;                    ///< The diagnostics and the results for people. Its wording may change.
+  std::string json;                    ///< All details, as `--format=json` prints them and schema.json describes them.
+};
+
+/// The names and meanings are those of the command's options, which messages may therefore mention.
+struct Options {
+  std::string system;    ///< Only the goals about this system count.
+  std::string property;  ///< For repair(): only the goals about this property count.
+  std::string component; ///< For repair(): only this component may change.
+  bool certify = false;  ///< Independent code checks each verdict again.
+  double timeout = 0;    ///< The seconds that the call may take, or 0 for no limit.
+  /// The GiB by which the resident memory of the process may grow during the call. With 0, the process may fill most of
+  /// the machine or of its container.
+  double maxMemory = 0;
+  /// The calling thread asks this at the start and about a hundred times a second. Once it returns true, the call ends
+  /// with what is known. If it throws, the call ends too, and passes the exception on.
+  std::function<bool()> shouldCancel;
+};
+
+/// The text of a model in any format that `tenon check` reads, except C. It never changes, and is cheap to copy. Files
+/// that it includes or imports are read again by each call.
+class Model {
+public:
+  /// `constants` replace the values of the model's own, as `-D` does.
+  static Model fromFile(std::string_view path, const Values &constants = {});
+  /// The text is read as if a file of this name had it, which need not exist. So `include` starts in its folder.
+  static Model fromText(std::string_view text, std::string_view name = "model.fsp", const Values &constants = {});
+
+  /// Says whether loading has succeeded. If not, check() and repair() report the same diagnostics.
+  explicit operator bool() const;
+  /// The errors and warnings of loading. Some mistakes show only when a goal is checked.
+  std::vector<Diagnostic> diagnostics() const;
+
+  /// Answers the goals of the model, or the default checks if it has none.
+  Report check(const Options &options = {}) const;
+  /// Repairs the model for its `repair` goals and its violated checks. Included files stay as they are.
+  Report repair(const Options &options = {}) const;
+
+private:
+  struct Source;
+  Model() = default;
+  std::shared_ptr<const Source> source;
+};
+
+} // namespace tenon::api
+
+#endif // TENON_TENON_H

@@ -1,0 +1,47 @@
+# The library for other projects. It exports only what Tenon.h declares, so its LLVM cannot meet another one.
+include(CMakePackageConfigHelpers)
+
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+add_library(tenonApi SHARED ${sources})
+add_library(Tenon::tenon ALIAS tenonApi)
+tenon_compile_together(tenonApi)
+tenon_optimize(tenonApi g)
+target_precompile_headers(tenonApi REUSE_FROM tenonCommonHeaders)
+target_include_directories(tenonApi INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
+                           $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
+target_compile_features(tenonApi INTERFACE cxx_std_17)
+
+# Debian's archives of ANTLR and MiniSat are not position-independent. Their shared libraries come first on the command
+# line, so that the linker takes nothing from the archives.
+cmake_path(GET ANTLR4_INCLUDE_DIR PARENT_PATH antlr_headers)
+find_library(ANTLR4_SHARED_LIBRARY libantlr4-runtime.so HINTS ${antlr_headers}/../lib ${antlr_headers}/../lib64)
+string(REGEX REPLACE "[.]a$" .so MINISAT_SHARED_LIBRARY ${MINISAT_LIBRARY})
+target_link_libraries(tenonApi PRIVATE -Wl,--push-state,--no-as-needed)
+foreach(library ${ANTLR4_SHARED_LIBRARY} ${MINISAT_SHARED_LIBRARY})
+  if(EXISTS ${library})
+    target_link_libraries(tenonApi PRIVATE ${library})
+  endif()
+endforeach()
+target_link_libraries(tenonApi PRIVATE -Wl,--pop-state)
+
+# Its host is GuestHost.cpp with these two parts of the full host. The part that forks and takes signals is left out.
+target_link_libraries(tenonApi PRIVATE tenonAsk tenonLinux tenonZ3)
+target_link_options(tenonApi PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/Exports.map
+                    LINKER:--gc-sections LINKER:--wrap=exit)
+if(NOT TENON_SANITIZE AND NOT TENON_FUZZ)
+  target_link_options(tenonApi PRIVATE LINKER:-z,defs)
+endif()
+
+# A minor version may add members to the structs, so programs are compiled again for it.
+set_target_properties(tenonApi PROPERTIES OUTPUT_NAME tenon EXPORT_NAME tenon VERSION ${PROJECT_VERSION}
+                      SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
+                      LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/Exports.map
+                      INSTALL_RPATH $ORIGIN INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
+
+set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tenon)
+write_basic_package_version_file(TenonConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+install(TARGETS tenonApi EXPORT Tenon LIBRARY COMPONENT library)
+install(FILES ${PROJECT_SOURCE_DIR}/include/tenon/Tenon.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/tenon COMPONENT library)
+install(EXPORT Tenon NAMESPACE Tenon:: FILE TenonTargets.cmake DESTINATION ${package_dir} COMPONENT library)
+install(FILES TenonConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TenonConfigVersion.cmake DESTINATION ${package_dir}
+        COMPONENT library)

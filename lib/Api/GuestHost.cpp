@@ -1,0 +1,125 @@
+//===- GuestHost.cpp - The host inside somebody else's process ------------===//
+
+#include "GuestHost.h"
+
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Host/Worker.h"
+
+#include "llvm/Support/ErrorHandling.h"
+
+#include <cerrno>
+#include <clocale>
+#include <condition_variable>
+#include <csignal>
+#include <mutex>
+#include <stdexcept>
+#include <system_error>
+
+#include <pthread.h>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Each call has its own threads, so it sees no refusal of another call, and the limits as they are at its start.
+static thread_local Shortage shortageOfThread = Shortage::Unknown;
+
+const SystemLimits &systemLimits() {
+  static thread_local const SystemLimits Limits = readSystemLimits();
+  return Limits;
+}
+
+// clang-format off
+void noteShortage(Shortage shortage) { shortageOfThread = shortage; }
+Shortage lastShortage() { return shortageOfThread; }
+
+bool hasWorkers() { return false; }
+std::unique_ptr<Worker> Worker::start(function_ref<std::string()>) { return nullptr; }
+Worker::~Worker() = default;
+std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *>, int) { return std::nullopt; }
+// clang-format on
+
+bool runGuarded(function_ref<void()> work) {
+  try {
+    work();
+    return true;
+  } catch (const std::system_error &) {
+    noteShortage(Shortage::Threads);
+  } catch (const std::bad_alloc &) {
+    noteShortage(Shortage::Allocation);
+  } catch (...) { // Z3 and MiniSat have their own types for a lack of memory.
+    noteShortage(errno == ENOMEM ? Shortage::Allocation : Shortage::Unknown);
+  }
+  return false;
+}
+
+/// The signals of the process are for the threads of its owner, except those of a crash, which cannot go elsewhere.
+static void leaveSignalsToOwner() {
+  sigset_t signals;
+  sigfillset(&signals);
+  for (int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS, SIGABRT})
+    sigdelset(&signals, crash);
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+}
+
+/// LLVM would print and abort. The library has its own hidden copy of LLVM, so the owner of the process keeps its
+/// handlers.
+static void throwWhereLlvmFails() {
+  static std::once_flag once;
+  std::call_once(once, [] {
+    install_bad_alloc_error_handler([](void *, const char *, bool) { throw std::bad_alloc(); });
+    install_fatal_error_handler([](void *, const char *reason, bool) { throw std::runtime_error(reason); });
+  });
+}
+
+/// The linker puts this in the place of exit(), which LLVM would call if a handler returned.
+extern "C" [[noreturn]] void __wrap_exit(int) { // NOLINT(readability-identifier-naming)
+  throw std::runtime_error("exit");
+}
+
+std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
+                                   const std::function<bool()> &shouldCancel) {
+  constexpr std::chrono::milliseconds Interval(10);
+  if (shouldCancel && shouldCancel())
+    budget.cancel();
+  std::optional<Shortage> shortage;
+  std::mutex mutex;
+  std::condition_variable change;
+  bool hasEnded = false;
+  auto run = [&] {
+    leaveSignalsToOwner();
+    // Numbers are read and written as the command does it, whatever the locale of the process is.
+    static const locale_t PlainLocale = newlocale(LC_ALL_MASK, "C", nullptr);
+    uselocale(PlainLocale);
+    if (!runGuarded(work))
+      shortage = lastShortage();
+    std::lock_guard lock(mutex);
+    hasEnded = true;
+    change.notify_one();
+  };
+  auto endsSoon = [&] {
+    std::unique_lock lock(mutex);
+    return change.wait_for(lock, Interval, [&] { return hasEnded; });
+  };
+  Thread thread;
+  runGuarded([&] {
+    throwWhereLlvmFails();
+    thread = threadWithLargeStack(run);
+  });
+  if (!thread)
+    return Shortage::Threads;
+  try {
+    while (shouldCancel && !endsSoon())
+      if (shouldCancel()) {
+        budget.cancel();
+        break;
+      }
+  } catch (...) {
+    budget.cancel();
+    throw;
+  }
+  thread.reset();
+  return shortage;
+}
+
+} // namespace tenon

@@ -1,0 +1,234 @@
+//===- Model.cpp - The calls of Tenon.h -----------------------------------===//
+
+#include "tenon/Tenon.h"
+
+#include "GuestHost.h"
+#include "Reporter.h"
+
+#include "tenon/Ask/GivenNames.h"
+#include "tenon/Ask/RepairInTurn.h"
+#include "tenon/Ask/RepairTasks.h"
+#include "tenon/Edit/FileDiff.h"
+#include "tenon/Support/Characters.h"
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What a model is loaded from.
+struct GivenModel {
+  std::string path;
+  std::optional<std::string> text; ///< There is none if the file could not be read.
+  api::Values constants;
+};
+
+namespace {
+
+/// One call. It has a workspace of its own, so a call that meets a limit leaves nothing behind for the next one.
+class ApiCall {
+public:
+  ApiCall(const GivenModel &given, const api::Options &wanted, Budget &limits)
+      : model(given), options(wanted), budget(limits),
+        reporter(given.path), scope{canonicalName(wanted.system), canonicalName(wanted.property),
+                                    canonicalName(wanted.component)} {}
+
+  api::Report load() { return open() ? conclude().report() : reporter.report(); }
+  api::Report check();
+  api::Report repair();
+
+private:
+  Error setLimits();
+  bool open();
+  Reporter &conclude(Error error = Error::success());
+  api::Report mutate(ArrayRef<RepairTask> tasks);
+  api::Report withRepair(api::Report report, StringRef repaired) const;
+
+  const GivenModel &model;
+  const api::Options &options;
+  Budget &budget;
+  Reporter reporter;
+  RepairScope scope;
+  std::optional<Workspace> workspace;
+};
+
+Error ApiCall::setLimits() {
+  constexpr double Greatest = 1e9; // More would overflow the clock, or a count of bytes.
+  if (!(options.timeout >= 0 && options.maxMemory >= 0))
+    return problem("timeout and maxMemory are positive numbers, or 0");
+  if (options.timeout > 0)
+    budget.setTimeout(std::min(options.timeout, Greatest));
+  if (options.maxMemory > 0)
+    budget.setMaxMemory(std::min(options.maxMemory, Greatest), Budget::residentBytes());
+  else
+    budget.setMaxMemory(defaultMaxMemory());
+  return Error::success();
+}
+
+/// Returns false after an error, which the reporter then has.
+bool ApiCall::open() {
+  if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
+                                        : setLimits()) {
+    reporter.add(std::move(error));
+    return false;
+  }
+  WorkspaceOptions how;
+  how.check.certify = options.certify;
+  for (const auto &[name, value] : model.constants)
+    how.sema.overrides[canonicalName(name)] = canonicalName(value);
+  workspace.emplace(std::move(how), budget);
+  workspace->frontend().overlay = [this](StringRef path) {
+    return path == model.path && model.text ? std::optional(withLineFeeds(*model.text)) : std::nullopt;
+  };
+  if (workspace->load(model.path))
+    return true;
+  conclude();
+  return false;
+}
+
+/// A mistake in the model explains an error that has followed from it.
+Reporter &ApiCall::conclude(Error error) {
+  reporter.add(workspace->diagnostics());
+  if (workspace->diagnostics().hasErrors())
+    consumeError(std::move(error));
+  else
+    reporter.add(std::move(error));
+  return reporter;
+}
+
+api::Report ApiCall::check() {
+  if (!open())
+    return reporter.report();
+  if (!scope.property.empty() || !scope.component.empty())
+    return conclude(problem("the options property and component are for repair()")).report();
+  if (Error unknown = scope.system.empty() ? Error::success() : checkSystemName(workspace->model(), scope.system))
+    return conclude(std::move(unknown)).report();
+  std::vector<Answer> answers = workspace->check(scope.system);
+  return conclude().report(std::move(answers));
+}
+
+api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
+  if (repaired == workspace->text())
+    return report;
+  // The text of a benchmark is its translation, whose line ends nobody has saved.
+  bool isAsGiven = model.text && workspace->frontend().format() == InputFormat::Source;
+  StringRef before = isAsGiven ? StringRef(*model.text) : workspace->text();
+  report.repairedText = withLineEndsOf(before, repaired);
+  report.diff = diffOfFiles(FileChange{model.path, before, report.repairedText});
+  return report;
+}
+
+/// Each task is about the model as it is, so different repairs are not known to be right together.
+api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
+  std::vector<MutationReport> reports;
+  std::vector<std::string> texts;
+  for (const RepairTask &task : tasks) {
+    if (Error error = workspace->mutate(task, {}, {}).moveInto(reports.emplace_back()))
+      return conclude(std::move(error)).report();
+    if (!reports.back().repairs.empty())
+      texts.push_back(reports.back().repairs.front().source);
+  }
+  if (!all_equal(texts))
+    return conclude(problem("the goals have different repairs by mutation; the options component, system and property "
+                            "choose one"))
+        .report(reports);
+  return withRepair(conclude().report(reports), texts.empty() ? workspace->text() : texts.front());
+}
+
+api::Report ApiCall::repair() {
+  if (!open())
+    return reporter.report();
+  Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, scope);
+  if (!tasks || workspace->diagnostics().hasErrors())
+    return conclude(tasks.takeError()).report();
+  Expected<bool> byMutation = asksForMutations(*tasks);
+  if (!byMutation)
+    return conclude(byMutation.takeError()).report();
+  if (*byMutation)
+    return mutate(*tasks);
+  Expected<RepairedModel> repaired = repairInTurn(*workspace, *tasks, {});
+  if (!repaired)
+    return conclude(repaired.takeError()).report();
+  return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
+}
+
+/// Where there is not even the memory for a reason, the status alone says that the call is undecided.
+api::Report answerCall(const GivenModel &model, const api::Options &options, api::Report (ApiCall::*call)()) {
+  api::Report report;
+  Budget budget;
+  auto work = [&] { report = (ApiCall(model, options, budget).*call)(); };
+  if (std::optional<Shortage> shortage = runAsGuest(work, budget, options.shouldCancel))
+    runGuarded([&] {
+      Reporter reporter(model.path);
+      reporter.add(undecidedBecause(*shortage == Shortage::Unknown
+                                        ? "a step has failed, which is a fault in Tenon or in a solver"
+                                        : describeShortage(*shortage)));
+      report = reporter.report();
+    });
+  return report;
+}
+
+} // namespace
+
+/// A model lacks it only if there was no memory for it, or after a move.
+struct api::Model::Source {
+  GivenModel given;
+  Report loading;
+
+  /// Without a text, the file is read.
+  static Model load(std::string_view path, std::optional<std::string_view> text, const Values &constants) {
+    Model model;
+    runGuarded([&] {
+      GivenModel given{std::string(path == "-" ? "./-" : path), std::nullopt, constants}; // Never standard input.
+      if (text)
+        given.text = *text;
+      else if (auto file = MemoryBuffer::getFile(given.path, /*IsText=*/false, /*RequiresNullTerminator=*/false,
+                                                 /*IsVolatile=*/true))
+        given.text = (*file)->getBuffer();
+      Report loading = answerCall(given, {}, &ApiCall::load);
+      model.source = std::make_shared<const Source>(Source{std::move(given), std::move(loading)});
+    });
+    return model;
+  }
+
+  static Report answer(const Model &model, const Options &options, Report (ApiCall::*call)()) {
+    if (model)
+      return answerCall(model.source->given, options, call);
+    Report report;
+    if (model.source)
+      runGuarded([&] { report = model.source->loading; });
+    return report;
+  }
+};
+
+api::Model api::Model::fromFile(std::string_view path, const Values &constants) {
+  return Source::load(path, std::nullopt, constants);
+}
+
+api::Model api::Model::fromText(std::string_view text, std::string_view name, const Values &constants) {
+  return Source::load(name, text, constants);
+}
+
+api::Model::operator bool() const {
+  return source && source->loading.status == Status::Success;
+}
+
+std::vector<api::Diagnostic> api::Model::diagnostics() const {
+  std::vector<Diagnostic> all;
+  if (source)
+    runGuarded([&] { all = source->loading.diagnostics; });
+  return all;
+}
+
+api::Report api::Model::check(const Options &options) const {
+  return Source::answer(*this, options, &ApiCall::check);
+}
+
+api::Report api::Model::repair(const Options &options) const {
+  return Source::answer(*this, options, &ApiCall::repair);
+}
+
+} // namespace tenon
