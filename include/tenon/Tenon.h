@@ -83,7 +83,7 @@ struct Diagnostic {
 using Values = std::map<std::string, std::string>;
 
 struct Step {
-  std::string action;                  ///< It is `tau` if it is hidden.
+  std::string action;                  ///< A label, a statement such as `n := n + 1`, or `tau` if it is hidden.
   std::vector<std::string> components; ///< Those that take part.
   std::vector<Position> statements;    ///< The lines that components with data carry out.
   Values values;                       ///< The variables that the step sets.

@@ -23,10 +23,12 @@ namespace tenon {
 
 /// Each call has its own threads, so it sees no refusal of another call, and the limits as they are at its start.
 static thread_local Shortage shortageOfThread = Shortage::Unknown;
+static thread_local std::optional<SystemLimits> limitsOfThread;
 
 const SystemLimits &systemLimits() {
-  static thread_local const SystemLimits Limits = readSystemLimits();
-  return Limits;
+  if (!limitsOfThread)
+    limitsOfThread = readSystemLimits();
+  return *limitsOfThread;
 }
 
 // clang-format off
@@ -82,6 +84,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
   constexpr std::chrono::milliseconds Interval(10);
   if (shouldCancel && shouldCancel())
     budget.cancel();
+  limitsOfThread.reset();
   std::optional<Shortage> shortage;
   std::mutex mutex;
   std::condition_variable change;

@@ -123,10 +123,12 @@ api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
 
 /// Each task is about the model as it is, so different repairs are not known to be right together.
 api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
+  MutationSearchOptions search;
+  search.mutations.level = 2; // As the command does without --level.
   std::vector<MutationReport> reports;
   std::vector<std::string> texts;
   for (const RepairTask &task : tasks) {
-    if (Error error = workspace->mutate(task, {}, {}).moveInto(reports.emplace_back()))
+    if (Error error = workspace->mutate(task, {}, search).moveInto(reports.emplace_back()))
       return conclude(std::move(error)).report();
     if (!reports.back().repairs.empty())
       texts.push_back(reports.back().repairs.front().source);

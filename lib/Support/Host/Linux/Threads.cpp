@@ -28,10 +28,10 @@ std::vector<Thread> startThreads(size_t jobs, const std::function<void(unsigned)
 }
 
 /// Only what is used of a stack takes memory, but ulimit counts all of it.
-static bool createWithLargeStack(pthread_t &thread, int detachState, const std::function<void()> &work) {
+static bool createWithLargeStack(pthread_t &thread, int detachState, size_t room, const std::function<void()> &work) {
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
-  pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, systemLimits().reservable() / 8));
+  pthread_attr_setstacksize(&attributes, std::min(size_t(1) << 30, room / 8));
   pthread_attr_setdetachstate(&attributes, detachState);
   auto *handed = new std::function(work);
   auto run = [](void *argument) -> void * {
@@ -48,7 +48,7 @@ static bool createWithLargeStack(pthread_t &thread, int detachState, const std::
 
 bool startWithLargeStack(const std::function<void()> &work) {
   pthread_t thread;
-  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, work);
+  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, systemLimits().reservable(), work);
 }
 
 Thread threadWithLargeStack(const std::function<void()> &work) {
@@ -60,8 +60,12 @@ Thread threadWithLargeStack(const std::function<void()> &work) {
         pthread_join(thread, nullptr);
     }
   };
+  const SystemLimits &limits = systemLimits();
+  MemoryUse use = memoryUse();
+  size_t room = std::min(limits.addressSpace - std::min(limits.addressSpace, use.addressSpace),
+                         limits.data - std::min(limits.data, use.data));
   auto joined = std::make_shared<Joined>();
-  joined->isStarted = createWithLargeStack(joined->thread, PTHREAD_CREATE_JOINABLE, work);
+  joined->isStarted = createWithLargeStack(joined->thread, PTHREAD_CREATE_JOINABLE, room, work);
   return joined->isStarted ? joined : nullptr;
 }
 
