@@ -59,6 +59,7 @@ public:
       result.unvisited = space.unvisited();
       findRestored();
       findInevitable();
+      findUnaided();
     }
     result.partners = space.partners;
     result.isSampled = space.isSampled;
@@ -228,6 +229,22 @@ private:
     for (auto word : words)
       if (all_of(ends, [&](StateId end) { return *done[end] & word.second; }))
         result.inevitable.insert(word.first.str());
+  }
+
+  void findUnaided() {
+    for (size_t thread = 0; thread < space.threads.size(); ++thread) {
+      uint32_t seen = ++marks;
+      for (std::vector<SeenState *> pending{&states.front()}; !pending.empty();) {
+        SeenState *state = pending.back();
+        pending.pop_back();
+        for (auto [edge, next] : zip(state->edges, state->next))
+          if (counts(edge) && (edge.movers & ~(uint64_t(1) << thread)) == 0) {
+            result.unaided.insert(edge.action);
+            if (std::exchange(next->mark, seen) != seen)
+              pending.push_back(next);
+          }
+      }
+    }
   }
 
   StateSpace &space;

@@ -6,11 +6,11 @@
 
 #include "tenon/Syntax/Tokens.h"
 
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 
-#include "llvm/ADT/MapVector.h"
 #include <deque>
 #include <map>
 #include <set>
@@ -290,7 +290,7 @@ private:
   /// Conditions that could stand here: those of abduction, those that the definition has, and simple comparisons.
   Texts conditionsIn(const Scope &scope) {
     Texts all, relations;
-    for (const std::string &condition : words.conditions.lookup(name))
+    for (const std::string &condition : abduced)
       all.insert(condition);
     if (!words.guessesConditions)
       return all;
@@ -533,11 +533,21 @@ private:
     bool isBound = top && is_contained({"<", "<=", ">", ">="}, spellingOf(top->opRange));
     // Beside a number, it is the number that changes.
     bool facesNumber = isBound && text.data() == spellingOf(top->lhs->range).data() && isa<ast::IntegerExpr>(top->rhs);
+    // People count in steps of one, so that another step is a new design.
+    bool isStep = top && text == "1" && text.data() == spellingOf(top->rhs->range).data() &&
+                  is_contained({"+", "-"}, spellingOf(top->opRange));
     for (int by : facesNumber ? std::vector<int>() : std::vector{-1, 1})
-      to((isDigit(text.front()) || isBound) && (text != "0" || by > 0) ? EditKind::Number : EditKind::Operand,
+      to(isStep && by > 0                                                ? EditKind::Invent
+         : (isDigit(text.front()) || isBound) && (text != "0" || by > 0) ? EditKind::Number
+                                                                         : EditKind::Operand,
          isTight && !isDigit(text.front()) ? cat("(", shifted(text, by), ")") : shifted(text, by));
+    // A process may have set a counter where it should have counted.
+    for (const Outline::Variable &variable : where.scope.variables)
+      for (int by : {-1, 1})
+        if (!hasData && !where.isCondition && !top && isDigit(text.front()) && !variable.type.empty())
+          to(EditKind::Operand, shifted(variable.name, by));
     for (const std::string &constant : constants)
-      to(EditKind::Operand, constant);
+      to(isStep ? EditKind::Invent : EditKind::Operand, constant);
   }
 
   /// `isTight`: a sum needs parentheses here.
@@ -635,7 +645,7 @@ private:
     auto conjunct = [](StringRef part) {
       return part.contains("||") || part.contains('?') ? cat("(", part, ")") : part.str();
     };
-    for (const std::string &found : words.conditions.lookup(name)) {
+    for (const std::string &found : abduced) {
       size_t first = edits.size();
       // A condition about other variables has its own purpose, which no goal may tell.
       if (std::vector<TextToken> names = tokenize(found); all_of(tokenize(text), [&](const TextToken &old) {
@@ -717,8 +727,9 @@ private:
     if (!isOperation && (!step.isSimple || step.scope.isAtomic || (at > 0 && !hasData) ||
                          between(step.text.begin(), step.plain.begin()).contains('(')))
       return;
-    // A thread does not wait for a condition just to store a value, unless it chooses there.
-    EditKind kind = givenEvents.contains(step.plain) ||
+    // A thread does not wait for a condition just to store a value, unless it chooses there. Where it is idle, no check
+    // would notice that it waits for ever.
+    EditKind kind = givenEvents.contains(step.plain) || (!row.alternative && step.text.starts_with("idle ")) ||
                             (!isOperation && !row.alternative && assigns(step.plain) && !beginsBranch(step))
                         ? EditKind::Turns
                         : EditKind::Guard;
@@ -741,7 +752,10 @@ private:
         changes.push_back(edit(spellingOf(row.alternative->range).take_back(0), ")"));
       add(kind, changes, cat(quote(isOperation ? function : step.plain), " gets the guard ", quote(condition)), probe);
       edits.back().condition = condition;
-      edits.back().isAbduced = is_contained(words.conditions.lookup(name), condition);
+      edits.back().isAbduced = is_contained(abduced, condition);
+      // Beside conditions that are known to prevent the error, a guess is second best.
+      if (!abduced.empty() && !edits.back().isAbduced)
+        edits.back().ownWeight = std::max(SmallWeight, weightOf(kind));
       // A step that is skipped holds nobody up.
       if (hasData && !row.alternative && !isOperation && !row.lacksBraces &&
           (edits.back().isAbduced || assigns(step.plain))) {
@@ -749,6 +763,11 @@ private:
             cat(quote(step.plain), " is done only if ", quote(condition)), probe);
         edits.back().condition = condition;
         edits.back().ownWeight = SmallWeight + 1;
+        // The likeliest test compares what is stored with what it replaces.
+        auto [target, value] = step.plain.split(" = ");
+        std::vector<TextToken> names = tokenize(condition);
+        edits.back().familiarity = std::ranges::count(names, target, &TextToken::text) > 0 &&
+                                   std::ranges::count(names, value, &TextToken::text) > 0;
       }
     }
   }
@@ -833,13 +852,18 @@ private:
     for (const Outline &other : system)
       for (const Outline::Choice &choice : isUsers(other) ? ArrayRef(other.choices) : std::nullopt)
         for (StringRef branch : choice.body ? std::nullopt : ArrayRef(choice.branches)) {
-          // A plain action is the component's own choice, unless a process such as a timer offers it.
+          // A call that never waits is the component's own choice. So is a plain action, unless a process such as a
+          // timer offers it.
           StringRef first = branch.split(';').first;
           auto offers = [&](const Outline &process) {
             return isa<ast::ProcessDefinition>(process.definition) &&
                    any_of(process.rows, [&](const Outline::Row &row) { return is_contained(wordsOf(row), first); });
           };
-          if (first.find_first_of("(?!") == StringRef::npos && none_of(system, offers))
+          auto isAlwaysOpen = [&](const ast::FunctionStatement *f) {
+            return f->name.name == lastPartOf(first) && !f->guard;
+          };
+          if (first.find_first_of("(?!") == StringRef::npos ? none_of(system, offers)
+                                                            : any_of(siblingsOf(first), isAlwaysOpen))
             continue;
           SmallVector<StringRef> parts;
           SplitString(branch, parts);
@@ -1243,6 +1267,7 @@ private:
   StringMap<std::set<const Outline *>> doers; ///< These components have a statement with each word.
   StringSet<> givenEvents;                    ///< To hold up what the surroundings do is no small edit.
 
+  std::vector<std::string> abduced = words.conditions.lookup(name);
   std::vector<StringRef> blocks = guardedBlocks();
   Texts ways = hasData ? waysOut() : Texts();
   std::set<std::pair<StringRef, StringRef>> knownBrackets;

@@ -344,8 +344,9 @@ private:
     isSampled |= packed->hasOverflowed();
   }
 
-  /// Some rows of values of these types: all combinations of the samples while those are few.
-  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types) {
+  /// Some rows of values of these types: all combinations of the samples while those are few. Of the types after the
+  /// first `important` ones, it is enough that each sample occurs.
+  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types, size_t important = SIZE_MAX) {
     std::vector<Values> rows(1);
     for (const ProgramVariable &type : types) {
       Sort sort = type.sort.kind == SortKind::Array ? type.sort.elementSort() : type.sort;
@@ -354,7 +355,7 @@ private:
         own.insert(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
                    : type.low                  ? std::max(*type.low, std::min(number, *type.high))
                                                : system.terms->number(sort, number)->constant());
-      bool isMany = rows.size() > FewValues;
+      bool isMany = rows.size() > FewValues || (rows.front().size() >= important && rows.size() > 1);
       for (auto [r, row] : enumerate(std::exchange(rows, {})))
         for (auto [i, number] : enumerate(own))
           if (!isMany || i == r % own.size())
@@ -364,10 +365,11 @@ private:
     return rows;
   }
 
-  bool matters(const Place &place, VariableId id) const {
+  bool isLive(const Place &place, VariableId id) const {
     uint32_t owner = system.variables[id].component;
-    return watched.contains(id) || (place[owner] != ErrorLocation && live[owner][place[owner]][id]);
+    return place[owner] != ErrorLocation && live[owner][place[owner]][id];
   }
+  bool matters(const Place &place, VariableId id) const { return watched.contains(id) || isLive(place, id); }
 
   StateId numberOf(ConcreteState state) {
     if (isViolation(system, state.place))
@@ -386,10 +388,15 @@ private:
     ConcreteState first = leastInitialState(system);
     std::vector<ProgramVariable> types;
     std::vector<VariableId> open;
-    for (auto [id, variable] : enumerate(system.variables))
-      if (!variable.initial && matters(first.place, id))
-        types.push_back(system.variables[open.emplace_back(id)]);
-    for (const Values &row : samplesOf(types)) {
+    // What only the property looks at is nearly always stored first.
+    size_t important = 0;
+    for (bool isRead : {true, false}) {
+      important = open.size();
+      for (auto [id, variable] : enumerate(system.variables))
+        if (!variable.initial && matters(first.place, id) && isLive(first.place, id) == isRead)
+          types.push_back(system.variables[open.emplace_back(id)]);
+    }
+    for (const Values &row : samplesOf(types, important)) {
       for (auto [id, value] : zip(open, row))
         first.values[id] = value;
       found.emplace_back().target = numberOf(first);

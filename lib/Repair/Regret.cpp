@@ -189,7 +189,6 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     for (auto *actions : {&change->impossible, &change->ceasing, &change->abandoned, &change->endangered})
       erase_if(*actions, [&](LabelId action) {
         bool mayCease = change == &lost && actions != &lost.impossible && before.allowed.limited.contains(action);
-
         bool isRenamed = mayRename && after.partners.lookup(action) < all.partners.lookup(action);
         // Whoever leaves a hidden action lets the others do it as they please.
         return mayCease || isRenamed ||
@@ -221,7 +220,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
         [&](const std::string &name) { return before.allowed.wantsNoneStuck || !all.stuck.contains(name); },
         "this can get stuck while others go on: ");
     blame(revision.harms, after.displaced, std::not_fn(isNot(all.restored)),
-          "this is no longer back in its first state when its users are done:  ");
+          "this is no longer back in its first state when its users are done: ");
   }
   if (isAsked && after.isComplete && !after.isSampled) {
     // What is to happen only once is not to happen less often than that.
@@ -239,8 +238,19 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
       return words;
     };
     Behavior::Names old = operationsOf(owed, *before.space), called = operationsOf(after, *space);
-    if (called.size() < old.size() && !revision.has(EditKind::Sibling))
+    if (!revision.has(EditKind::Sibling) &&
+        (called.size() < old.size() || !revision.has({EditKind::Replace, EditKind::Remove})))
       blame(revision.loses, old, isNot(called), "this is no longer called: ");
+    // The same goes for a wait that the thread now ends by itself.
+    std::vector<LabelId> early;
+    copy_if(after.unaided, std::back_inserter(early), [&](LabelId action) {
+      return all.possible.contains(action) && !all.unaided.contains(action) && !isMeans(action);
+    });
+    if (all.isComplete && !early.empty() && !old.empty() &&
+        revision.has({EditKind::Insert, EditKind::Invent, EditKind::Remove, EditKind::Replace})) {
+      revision.loses = true;
+      costs.push_back("this no longer waits for another thread: " + describeActions(early, *space->labels));
+    }
     // Only what leads to a failure is meant to be out of reach.
     if (all.isComplete && !all.reachesError && before.allowed.forbidden.empty() && after.unvisited > all.unvisited) {
       revision.loses = true;

@@ -248,6 +248,9 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQues
         equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
       for (unsigned side : {0, 1})
         found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
+    // A part may be enough, where the rest holds anyway.
+    if (term->op() == TermOp::And)
+      append_range(found, term->operands());
     found.push_back(term);
   }
   std::vector<std::string> conditions;

@@ -31,7 +31,8 @@ struct Behavior {
   Names restored;   ///< These providers are used, and are back in their first state whenever no thread is at work.
   Names displaced;  ///< These are not always back then.
   Names inevitable; ///< Each run that ends or deadlocks has done a visible action with each of these words.
-  size_t unvisited = 0; ///< So many places in the threads are never reached.
+  std::set<LabelId> unaided; ///< A thread can get to these actions while no other thread moves.
+  size_t unvisited = 0;      ///< So many places in the threads are never reached.
 };
 
 /// The last word of a label: `enter` for `p[1].enter[2]`.
