@@ -32,14 +32,6 @@ static int64_t severityOf(Severity severity) {
   return severity == Severity::Error ? 1 : severity == Severity::Warning ? 2 : 3;
 }
 
-/// In words, for what is in another file.
-static std::string placeIn(const ParsedText &parsed, SMLoc place) {
-  unsigned buffer = parsed.sources().FindBufferContainingLoc(place);
-  auto [line, column] = parsed.sources().getLineAndColumn(place, buffer);
-  return (parsed.sources().getMemoryBuffer(buffer)->getBufferIdentifier() + ":" + Twine(line) + ":" + Twine(column))
-      .str();
-}
-
 static json::Object diagnosticJson(const Snapshot &snapshot, const Diagnostic &diagnostic) {
   const ParsedText &parsed = snapshot.parsed;
   SMRange range = diagnostic.range;
@@ -47,7 +39,7 @@ static json::Object diagnosticJson(const Snapshot &snapshot, const Diagnostic &d
   json::Array related;
   if (range.isValid() && !parsed.isMain(range.Start)) {
     related.push_back(json::Object{{"location", snapshot.locator.location(range)}, {"message", utf8(message)}});
-    message = placeIn(parsed, range.Start) + ": " + message;
+    message = parsed.describe(range.Start) + ": " + message;
     const ast::IncludeDefinition *include = parsed.includeOf(range.Start);
     range = include ? include->file.range : SMRange();
   }

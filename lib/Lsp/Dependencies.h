@@ -9,12 +9,10 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace tenon::lsp {
-
-/// Returns the absolute path without dots, by which the server compares files.
-std::string normalized(llvm::StringRef path);
 
 /// Remembers the files that a text includes or imports, also the missing ones, to notice when they change on disk.
 class Dependencies {
@@ -22,12 +20,14 @@ public:
   /// Call this before the file is read. The disk does not matter for a file whose text comes from the editor.
   void add(llvm::StringRef path, bool isInEditor);
   bool empty() const { return stamps.empty(); }
-  bool contains(llvm::StringRef path) const;
+  /// The file is given by its identityOfFile().
+  bool contains(const std::string &identity) const { return identities.contains(identity); }
   /// Says whether a file was written, replaced, created or removed since it was added. It reads no contents.
   bool haveChanged() const;
 
 private:
   std::map<std::string, std::optional<FileStamp>> stamps;
+  std::set<std::string> identities;
 };
 
 } // namespace tenon::lsp

@@ -1,48 +1,18 @@
 //===- Document.cpp - A text that an editor has open ----------------------===//
 
 #include "Document.h"
+#include "FileNames.h"
 
 #include "tenon/Support/Input.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
 
 namespace tenon::lsp {
-
-//===----------------------------------------------------------------------===//
-// Names of files
-//===----------------------------------------------------------------------===//
-
-std::string pathOfUri(StringRef uri) {
-  std::string path;
-  uri.consume_front("file://");
-  for (size_t i = 0; i < uri.size(); ++i) {
-    unsigned byte = 0;
-    if (uri[i] == '%' && !uri.substr(i + 1, 2).getAsInteger(16, byte) && i + 2 < uri.size()) {
-      path += static_cast<char>(byte);
-      i += 2;
-    } else {
-      path += uri[i];
-    }
-  }
-  return path;
-}
-
-std::string uriOfPath(StringRef path) {
-  std::string uri = "file://";
-  for (char c : normalized(path)) {
-    if (isAlnum(c) || StringRef("/-_.~").contains(c))
-      uri += c;
-    else
-      uri += "%" + toHex(StringRef(&c, 1));
-  }
-  return uri;
-}
 
 //===----------------------------------------------------------------------===//
 // Texts
@@ -54,9 +24,21 @@ ForeignText::ForeignText(StringRef text, const std::string &path, InputFormat in
 }
 
 ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overlay overlay) {
+  auto note = [this, overlay = std::move(overlay)](StringRef file) {
+    std::optional<std::string> edited = overlay ? overlay(file) : std::nullopt;
+    dependencies.add(file, edited.has_value());
+    return edited;
+  };
+  auto read = [note](StringRef file) {
+    std::optional<std::string> edited = note(file);
+    return edited ? edited : savedText(file);
+  };
   if (isC) {
     program = std::make_unique<CFrontend>();
-    program->onHeaderLookup = [this](StringRef header) { dependencies.add(header, /*isInEditor=*/false); };
+    program->onHeaderLookup = [this, read](StringRef header) {
+      if (std::optional<std::string> content = read(header); content && !StringRef(*content).contains('\0'))
+        program->provideHeader(*content, header);
+    };
     program->parseText(text, path);
     symbols = collectSymbols(program->files());
     return;
@@ -66,11 +48,7 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overla
     return;
   }
   model = std::make_unique<Frontend>();
-  model->overlay = [this, overlay = std::move(overlay)](StringRef file) {
-    std::optional<std::string> edited = overlay ? overlay(file) : std::nullopt;
-    dependencies.add(file, edited.has_value());
-    return edited;
-  };
+  model->overlay = read;
   model->parseText(text, path);
   // Imports are read only by workers, whose notes would be lost.
   for (const ast::SourceFile &file : model->files())
@@ -79,7 +57,8 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overla
         SmallString<128> target = imported->file.name;
         sys::fs::make_absolute(sys::path::parent_path(sources().getMemoryBuffer(file.bufferId)->getBufferIdentifier()),
                                target);
-        model->overlay(target);
+        note(target);
+        imports.push_back(target.str().str());
       }
   symbols = collectSymbols(model->files());
 }
@@ -110,8 +89,15 @@ bool ParsedText::isInLibrary(SMLoc place) const {
          any_of(model->files(), [&](const ast::SourceFile &file) { return file.isLibrary && file.bufferId == buffer; });
 }
 
+std::string ParsedText::describe(SMLoc place) const {
+  unsigned buffer = sources().FindBufferContainingLoc(place);
+  auto [line, column] = sources().getLineAndColumn(place, buffer);
+  return (sources().getMemoryBuffer(buffer)->getBufferIdentifier() + ":" + Twine(line) + ":" + Twine(column)).str();
+}
+
 Document::Document(std::string documentUri, std::string text, bool isProgram, int64_t number, PositionEncoding unit)
-    : uri(std::move(documentUri)), path(pathOfUri(uri)), isC(isProgram), version(number), encoding(unit) {
+    : uri(std::move(documentUri)), path(pathOfUri(uri)), identity(identityOfFile(path)), isC(isProgram),
+      version(number), encoding(unit) {
   setText(std::move(text));
 }
 

@@ -16,15 +16,12 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace tenon::lsp {
 
 /// The text of a file if it is open in the editor, or is to be looked at as if it were different.
 using Overlay = std::function<std::optional<std::string>(llvm::StringRef path)>;
-
-/// The path of a `file:` URI; other URIs are taken for names.
-std::string pathOfUri(llvm::StringRef uri);
-std::string uriOfPath(llvm::StringRef path);
 
 /// A text in the format of another tool. Only what its importer says of it is known.
 struct ForeignText {
@@ -61,9 +58,12 @@ public:
   const ast::IncludeDefinition *includeOf(llvm::SMLoc place) const;
   /// The library is part of the program, so an editor can neither open nor change it.
   bool isInLibrary(llvm::SMLoc place) const;
+  /// Returns `file:line:column`, for messages about other files.
+  std::string describe(llvm::SMLoc place) const;
 
   SymbolTable symbols;
   Dependencies dependencies;
+  std::vector<std::string> imports;     ///< The paths of the transition systems that a model imports or includes.
   std::unique_ptr<Frontend> model;      ///< Of a model.
   std::unique_ptr<CFrontend> program;   ///< Of a C program.
   std::unique_ptr<ForeignText> foreign; ///< Of what is neither.
@@ -73,7 +73,8 @@ class Document {
 public:
   Document(std::string uri, std::string content, bool isC, int64_t version, PositionEncoding encoding);
 
-  const std::string uri, path;
+  const std::string uri; ///< As the editor has spelled it.
+  const std::string path, identity;
   const bool isC;
   int64_t version;
 

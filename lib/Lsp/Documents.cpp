@@ -1,5 +1,6 @@
 //===- Documents.cpp - The life of documents ------------------------------===//
 
+#include "FileNames.h"
 #include "Session.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -16,7 +17,10 @@ static constexpr std::chrono::milliseconds DiskInterval(500);
 
 Session::OpenDocument *Session::findUri(StringRef uri) {
   auto document = documents.find(uri.str());
-  return document == documents.end() ? nullptr : &document->second;
+  if (document != documents.end())
+    return &document->second;
+  const Document *same = documentAt(pathOfUri(uri));
+  return same ? &documents.at(same->uri) : nullptr;
 }
 
 Session::OpenDocument *Session::find(const Params &params) {
@@ -25,22 +29,47 @@ Session::OpenDocument *Session::find(const Params &params) {
   return uri ? findUri(*uri) : nullptr;
 }
 
+std::vector<const Document *> Session::latestDocuments() const {
+  std::map<int64_t, const Document *, std::greater<>> byChange;
+  for (const auto &[uri, open] : documents)
+    byChange[open.lastChange] = open.document.get();
+  auto latest = make_second_range(byChange);
+  return {latest.begin(), latest.end()};
+}
+
+/// An editor can have one file open under two URIs, and then sends the changes of each. The later text counts.
+const Document *Session::documentAt(StringRef path) const {
+  std::string identity = identityOfFile(path);
+  for (const Document *document : latestDocuments())
+    if (document->identity == identity)
+      return document;
+  return nullptr;
+}
+
 Overlay Session::overlay() const {
-  return [this](StringRef path) -> std::optional<std::string> {
-    std::string wanted = normalized(path);
-    for (const auto &[uri, open] : documents)
-      if (normalized(open.document->path) == wanted)
-        return open.document->text();
-    return std::nullopt;
+  return [this](StringRef path) {
+    const Document *document = documentAt(path);
+    return document ? std::optional(document->text()) : std::nullopt;
   };
 }
 
 std::string Session::uriOf(StringRef path) const {
-  std::string wanted = normalized(path);
-  for (const auto &[uri, open] : documents)
-    if (normalized(open.document->path) == wanted)
-      return uri;
-  return uriOfPath(path);
+  const Document *document = documentAt(path);
+  return document ? document->uri : uriOfPath(path);
+}
+
+json::Object Session::workspaceEdit(json::Object changes) {
+  if (!canCheckVersions)
+    return json::Object{{"changes", std::move(changes)}};
+  json::Array list;
+  for (const auto *change : json::sortedElements(changes)) {
+    std::string uri = change->first.str();
+    const OpenDocument *open = findUri(uri);
+    json::Value version = open ? json::Value(open->document->version) : json::Value(nullptr);
+    list.push_back(json::Object{{"textDocument", json::Object{{"uri", uri}, {"version", std::move(version)}}},
+                                {"edits", change->second}});
+  }
+  return json::Object{{"documentChanges", std::move(list)}};
 }
 
 ParsedText &Session::parsed(OpenDocument &open) {
@@ -61,13 +90,15 @@ void Session::didOpen(const Params &params) {
   std::optional<StringRef> text = item ? item->getString("text") : std::nullopt;
   if (!uri || !text)
     return log("didOpen without a text");
-  bool isC = item->getString("languageId") == StringRef("c") || isCFile(*uri);
+  std::string path = pathOfUri(*uri);
+  bool isC = item->getString("languageId") == StringRef("c") || isCFile(path) || path.ends_with(".h");
   auto document =
       std::make_unique<Document>(uri->str(), text->str(), isC, item->getInteger("version").value_or(0), encoding);
   documents.erase(uri->str());
   OpenDocument &open = documents.try_emplace(uri->str(), std::move(document)).first->second;
+  open.lastChange = ++lastRevision;
   touch(open);
-  touchIncluders(open.document->path);
+  touchIncluders(open.document->identity);
 }
 
 void Session::didChange(const Params &params) {
@@ -80,19 +111,33 @@ void Session::didChange(const Params &params) {
       log("a change of " + open->document->uri + " makes no sense");
   open->document->version =
       params.getObject("textDocument")->getInteger("version").value_or(open->document->version + 1);
+  open->lastChange = ++lastRevision;
   touch(*open);
-  touchIncluders(open->document->path);
+  touchIncluders(open->document->identity);
 }
 
 void Session::didClose(const Params &params) {
   OpenDocument *open = find(params);
   if (!open)
     return;
-  std::string uri = open->document->uri, path = open->document->path;
+  std::string uri = open->document->uri, identity = open->document->identity;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::RequestCancelled, "the document was closed");
   documents.erase(uri);
   notify("textDocument/publishDiagnostics", json::Object{{"uri", utf8(uri)}, {"diagnostics", json::Array()}});
-  touchIncluders(path);
+  touchIncluders(identity);
+}
+
+void Session::changeFolders(const json::Array *added, const json::Array *removed) {
+  auto pathOf = [](const json::Value &folder) {
+    const json::Object *object = folder.getAsObject();
+    return pathOfUri(object ? object->getString("uri").value_or("") : "");
+  };
+  if (removed)
+    for (const json::Value &folder : *removed)
+      erase_if(folders,
+               [gone = identityOfFile(pathOf(folder))](StringRef path) { return identityOfFile(path) == gone; });
+  if (added)
+    append_range(folders, map_range(*added, pathOf));
 }
 
 /// What was found out about the text before does not hold for this one.
@@ -100,15 +145,18 @@ void Session::touch(OpenDocument &open) {
   open.needsAnalysis = true;
   open.needsLowering = false;
   open.edited = Clock::now();
+  open.revision = ++lastRevision;
   open.goals.clear();
   const std::string &uri = open.document->uri;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::ContentModified, "the text has changed");
 }
 
-void Session::touchIncluders(StringRef path) {
-  std::string changed = normalized(path);
+void Session::touchIncluders(const std::string &identity) {
+  // A renaming may have edits for any document.
+  abandonAll([](const Job &job) { return job.kind == JobKind::Rename; }, ErrorCode::ContentModified,
+             "a text has changed");
   for (auto &[uri, open] : documents)
-    if (normalized(open.document->path) != changed && open.document->dependencies().contains(changed))
+    if (open.document->identity != identity && open.document->dependencies().contains(identity))
       reread(open);
 }
 

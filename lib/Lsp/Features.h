@@ -14,7 +14,6 @@ namespace tenon::lsp {
 /// Where the name is defined. For an action, which no place defines: the channel's declaration, or the first place in
 /// each process that does it.
 llvm::json::Value definitionsOf(const Snapshot &snapshot, SymbolId symbol);
-llvm::json::Value referencesTo(const Snapshot &snapshot, SymbolId symbol, bool withDefinitions);
 /// In the text itself.
 llvm::json::Value highlightsOf(const Snapshot &snapshot, SymbolId symbol);
 

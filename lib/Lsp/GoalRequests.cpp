@@ -13,17 +13,6 @@ static std::optional<GoalNumber> goalFrom(const json::Value *value) {
   return number && *number >= 0 ? std::optional<GoalNumber>(static_cast<GoalNumber>(*number)) : std::nullopt;
 }
 
-static json::Value goalJson(std::optional<GoalNumber> goal) {
-  return goal ? json::Value(static_cast<int64_t>(*goal)) : json::Value(nullptr);
-}
-
-const Session::Job *Session::running(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal) const {
-  for (const Job &job : jobs)
-    if (job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal))
-      return &job;
-  return nullptr;
-}
-
 void Session::refreshLenses() {
   if (canRefreshLenses)
     ask("workspace/codeLens/refresh", nullptr);
@@ -35,48 +24,15 @@ void Session::show(int64_t type, const Twine &message) {
 }
 
 //===----------------------------------------------------------------------===//
-// Code lenses
-//===----------------------------------------------------------------------===//
-
-void Session::codeLens(OpenDocument &open, const Params &, const Request &request) {
-  reply(request, with(open, [&](const Snapshot &snapshot) -> json::Value {
-          json::Array lenses;
-          auto add = [&](SMRange range, StringRef title, StringRef command, std::optional<GoalNumber> goal) {
-            Position start = open.document->lines().positionOf(snapshot.parsed.offsetOf(range.Start));
-            lenses.push_back(json::Object{
-                {"range", json::Object{{"start", toJson(start)}, {"end", toJson(start)}}},
-                {"command", json::Object{{"title", utf8(title)},
-                                         {"command", command},
-                                         {"arguments", json::Array{utf8(open.document->uri), goalJson(goal)}}}}});
-          };
-          auto addPair = [&](SMRange range, std::optional<GoalNumber> goal, bool canRepair) {
-            const GoalState &state = open.goals[goal];
-            if (running(open, JobKind::Check, goal))
-              add(range, "checking … (cancel)", "tenon.cancel", goal);
-            else
-              add(range, state.checkTitle.empty() ? "check" : "check: " + state.checkTitle, "tenon.check", goal);
-            if (!canRepair)
-              return;
-            if (running(open, JobKind::Repair, goal))
-              add(range, "repairing … (cancel)", "tenon.cancel", goal);
-            else
-              add(range, state.repairTitle.empty() ? "repair" : "repair: " + state.repairTitle, "tenon.repair", goal);
-          };
-          bool isFresh = open.goals.empty();
-          for (const Question &question : questionsOf(snapshot.parsed))
-            addPair(question.range, question.number, question.canRepair);
-          if (snapshot.parsed.isC())
-            if (std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main"))
-              addPair(snapshot.parsed.symbols[*entry].definition, std::nullopt, true);
-          if (isFresh)
-            open.goals.clear(); // Nothing has been found out.
-          return lenses;
-        }));
-}
-
-//===----------------------------------------------------------------------===//
 // Commands
 //===----------------------------------------------------------------------===//
+
+/// A code action names the revision that it was offered for, because the numbers of goals and fixes hold only there.
+static bool isOutdated(const json::Array &arguments, int64_t revision) {
+  return arguments.size() > 3 && arguments[3].getAsInteger() != revision;
+}
+
+constexpr StringLiteral Outdated = "the text has changed since this repair was offered";
 
 /// What is wrong with the arguments behind the first; empty if they can be used.
 std::string Session::problemWith(OpenDocument &open, StringRef command, const json::Array &arguments) {
@@ -84,7 +40,8 @@ std::string Session::problemWith(OpenDocument &open, StringRef command, const js
   std::optional<GoalNumber> goal = goalFrom(arguments.size() > 1 ? &arguments[1] : nullptr);
   if (hasGoal && !goal)
     return "the second argument is the number of a goal among the definitions, or null for the whole file";
-  if (arguments.size() > 2 && arguments[2].kind() != json::Value::Null && !arguments[2].getAsBoolean())
+  if (command != "tenon.apply" && arguments.size() > 2 && arguments[2].kind() != json::Value::Null &&
+      !arguments[2].getAsBoolean())
     return "the third argument is true, if a repair is to be applied, or false";
   bool isRepair = command == "tenon.repair";
   return with(open, [&](const Snapshot &snapshot) -> std::string {
@@ -108,6 +65,8 @@ void Session::executeCommand(const Params &params, const Request &request) {
   if (!open)
     return fail(request, ErrorCode::InvalidParams, "the first argument is the URI of an open document");
   std::optional<GoalNumber> goal = goalFrom(arguments->size() > 1 ? &(*arguments)[1] : nullptr);
+  if (isOutdated(*arguments, open->revision))
+    return fail(request, ErrorCode::RequestFailed, Outdated);
   if (std::string problem = problemWith(*open, command.value_or(""), *arguments); !problem.empty())
     return fail(request, ErrorCode::InvalidParams, problem);
   if (command == StringRef("tenon.check"))
@@ -116,16 +75,28 @@ void Session::executeCommand(const Params &params, const Request &request) {
     bool applies = arguments->size() > 2 && (*arguments)[2].getAsBoolean().value_or(false);
     return repair(*open, goal, request, [this, request, applies](OpenDocument &document, json::Object answer) {
       const json::Array *fixes = answer.getArray("fixes");
-      if (applies && fixes && !fixes->empty())
-        apply(document.document->uri, "Repair", *fixes->front().getAsObject()->get("edits"));
+      if (applies && canApplyEdits && !fixes->empty())
+        apply(document, fixes->front());
       else
         offerRepair(document, answer);
       reply(request, std::move(answer));
     });
   }
+  if (command == StringRef("tenon.apply")) {
+    auto state = open->goals.find(goal);
+    std::optional<uint64_t> number = arguments->size() > 3 ? (*arguments)[2].getAsUINT64() : std::nullopt;
+    if (!canApplyEdits)
+      return fail(request, ErrorCode::RequestFailed, "the editor takes no edits from the server");
+    if (!number || state == open->goals.end() || *number >= state->second.fixes.size())
+      return fail(request, ErrorCode::InvalidParams, "no such repair was offered");
+    apply(*open, state->second.fixes[*number]);
+    return reply(request, nullptr);
+  }
   if (command == StringRef("tenon.cancel")) {
     abandonAll(
-        [&](const Job &job) { return job.isHeavy() && job.uri == *uri && (!goal || job.goal == goal || !job.goal); },
+        [&](const Job &job) {
+          return job.isHeavy() && job.uri == open->document->uri && (!goal || job.goal == goal || !job.goal);
+        },
         ErrorCode::RequestCancelled, "cancelled");
     return reply(request, nullptr);
   }
@@ -214,90 +185,39 @@ void Session::offerRepair(OpenDocument &open, const json::Object &answer) {
     StringRef text = *answer.getString("text");
     return show(title.starts_with("✓") ? 3 : 2, title + ": " + text.split('\n').first);
   }
-  if (!showsMessages || !canApplyEdits)
-    return;
   std::string label = fixes.front().getAsObject()->getString("title")->str();
+  if (!canApplyEdits && !takesActionLiterals)
+    return show(3, *answer.getString("text")); // This editor can take the repair in no form.
+  if (!showsMessages || !canApplyEdits || !canAskUser)
+    return show(3, label + "; choose it among the code actions");
   ask("window/showMessageRequest",
       json::Object{{"type", 3}, {"message", label}, {"actions", json::Array{json::Object{{"title", "Apply"}}}}},
-      [this, uri = open.document->uri, version = open.document->version, label,
-       edits = *fixes.front().getAsObject()->get("edits")](const json::Value &choice) {
-        const OpenDocument *document = findUri(uri);
-        if (choice.getAsObject() && document && document->document->version == version)
-          apply(uri, label, edits);
+      [this, uri = open.document->uri, revision = open.revision, fix = fixes.front()](const json::Value &choice) {
+        if (!choice.getAsObject())
+          return;
+        noticeChangesOnDisk();
+        if (const OpenDocument *document = findUri(uri); document && document->revision == revision)
+          apply(*document, fix);
+        else
+          show(2, Outdated);
       });
 }
 
-void Session::apply(StringRef uri, StringRef label, json::Value edits) {
-  ask("workspace/applyEdit",
-      json::Object{{"label", utf8(label)}, {"edit", json::Object{{"changes", json::Object{{uri, std::move(edits)}}}}}});
+json::Object Session::editOf(const OpenDocument &open, const json::Value &fix) {
+  return workspaceEdit(json::Object{{open.document->uri, *fix.getAsObject()->get("edits")}});
 }
 
-//===----------------------------------------------------------------------===//
-// Quick fixes
-//===----------------------------------------------------------------------===//
-
-/// The diagnostics of the request that are about the goal.
-static json::Array diagnosticsAbout(const json::Object &params, std::optional<GoalNumber> goal) {
-  json::Array found;
-  const json::Object *context = params.getObject("context");
-  const json::Array *all = context ? context->getArray("diagnostics") : nullptr;
-  if (!all)
-    return found;
-  for (const json::Value &diagnostic : *all) {
-    const json::Object *object = diagnostic.getAsObject();
-    const json::Object *data = object ? object->getObject("data") : nullptr;
-    if (object && object->getString("source") == StringRef("tenon check") &&
-        goalFrom(data ? data->get("goal") : nullptr) == goal)
-      found.push_back(diagnostic);
-  }
-  return found;
-}
-
-void Session::codeAction(OpenDocument &open, const Params &params, const Request &request) {
-  const json::Object *range = params.getObject("range");
-  std::optional<Position> start = range ? positionFrom(range->getObject("start")) : std::nullopt;
-  std::optional<Position> end = range ? positionFrom(range->getObject("end")) : std::nullopt;
-  if (!start || !end)
-    return fail(request, ErrorCode::InvalidParams, "a range is needed");
-  size_t from = open.document->lines().offsetOf(*start), to = open.document->lines().offsetOf(*end);
-  json::Array actions;
-  auto offer = [&](std::optional<GoalNumber> goal, StringRef what) {
-    auto state = open.goals.find(goal);
-    json::Array about = diagnosticsAbout(params, goal);
-    bool isKnown = state != open.goals.end() && !state->second.fixes.empty();
-    if (isKnown) {
-      for (const json::Value &fix : state->second.fixes)
-        actions.push_back(json::Object{
-            {"title", *fix.getAsObject()->getString("title")},
-            {"kind", "quickfix"},
-            {"isPreferred", &fix == &state->second.fixes.front()},
-            {"diagnostics", json::Array(about)},
-            {"edit", json::Object{{"changes", json::Object{{open.document->uri, *fix.getAsObject()->get("edits")}}}}}});
-      return;
-    }
-    if (state == open.goals.end() || !state->second.isViolated)
-      return;
-    std::string title = "Look for a repair: " + what.str();
-    json::Object action{{"title", utf8(title)}, {"kind", "quickfix"}, {"diagnostics", std::move(about)}};
-    json::Array arguments{utf8(open.document->uri), goalJson(goal)};
-    if (canResolveEdits) {
-      action["data"] = json::Object{{"arguments", std::move(arguments)}};
-    } else {
-      arguments.push_back(true);
-      action["command"] =
-          json::Object{{"title", utf8(title)}, {"command", "tenon.repair"}, {"arguments", std::move(arguments)}};
-    }
-    actions.push_back(std::move(action));
-  };
-  with(open, [&](const Snapshot &snapshot) {
-    for (const Question &question : questionsOf(snapshot.parsed))
-      if (question.canRepair && snapshot.parsed.offsetOf(question.range.Start) <= to &&
-          from <= snapshot.parsed.offsetOf(question.range.End))
-        offer(question.number, question.text);
-    if (snapshot.parsed.isC())
-      offer(std::nullopt, "the program");
-  });
-  reply(request, std::move(actions));
+/// The message matters when the user has not seen the title, which also says what the repair costs.
+void Session::apply(const OpenDocument &open, const json::Value &fix) {
+  std::string label = fix.getAsObject()->getString("title")->str();
+  ask("workspace/applyEdit", json::Object{{"label", label}, {"edit", editOf(open, fix)}},
+      [this, label](const json::Value &answer) {
+        const json::Object *result = answer.getAsObject();
+        if (result && result->getBoolean("applied").value_or(false))
+          show(3, label);
+        else
+          show(2, "the editor has not applied the repair");
+      });
 }
 
 void Session::resolveAction(const Params &params, const Request &request) {
@@ -307,6 +227,8 @@ void Session::resolveAction(const Params &params, const Request &request) {
   OpenDocument *open = uri ? findUri(*uri) : nullptr;
   if (!open)
     return reply(request, json::Object(params));
+  if (isOutdated(*arguments, open->revision))
+    return fail(request, ErrorCode::RequestFailed, Outdated);
   std::optional<GoalNumber> goal = goalFrom(arguments->size() > 1 ? &(*arguments)[1] : nullptr);
   repair(*open, goal, request,
          [this, request, action = json::Object(params)](OpenDocument &document, const json::Object &answer) {
@@ -316,8 +238,7 @@ void Session::resolveAction(const Params &params, const Request &request) {
                          *answer.getString("title") + ": " + *answer.getString("text"));
            json::Object resolved = action;
            resolved["title"] = *fixes.front().getAsObject()->getString("title");
-           resolved["edit"] = json::Object{
-               {"changes", json::Object{{document.document->uri, *fixes.front().getAsObject()->get("edits")}}}};
+           resolved["edit"] = editOf(document, fixes.front());
            reply(request, std::move(resolved));
          });
 }

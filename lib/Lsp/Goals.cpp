@@ -1,5 +1,6 @@
 //===- Goals.cpp - Checks and repairs -------------------------------------===//
 
+#include "FileNames.h"
 #include "Tasks.h"
 
 #include "tenon/CProgram/BoundedChecker.h"
@@ -215,6 +216,28 @@ static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget)
   return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
 }
 
+/// Returns an included or imported file whose text is not that on disk, where a repair reads it. It is empty if there
+/// is none.
+static std::string unsavedFile(const ParsedText &parsed) {
+  const SourceMgr &sources = parsed.sources();
+  for (unsigned id = sources.getMainFileID() + 1; id <= sources.getNumBuffers(); ++id) {
+    const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
+    StringRef path = buffer.getBufferIdentifier();
+    if (path.starts_with("<"))
+      continue; // It is a part of the library, or a translation.
+    // Editors may send other line ends than they save.
+    auto linesOf = [](StringRef text) {
+      SmallVector<StringRef> lines;
+      text.consume_front("\xef\xbb\xbf");
+      SplitString(text, lines, "\r\n");
+      return lines;
+    };
+    if (std::optional<std::string> saved = savedText(path); !saved || linesOf(*saved) != linesOf(buffer.getBuffer()))
+      return path.str();
+  }
+  return "";
+}
+
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
   Budget budget;
   limit(budget, snapshot.options);
@@ -223,6 +246,8 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
   if (!workspace)
     return failed("the model has errors");
+  if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
+    return failed("save " + path + " first, because a repair reads it from disk");
   ArrayRef<Goal> goals = workspace->model().goals;
   const Goal *goal =
       find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });

@@ -67,11 +67,15 @@ json::Value definitionsOf(const Snapshot &snapshot, SymbolId id) {
   return places;
 }
 
-json::Value referencesTo(const Snapshot &snapshot, SymbolId symbol, bool withDefinitions) {
+json::Value referencesTask(NameSearch &search, bool withDefinitions) {
   json::Array places;
-  for (const Occurrence &use : snapshot.parsed.symbols.occurrencesOf(symbol))
-    if ((withDefinitions || !use.isDefinition) && !snapshot.parsed.isInLibrary(use.range.Start))
-      places.push_back(snapshot.locator.location(use.range));
+  std::map<size_t, std::string> uris;
+  for (const auto &[spot, use] : search.uses()) {
+    if (!uris.contains(spot.file))
+      uris[spot.file] = search.uriOf(spot.file);
+    if (withDefinitions || !use.isDefinition)
+      places.push_back(json::Object{{"uri", uris[spot.file]}, {"range", search.rangeOf(spot)}});
+  }
   return places;
 }
 

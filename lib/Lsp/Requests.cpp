@@ -68,14 +68,24 @@ void Session::definition(OpenDocument &open, const Params &params, const Request
                       : json::Value(nullptr));
 }
 
+void Session::searchName(OpenDocument &open, const Params &params, const Request &request, JobKind kind,
+                         std::function<json::Value(NameSearch &)> task, std::function<void(json::Value)> done) {
+  size_t offset = offsetIn(open, params).value_or(0);
+  Job job = jobAbout(open, kind, [this, offset, task = std::move(task)](const Snapshot &snapshot) {
+    Surroundings around{latestDocuments(), folders, encoding};
+    NameSearch search(snapshot.document, offset, around);
+    return task(search);
+  });
+  job.request = request;
+  job.done = done ? std::move(done) : [this, request](json::Value answer) { reply(request, std::move(answer)); };
+  start(std::move(job));
+}
+
 void Session::references(OpenDocument &open, const Params &params, const Request &request) {
-  const Occurrence *name = nameAt(open, params);
   const json::Object *context = params.getObject("context");
   bool withDefinitions = !context || context->getBoolean("includeDeclaration").value_or(true);
-  reply(
-      request,
-      name ? with(open, [&](const Snapshot &snapshot) { return referencesTo(snapshot, name->symbol, withDefinitions); })
-           : json::Value(json::Array()));
+  searchName(open, params, request, JobKind::Search,
+             [withDefinitions](NameSearch &search) { return referencesTask(search, withDefinitions); });
 }
 
 void Session::highlight(OpenDocument &open, const Params &params, const Request &request) {
@@ -101,32 +111,37 @@ void Session::formatting(OpenDocument &open, const Params &, const Request &requ
 }
 
 void Session::prepareRename(OpenDocument &open, const Params &params, const Request &request) {
-  const Occurrence *name = nameAt(open, params);
-  if (!name)
-    return reply(request, nullptr);
-  reply(request, with(open, [&](const Snapshot &snapshot) -> json::Value {
-          return json::Object{{"range", snapshot.locator.range(name->range)},
-                              {"placeholder", utf8(snapshot.parsed.symbols[name->symbol].name)}};
-        }));
+  if (const Occurrence *name = nameAt(open, params))
+    return reply(request, with(open, [&](const Snapshot &snapshot) -> json::Value {
+                   return json::Object{{"range", snapshot.locator.range(name->range)},
+                                       {"placeholder", utf8(snapshot.parsed.symbols[name->symbol].name)}};
+                 }));
+  // A file that includes this one may know the name.
+  size_t offset = offsetIn(open, params).value_or(0);
+  searchName(open, params, request, JobKind::Search, [offset](NameSearch &search) -> json::Value {
+    if (!search.symbol())
+      return nullptr;
+    NameSearch::Spot spot = std::prev(search.uses().upper_bound({0, offset}))->first;
+    return json::Object{{"range", search.rangeOf(spot)}, {"placeholder", utf8(search.symbol()->name)}};
+  });
 }
 
 void Session::rename(OpenDocument &open, const Params &params, const Request &request) {
-  const Occurrence *name = nameAt(open, params);
   std::optional<StringRef> newName = params.getString("newName");
-  if (!name || !newName)
-    return fail(request, ErrorCode::InvalidParams, "there is no name here that could be changed");
-  Job job = jobAbout(open, JobKind::Look, [this, name = *name, wanted = newName->str()](const Snapshot &snapshot) {
-    return renameTask(snapshot, name, wanted, overlay());
-  });
-  job.request = request;
-  job.done = [this, request](json::Value answer) {
-    json::Object &object = *answer.getAsObject();
-    if (std::optional<StringRef> refused = object.getString("refused"))
-      fail(request, ErrorCode::RequestFailed, *refused);
-    else
-      reply(request, std::move(*object.get("edit")));
-  };
-  start(std::move(job));
+  if (!newName)
+    return fail(request, ErrorCode::InvalidParams, "a new name is needed");
+  searchName(
+      open, params, request, JobKind::Rename,
+      [this, wanted = newName->str()](NameSearch &search) { return renameTask(search, wanted, options); },
+      [this, request](json::Value answer) {
+        json::Object *object = answer.getAsObject();
+        if (!object)
+          fail(request, ErrorCode::InvalidParams, "there is no name here that could be changed");
+        else if (std::optional<StringRef> refused = object->getString("refused"))
+          fail(request, ErrorCode::RequestFailed, *refused);
+        else
+          reply(request, workspaceEdit(std::move(*object->getObject("changes"))));
+      });
 }
 
 } // namespace tenon::lsp

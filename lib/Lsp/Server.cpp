@@ -2,6 +2,7 @@
 
 #include "tenon/Lsp/Server.h"
 
+#include "FileNames.h"
 #include "Session.h"
 
 #include "tenon/Config/Version.h"
@@ -179,7 +180,10 @@ void Session::handleNotification(StringRef method, const Params &params) {
     return didChange(params);
   if (method == "textDocument/didClose")
     return didClose(params);
-  if (method == "$/cancelRequest") {
+  if (method == "workspace/didChangeWorkspaceFolders") {
+    if (const json::Object *event = params.getObject("event"))
+      changeFolders(event->getArray("added"), event->getArray("removed"));
+  } else if (method == "$/cancelRequest") {
     if (const json::Value *id = params.get("id"))
       cancel(*id);
   } else if (method == "window/workDoneProgress/cancel") {
@@ -194,13 +198,23 @@ void Session::cancel(const json::Value &id) {
              "cancelled");
 }
 
-static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
+static const json::Value *memberAt(const json::Object *object, std::initializer_list<StringRef> path) {
   const json::Value *value = nullptr;
   for (StringRef key : path) {
     value = object ? object->get(key) : nullptr;
     object = value ? value->getAsObject() : nullptr;
   }
+  return value;
+}
+
+static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
+  const json::Value *value = memberAt(object, path);
   return value && value->getAsBoolean().value_or(value->kind() == json::Value::Object);
+}
+
+static bool lists(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
+  const json::Value *value = memberAt(object, path);
+  return value && value->getAsArray() && is_contained(*value->getAsArray(), json::Value(item));
 }
 
 static json::Object capabilities(StringRef encoding) {
@@ -216,9 +230,12 @@ static json::Object capabilities(StringRef encoding) {
       {"documentFormattingProvider", true},
       {"renameProvider", json::Object{{"prepareProvider", true}}},
       {"codeLensProvider", json::Object{{"resolveProvider", false}}},
-      {"codeActionProvider", json::Object{{"codeActionKinds", json::Array{"quickfix"}}, {"resolveProvider", true}}},
+      {"codeActionProvider",
+       json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}}},
       {"executeCommandProvider",
-       json::Object{{"commands", json::Array{"tenon.check", "tenon.repair", "tenon.cancel"}}}},
+       json::Object{{"commands", json::Array{"tenon.check", "tenon.repair", "tenon.apply", "tenon.cancel"}}}},
+      {"workspace",
+       json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
   };
 }
 
@@ -227,14 +244,20 @@ void Session::initialize(const Params &params, const Request &request) {
     return fail(request, ErrorCode::InvalidRequest, "initialize comes once");
   isInitialized = true;
   const json::Object *client = params.getObject("capabilities");
-  const json::Object *general = client ? client->getObject("general") : nullptr;
-  if (const json::Array *offered = general ? general->getArray("positionEncodings") : nullptr)
-    if (is_contained(*offered, json::Value("utf-8")))
-      encoding = PositionEncoding::Utf8;
+  if (lists(client, {"general", "positionEncodings"}, "utf-8"))
+    encoding = PositionEncoding::Utf8;
   canShowProgress = flag(client, {"window", "workDoneProgress"});
   canRefreshLenses = flag(client, {"workspace", "codeLens", "refreshSupport"});
   canApplyEdits = flag(client, {"workspace", "applyEdit"});
-  canResolveEdits = flag(client, {"textDocument", "codeAction", "resolveSupport"});
+  canResolveEdits = lists(client, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
+  canAskUser = flag(client, {"window", "showMessage"});
+  canCheckVersions = flag(client, {"workspace", "workspaceEdit", "documentChanges"});
+  takesActionLiterals = canResolveEdits || flag(client, {"textDocument", "codeAction", "codeActionLiteralSupport"});
+  changeFolders(params.getArray("workspaceFolders"), nullptr);
+  if (std::optional<StringRef> uri = params.getString("rootUri"); uri && folders.empty())
+    folders.push_back(pathOfUri(*uri));
+  if (std::optional<StringRef> path = params.getString("rootPath"); path && folders.empty())
+    folders.push_back(path->str());
   if (const json::Object *own = params.getObject("initializationOptions")) {
     showsMessages = own->getBoolean("messages").value_or(true);
     if (std::optional<double> seconds = own->getNumber("timeout"); seconds && *seconds > 0)
@@ -286,6 +309,8 @@ void Session::startWaiting() {
     if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
       continue;
     double seconds = current->isHeavy() ? options.checkSeconds : options.lookSeconds + 5;
+    if (current->readsFolders())
+      seconds = std::max(seconds, options.checkSeconds);
     current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
     noteShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {
@@ -322,7 +347,7 @@ void Session::finish(std::list<Job>::iterator job) {
   Expected<json::Value> value = json::parse(answer ? *answer : std::string("no answer"));
   if (!value) {
     consumeError(value.takeError());
-    static constexpr const char *Names[] = {"analysis", "lowering", "look", "check", "repair"};
+    static constexpr const char *Names[] = {"analysis", "lowering", "look", "search", "renaming", "check", "repair"};
     std::string message =
         std::string("the ") + Names[static_cast<size_t>(ended.kind)] + " of " + ended.uri + " broke down";
     if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)

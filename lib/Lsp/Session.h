@@ -1,7 +1,8 @@
 //===- Session.h - The state of a server ----------------------------------===//
 //
-// One class, four files: the loop, messages and workers (Server.cpp), the life of documents (Documents.cpp), requests
-// about names and texts (Requests.cpp), checks and repairs (GoalRequests.cpp).
+// One class, five files: the loop, messages and workers (Server.cpp), the life of documents (Documents.cpp), requests
+// about names and texts (Requests.cpp), checks and repairs (GoalRequests.cpp), and their lenses and actions
+// (Offers.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -53,7 +54,7 @@ private:
   //===--- Workers (Server.cpp) -------------------------------------------===//
 
   struct OpenDocument;
-  enum class JobKind { Analysis, Lowering, Look, Check, Repair };
+  enum class JobKind { Analysis, Lowering, Look, Search, Rename, Check, Repair };
   struct Job {
     JobKind kind = JobKind::Look;
     std::string uri;
@@ -65,6 +66,7 @@ private:
     std::string progressToken;
     std::optional<GoalNumber> goal;
 
+    bool readsFolders() const { return kind == JobKind::Search || kind == JobKind::Rename; }
     bool isHeavy() const { return kind == JobKind::Check || kind == JobKind::Repair; }
   };
   using Task = std::function<llvm::json::Value(const Snapshot &)>;
@@ -100,20 +102,29 @@ private:
     std::vector<KnownName> known;
     bool needsAnalysis = true, needsLowering = false;
     Clock::time_point edited = Clock::now();
+    int64_t lastChange = 0; ///< It orders the documents by the editor's last word about their texts.
+    int64_t revision = 0;   ///< It changes with the text and with what that includes, and is never used again.
     std::map<std::optional<GoalNumber>, GoalState> goals;
   };
   void didOpen(const Params &params);
   void didChange(const Params &params);
   void didClose(const Params &params);
   void touch(OpenDocument &open);
-  void touchIncluders(llvm::StringRef path);
+  void changeFolders(const llvm::json::Array *added, const llvm::json::Array *removed);
+  void touchIncluders(const std::string &identity);
   void noticeChangesOnDisk();
   void reread(OpenDocument &open);
   OpenDocument *find(const Params &params);
+  /// Finds the document with this URI, or else one that is the same file.
   OpenDocument *findUri(llvm::StringRef uri);
+  /// Returns the open documents, the one that the editor has changed last first.
+  std::vector<const Document *> latestDocuments() const;
+  const Document *documentAt(llvm::StringRef path) const;
   ParsedText &parsed(OpenDocument &open);
   Overlay overlay() const;
   std::string uriOf(llvm::StringRef path) const;
+  /// Makes a WorkspaceEdit of the text edits for each URI. A client that checks versions is given them.
+  llvm::json::Object workspaceEdit(llvm::json::Object changes);
   /// Calls with a view of the document as it is.
   template <typename Function> auto with(OpenDocument &open, Function function) {
     ParsedText &text = parsed(open);
@@ -133,6 +144,10 @@ private:
   static bool needsPosition(llvm::StringRef method);
   std::optional<size_t> offsetIn(OpenDocument &open, const Params &params);
   const Occurrence *nameAt(OpenDocument &open, const Params &params);
+  /// Has a worker do a task with the name at the position. Without `done`, its answer is the reply.
+  void searchName(OpenDocument &open, const Params &params, const Request &request, JobKind kind,
+                  std::function<llvm::json::Value(NameSearch &)> task,
+                  std::function<void(llvm::json::Value)> done = {});
   void completion(OpenDocument &open, const Params &params, const Request &request);
   void hover(OpenDocument &open, const Params &params, const Request &request);
   void definition(OpenDocument &open, const Params &params, const Request &request);
@@ -145,8 +160,6 @@ private:
 
   //===--- Goals (GoalRequests.cpp) ---------------------------------------===//
 
-  void codeLens(OpenDocument &open, const Params &params, const Request &request);
-  void codeAction(OpenDocument &open, const Params &params, const Request &request);
   void resolveAction(const Params &params, const Request &request);
   void executeCommand(const Params &params, const Request &request);
   std::string problemWith(OpenDocument &open, llvm::StringRef command, const llvm::json::Array &arguments);
@@ -159,10 +172,29 @@ private:
               std::function<void(OpenDocument &, llvm::json::Object)> then);
   void takeCheck(OpenDocument &open, llvm::json::Object answer, const Request &request);
   void offerRepair(OpenDocument &open, const llvm::json::Object &answer);
-  void apply(llvm::StringRef uri, llvm::StringRef label, llvm::json::Value edits);
+  llvm::json::Object editOf(const OpenDocument &open, const llvm::json::Value &fix);
+  void apply(const OpenDocument &open, const llvm::json::Value &fix);
   void refreshLenses();
   void show(int64_t type, const llvm::Twine &message);
-  const Job *running(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal) const;
+
+  //===--- Lenses and actions (Offers.cpp) --------------------------------===//
+
+  /// A check or a repair that the user can start. A lens and a code action are two ways to show it.
+  struct Offer {
+    JobKind kind = JobKind::Check;
+    std::optional<GoalNumber> goal;
+    llvm::SMRange range;
+    std::string subject;
+    const GoalState *state = nullptr; ///< It is empty, but not null, if nothing is known.
+    bool isRunning = false;
+  };
+  Offer offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, llvm::SMRange range,
+                std::string subject) const;
+  std::vector<Offer> offersIn(OpenDocument &open);
+  static llvm::json::Object commandOf(const OpenDocument &open, const Offer &offer, const llvm::Twine &title);
+  std::vector<llvm::json::Object> actionsOf(const OpenDocument &open, const Offer &offer);
+  void codeLens(OpenDocument &open, const Params &params, const Request &request);
+  void codeAction(OpenDocument &open, const Params &params, const Request &request);
 
   int input, output;
   ServerOptions options;
@@ -173,8 +205,11 @@ private:
   std::map<int64_t, std::function<void(const llvm::json::Value &)>> questions; ///< Put to the client.
   PositionEncoding encoding = PositionEncoding::Utf16;
   bool canShowProgress = false, canRefreshLenses = false, canApplyEdits = false, canResolveEdits = false;
+  bool canAskUser = false, canCheckVersions = false, takesActionLiterals = false;
   bool showsMessages = true;
-  std::map<std::string, OpenDocument> documents;
+  std::vector<std::string> folders;
+  std::map<std::string, OpenDocument> documents; ///< By URI.
+  int64_t lastRevision = 0;
   std::list<Job> jobs;
 };
 

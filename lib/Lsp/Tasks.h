@@ -9,6 +9,7 @@
 #define TENON_LIB_LSP_TASKS_H
 
 #include "Document.h"
+#include "NameSearch.h"
 
 #include "tenon/Lsp/Server.h"
 
@@ -36,9 +37,11 @@ llvm::json::Value analyzeTask(const Snapshot &snapshot, bool lower);
 /// A hover, or null.
 llvm::json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence);
 
-/// `{"edit": a WorkspaceEdit}` or `{"refused": a sentence}`.
-llvm::json::Value renameTask(const Snapshot &snapshot, const Occurrence &occurrence, llvm::StringRef newName,
-                             const Overlay &overlay);
+/// `[location, …]`: the places that renameTask() would change.
+llvm::json::Value referencesTask(NameSearch &search, bool withDefinitions);
+
+/// `{"changes": {URI: [TextEdit, …], …}}` or `{"refused": a sentence}`, and null if the search has found no name.
+llvm::json::Value renameTask(NameSearch &search, llvm::StringRef newName, const ServerOptions &options);
 
 /// What a goal is called in the commands of code lenses: the number of its definition among the text's.
 using GoalNumber = size_t;

@@ -20,7 +20,12 @@ namespace tenon {
 /// The name under which a file is remembered, so that it is read once.
 static std::string identityOf(StringRef path) {
   SmallString<128> real;
-  return sys::fs::real_path(path, real) ? path.str() : real.str().str();
+  if (sys::fs::real_path(path, real)) {
+    // A file that only the overlay has can be named in several ways, too.
+    real = path;
+    sys::path::remove_dots(real, /*remove_dot_dot=*/true);
+  }
+  return real.str().str();
 }
 
 bool Frontend::parse(StringRef path) {

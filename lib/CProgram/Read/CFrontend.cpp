@@ -47,6 +47,8 @@ std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place) {
         return text;
     if (onHeaderLookup)
       onHeaderLookup(path);
+    if (auto provided = included.find(std::string(path)); provided != included.end())
+      return provided->second; // The caller has just provided it.
     if (!sys::fs::is_regular_file(path))
       continue;
     if (auto buffer = readInput(path); buffer && !(*buffer)->getBuffer().contains('\0')) {

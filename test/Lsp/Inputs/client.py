@@ -15,7 +15,7 @@ FULL = {
 
 
 class Client:
-    def __init__(self, *arguments, capabilities=FULL, options=None, initialize=True):
+    def __init__(self, *arguments, capabilities=FULL, options=None, initialize=True, **workspace):
         self.process = subprocess.Popen(["tenon", "lsp", *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.messages = queue.Queue()
         self.notifications = []
@@ -27,7 +27,7 @@ class Client:
         threading.Thread(target=self._read, daemon=True).start()
         if initialize:
             self.server = self.call("initialize", {"processId": None, "rootUri": None, "capabilities": capabilities,
-                                                   "initializationOptions": options or {}})
+                                                   "initializationOptions": options or {}, **workspace})
             self.notify("initialized", {})
 
     # Bytes and messages.

@@ -69,7 +69,7 @@ def actions(client, uri, line):
     span = {"start": {"line": line, "character": 0}, "end": {"line": line, "character": 5}}
     diagnostics = [d for d in client.diagnostics(uri) if d["range"]["start"]["line"] == line]
     return client.call("textDocument/codeAction", {"textDocument": {"uri": uri}, "range": span,
-                                                   "context": {"diagnostics": diagnostics}})
+                                                   "context": {"diagnostics": diagnostics, "only": ["quickfix"]}})
 
 
 client = Client()
@@ -199,7 +199,9 @@ expect(execute(client, lenses(client, URI)[0])["results"][0]["title"] == "✓ va
 client.finish()
 
 # A client that cannot resolve actions gets a command, which applies the repair.
-client = Client(capabilities={"workspace": {"applyEdit": True}}, options={"messages": False})
+client = Client(capabilities={"workspace": {"applyEdit": True},
+                              "textDocument": {"codeAction": {"codeActionLiteralSupport": {}}}},
+                options={"messages": False})
 client.open(URI, "A = (ask -> tell -> A).\nB = (tell -> ask -> B).\n||S = (A || B).\ncheck deadlockfree S;\n")
 execute(client, lenses(client, URI)[0])
 offered = actions(client, URI, 3)

@@ -1,0 +1,74 @@
+//===- FileNames.cpp - URIs, paths and the files behind them --------------===//
+
+#include "FileNames.h"
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+/// A `%` that begins no escape stands for itself, and so does `%00`, which no path can contain.
+static std::string withoutEscapes(StringRef text) {
+  std::string result;
+  for (size_t i = 0; i < text.size(); ++i) {
+    uint8_t byte = 0;
+    bool isEscape =
+        text[i] == '%' && i + 2 < text.size() && tryGetHexFromNibbles(text[i + 1], text[i + 2], byte) && byte != 0;
+    result += isEscape ? static_cast<char>(byte) : text[i];
+    i += isEscape ? 2 : 0;
+  }
+  return result;
+}
+
+std::string pathOfUri(StringRef uri) {
+  if (!uri.consume_front_insensitive("file:") || !uri.consume_front("//"))
+    return withoutEscapes(uri);
+  StringRef host = uri.take_front(uri.find('/'));
+  std::string path = withoutEscapes(uri.drop_front(host.size()));
+  return host.empty() || host.equals_insensitive("localhost") ? path : "file://" + host.lower() + path;
+}
+
+static std::string withoutDots(StringRef path) {
+  SmallString<128> absolute(path);
+  sys::fs::make_absolute(absolute);
+  sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
+  return absolute.str().str();
+}
+
+std::string identityOfFile(StringRef path) {
+  for (StringRef start = path; !start.empty(); start = sys::path::parent_path(start))
+    if (std::string real = realPathOf(start); !real.empty())
+      return withoutDots(real + "/" + path.drop_front(start.size()).str());
+  return withoutDots(path);
+}
+
+std::string uriOfPath(StringRef path) {
+  // Links are kept, because the editor knows its folders by them. But behind a link, `..` leads elsewhere.
+  std::string identity = identityOfFile(path), spelled = withoutDots(path), uri = "file://";
+  for (char c : identityOfFile(spelled) == identity ? spelled : identity) {
+    if (isAlnum(c) || StringRef("/-_.~").contains(c))
+      uri += c;
+    else
+      uri += "%" + toHex(StringRef(&c, 1));
+  }
+  return uri;
+}
+
+std::optional<std::string> savedText(StringRef path) {
+  if (path == "-" || !sys::fs::is_regular_file(path))
+    return std::nullopt;
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
+  if (!buffer)
+    return std::nullopt;
+  StringRef text = (*buffer)->getBuffer();
+  text.consume_front("\xef\xbb\xbf");
+  return text.str();
+}
+
+} // namespace tenon::lsp

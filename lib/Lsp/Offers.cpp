@@ -1,0 +1,178 @@
+//===- Offers.cpp - Code lenses and code actions --------------------------===//
+
+#include "Session.h"
+
+#include "tenon/Support/LabelTable.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
+                                std::string subject) const {
+  static const GoalState Unknown;
+  auto state = open.goals.find(goal);
+  bool isRunning = any_of(jobs, [&](const Job &job) {
+    return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
+  });
+  return {kind, goal, range, std::move(subject), state == open.goals.end() ? &Unknown : &state->second, isRunning};
+}
+
+std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
+  const ParsedText &text = parsed(open);
+  std::vector<Offer> offers;
+  for (const Question &question : questionsOf(text)) {
+    StringRef subject = question.text;
+    subject.consume_front("check ");
+    offers.push_back(offerOf(open, JobKind::Check, question.number, question.range, subject.str()));
+    if (question.canRepair)
+      offers.push_back(offerOf(open, JobKind::Repair, question.number, question.range, subject.str()));
+  }
+  if (std::optional<SymbolId> entry = text.isC() ? text.symbols.findGlobal("main") : std::nullopt)
+    for (JobKind kind : {JobKind::Check, JobKind::Repair})
+      offers.push_back(offerOf(open, kind, std::nullopt, text.symbols[*entry].definition, "the program"));
+  return offers;
+}
+
+static json::Value goalJson(std::optional<GoalNumber> goal) {
+  return goal ? json::Value(static_cast<int64_t>(*goal)) : json::Value(nullptr);
+}
+
+json::Object Session::commandOf(const OpenDocument &open, const Offer &offer, const Twine &title) {
+  StringRef command = offer.isRunning ? "tenon.cancel" : offer.kind == JobKind::Check ? "tenon.check" : "tenon.repair";
+  return json::Object{{"title", utf8(title.str())},
+                      {"command", command},
+                      {"arguments", json::Array{open.document->uri, goalJson(offer.goal)}}};
+}
+
+void Session::codeLens(OpenDocument &open, const Params &, const Request &request) {
+  json::Array lenses;
+  for (const Offer &offer : offersIn(open)) {
+    bool isCheck = offer.kind == JobKind::Check;
+    std::string title = isCheck ? "check" : "repair";
+    const std::string &outcome = isCheck ? offer.state->checkTitle : offer.state->repairTitle;
+    title += offer.isRunning ? "ing … (cancel)" : outcome.empty() ? "" : ": " + outcome;
+    Position start = open.document->lines().positionOf(parsed(open).offsetOf(offer.range.Start));
+    lenses.push_back(json::Object{{"range", json::Object{{"start", toJson(start)}, {"end", toJson(start)}}},
+                                  {"command", commandOf(open, offer, title)}});
+  }
+  reply(request, std::move(lenses));
+}
+
+//===----------------------------------------------------------------------===//
+// Code actions
+//===----------------------------------------------------------------------===//
+
+/// Only what mends a known violation is a quick fix, so that editors do not mark every goal as faulty.
+std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
+  const GoalState &state = *offer.state;
+  auto actionOf = [&](StringRef kind, const Twine &title) {
+    return json::Object{{"title", utf8(title.str())}, {"kind", kind}, {"command", commandOf(open, offer, title)}};
+  };
+  auto repairOf = [&](StringRef kind, const Twine &title, json::Value third) {
+    json::Object action = actionOf(kind, title);
+    json::Array &arguments = *action.getObject("command")->getArray("arguments");
+    arguments.push_back(std::move(third));
+    arguments.push_back(open.revision);
+    return action;
+  };
+  bool isCheck = offer.kind == JobKind::Check;
+  if (offer.isRunning)
+    return {actionOf("source.cancel", (isCheck ? "Cancel the check: " : "Cancel the repair: ") + offer.subject)};
+  if (isCheck && state.checkTitle.empty())
+    return {actionOf("source.check", "Check: " + offer.subject)};
+  if (isCheck)
+    return {actionOf("source.check", "Check again: " + offer.subject + " (" + state.checkTitle + ")")};
+  if (state.fixes.empty()) {
+    json::Object action =
+        repairOf(state.isViolated ? "quickfix" : "source.repair", "Look for a repair: " + offer.subject, true);
+    if (canResolveEdits && state.isViolated) {
+      action["data"] = json::Object{{"arguments", *action.getObject("command")->get("arguments")}};
+      action.erase("command");
+    }
+    return {action};
+  }
+  std::vector<json::Object> actions;
+  for (size_t i = 0; i < state.fixes.size() && (takesActionLiterals || canApplyEdits); ++i) {
+    json::Object action = repairOf("quickfix", *state.fixes[i].getAsObject()->getString("title"), i);
+    action["isPreferred"] = i == 0;
+    if (takesActionLiterals) {
+      action["edit"] = editOf(open, state.fixes[i]);
+      action.erase("command");
+    } else {
+      (*action.getObject("command"))["command"] = "tenon.apply";
+    }
+    actions.push_back(std::move(action));
+  }
+  return actions;
+}
+
+/// The diagnostics of the request that are about the goal.
+static json::Array diagnosticsAbout(const json::Object *context, std::optional<GoalNumber> goal) {
+  json::Array found;
+  const json::Array *all = context ? context->getArray("diagnostics") : nullptr;
+  if (!all)
+    return found;
+  for (const json::Value &diagnostic : *all) {
+    const json::Object *object = diagnostic.getAsObject();
+    const json::Object *data = object ? object->getObject("data") : nullptr;
+    const json::Value *number = data ? data->get("goal") : nullptr;
+    if (object && object->getString("source") == StringRef("tenon check") &&
+        (number ? *number == goalJson(goal) : !goal))
+      found.push_back(diagnostic);
+  }
+  return found;
+}
+
+/// Kinds form a hierarchy: `source` asks for `source.check` too, and the empty kind asks for all.
+static bool isAskedFor(const json::Object *context, StringRef kind) {
+  const json::Array *only = context ? context->getArray("only") : nullptr;
+  return !only || only->empty() || any_of(*only, [&](const json::Value &item) {
+    std::optional<StringRef> wanted = item.getAsString();
+    return wanted && (wanted->empty() || isLabelPrefix(*wanted, kind));
+  });
+}
+
+/// Editors ask at each move of the cursor, so this needs only the syntax and starts nothing.
+void Session::codeAction(OpenDocument &open, const Params &params, const Request &request) {
+  const json::Object *range = params.getObject("range"), *context = params.getObject("context");
+  std::optional<Position> start = range ? positionFrom(range->getObject("start")) : std::nullopt;
+  std::optional<Position> end = range ? positionFrom(range->getObject("end")) : std::nullopt;
+  if (!start || !end)
+    return fail(request, ErrorCode::InvalidParams, "a range is needed");
+  // Whole lines count, but not one at whose beginning a selection ends.
+  int64_t lastLine = end->line > start->line && end->character == 0 ? end->line - 1 : end->line;
+  size_t from = open.document->lines().offsetOf({start->line, 0});
+  size_t to = open.document->lines().offsetOf({lastLine, INT64_MAX});
+  // What is offered on every line would make the editor's hint useless, so the user has to ask for it.
+  constexpr int64_t Automatic = 2;
+  bool isInvoked = !context || context->getInteger("triggerKind") != Automatic;
+  const ParsedText &text = parsed(open);
+  std::vector<Offer> offers = offersIn(open);
+  size_t checks = count_if(offers, [](const Offer &offer) { return offer.kind == JobKind::Check; });
+  erase_if(offers, [&](const Offer &offer) {
+    bool isHere = text.offsetOf(offer.range.Start) <= to && from <= text.offsetOf(offer.range.End);
+    return !isHere && !(text.isC() && (isInvoked || offer.state->isViolated));
+  });
+  if (isInvoked && !text.definitions().empty() && (offers.empty() || checks > 1))
+    offers.push_back(offerOf(open, JobKind::Check, std::nullopt, {}, "the whole file"));
+
+  json::Array fixes, others;
+  for (const Offer &offer : offers)
+    for (json::Object &action : actionsOf(open, offer)) {
+      StringRef kind = *action.getString("kind");
+      if (!isAskedFor(context, kind))
+        continue;
+      bool isFix = kind == "quickfix";
+      if (isFix)
+        action["diagnostics"] = diagnosticsAbout(context, offer.goal);
+      (isFix ? fixes : others).push_back(takesActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
+    }
+  for (json::Value &action : others)
+    fixes.push_back(std::move(action));
+  reply(request, std::move(fixes));
+}
+
+} // namespace tenon::lsp
