@@ -92,6 +92,8 @@ private:
   void useVariable(SymbolId variable, llvm::ArrayRef<ast::Identifier> names);
   void callee(const ast::LabelElement *label);
   std::optional<SymbolId> variableOf(SymbolId component, llvm::StringRef name) const;
+  std::optional<SymbolId> variableOfAny(llvm::ArrayRef<SymbolId> components, llvm::StringRef name);
+  SymbolId representativeOf(SymbolId symbol) const;
 
   SymbolTable table;
   Names constants, ranges, sets, processes, composites, formulas, fluents, progress, menus, actions, records, functions,
@@ -106,6 +108,7 @@ private:
   /// Of each component: its variables, those of its functions as `f.x`, and its functions. Of each record: its members.
   std::map<SymbolId, Names> members;
   llvm::StringMap<std::vector<SymbolId>> instances; ///< Components by the first part of a prefix.
+  std::map<SymbolId, SymbolId> mergedInto;          ///< A variable whose uses are those of another.
 };
 
 //===----------------------------------------------------------------------===//
@@ -135,6 +138,8 @@ SymbolTable SymbolCollector::run(const std::deque<ast::SourceFile> &files) {
 
       visit(*definition);
     }
+  for (Occurrence &use : table.uses)
+    use.symbol = representativeOf(use.symbol);
   table.sort();
   return std::move(table);
 }
@@ -746,6 +751,26 @@ std::optional<SymbolId> SymbolCollector::variableOf(SymbolId component, StringRe
   return entry == names->second.end() ? std::nullopt : std::optional<SymbolId>(entry->second);
 }
 
+SymbolId SymbolCollector::representativeOf(SymbolId symbol) const {
+  for (auto next = mergedInto.find(symbol); next != mergedInto.end(); next = mergedInto.find(symbol))
+    symbol = next->second;
+  return symbol;
+}
+
+/// One property can serve several systems, in which `t.x` is a variable of different components. These variables must
+/// keep the same name, so they become one symbol.
+std::optional<SymbolId> SymbolCollector::variableOfAny(ArrayRef<SymbolId> components, StringRef name) {
+  std::optional<SymbolId> first;
+  for (SymbolId component : components) {
+    std::optional<SymbolId> variable = variableOf(component, name);
+    if (!first)
+      first = variable;
+    else if (variable && representativeOf(*variable) != representativeOf(*first))
+      mergedInto.emplace(representativeOf(*variable), representativeOf(*first));
+  }
+  return first;
+}
+
 /// The first of the names is the variable, and each of the others a member of the one before.
 void SymbolCollector::useVariable(SymbolId variable, ArrayRef<ast::Identifier> names) {
   use(names.front(), variable);
@@ -787,10 +812,9 @@ void SymbolCollector::path(const ast::PathExpr &path) {
     return useVariable(*variable, names);
   std::vector<SymbolId> candidates;
   for (const ast::Identifier &name : ArrayRef(names).drop_back()) {
-    for (SymbolId component : candidates)
-      if (std::optional<SymbolId> variable = variableOf(component, name.name);
-          variable && records.contains(typeNames[*variable]))
-        return useVariable(*variable, ArrayRef(names).drop_front(&name - names.data()));
+    if (std::optional<SymbolId> variable = variableOfAny(candidates, name.name);
+        variable && records.contains(typeNames[*variable]))
+      return useVariable(*variable, ArrayRef(names).drop_front(&name - names.data()));
     if (auto entry = processes.find(name.name); entry != processes.end()) {
       use(name, entry->second);
       candidates = {entry->second};
@@ -802,9 +826,8 @@ void SymbolCollector::path(const ast::PathExpr &path) {
         candidates = instances.lookup(name.name);
     }
   }
-  for (SymbolId component : candidates)
-    if (std::optional<SymbolId> variable = variableOf(component, names.back().name))
-      return use(names.back(), *variable);
+  if (std::optional<SymbolId> variable = variableOfAny(candidates, names.back().name))
+    use(names.back(), *variable);
 }
 
 void SymbolCollector::place(const ast::LabelElement *label) {

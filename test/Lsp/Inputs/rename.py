@@ -98,6 +98,14 @@ for start in "part.fsp", "sizes.fsp":
 case.refuses("sizes.fsp", "SIZE", "TOP", "nine.fsp:2:7")
 case.client.finish()
 
+# One invariant speaks of a variable of two components, which must keep the same name.
+case = Case({"rule.fsp": "invariant Calm = !t.busy;\n", **{
+    f"{name}.fsp": f'include "rule.fsp"\ncomponent {name} {{ bool busy = false; }}\n||S{name} = (t:{name}).\n'
+                   f"check S{name} satisfies Calm;\n" for name in "AB"}, "both.fsp": 'include "A.fsp"\ninclude "B.fsp"\n'})
+for start in "rule.fsp", "B.fsp":
+    case.renames(start, "busy", "active", ["rule.fsp", "A.fsp", "B.fsp"])
+case.client.finish()
+
 # Files as people save them, in both encodings of positions.
 SAVED = {"door.fsp": MARK + "/* é𝄞 */ Door = (a -> Door).\r\n/* 𝄞 */ ||D = (Door).\r\n",
          "old.fsp": 'include "door.fsp"\r/* ü */ ||Old = (Door).\r', "main.fsp": 'include "door.fsp"\n||M = (Door).\n'}
