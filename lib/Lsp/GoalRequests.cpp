@@ -239,6 +239,7 @@ void Session::resolveAction(const Params &params, const Request &request) {
            json::Object resolved = action;
            resolved["title"] = *fixes.front().getAsObject()->getString("title");
            resolved["edit"] = editOf(document, fixes.front());
+           show(3, *resolved.getString("title")); // The user has chosen the action before it had this title.
            reply(request, std::move(resolved));
          });
 }

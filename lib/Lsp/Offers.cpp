@@ -13,7 +13,8 @@ namespace tenon::lsp {
 Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
                                 std::string subject) const {
   static const GoalState Unknown;
-  auto state = open.goals.find(goal);
+  // The verdicts of a model belong to its goals, and never to the whole file.
+  auto state = goal || open.document->isC ? open.goals.find(goal) : open.goals.end();
   bool isRunning = any_of(jobs, [&](const Job &job) {
     return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
   });

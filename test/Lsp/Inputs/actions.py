@@ -88,6 +88,9 @@ expect(titles(client, 3, only=["source"]) == titles(client, 3, only=[""]) == tit
 expect(titles(client, 3, only=["source.repair"]) == ["Look for a repair: deadlockfree S"])
 expect(titles(client, 0, triggerKind=2) == [] and titles(client, 0, triggerKind=1) == ["Check: the whole file"])
 expect(len(titles(client, 3, triggerKind=2)) == 2)
+client.replace(URI, "const N = 1\n")
+choose(client, actions(client, 0)[0])
+expect("nothing was checked" in message(client) and client.diagnostics(URI), message(client))
 client.open("file:///a.c", "int x;\nint main(void) { assert(x); }\n", "c")
 expect(titles(client, 1, uri="file:///a.c") == ["Check: the program", "Look for a repair: the program"])
 
