@@ -1,6 +1,7 @@
 # The lit suites: everything that a user of the command line can see. See docs/contributing.md.
 import os
 import shutil
+import sys
 
 import lit.formats
 
@@ -28,6 +29,7 @@ config.substitutions += [
     ("%build", os.path.dirname(config.tenon_tools_dir)),
     ("%docs", os.path.join(config.tenon_source_dir, "docs")),
     ("%python", config.tenon_python + " -B"),
+    ("%lit", sys.executable + " " + config.tenon_lit),
 ]
 for name, path in config.test_tools.items():
     config.substitutions.append((r"(?<![\w/.%-])" + name + r"(?![\w/.-])", path))

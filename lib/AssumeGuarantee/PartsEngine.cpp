@@ -207,7 +207,8 @@ namespace {
 
 class PartsEngine : public Engine {
 public:
-  PartsEngine() : Engine("parts", "prove safety by few components, or by a rule", Input::Network) {}
+  PartsEngine()
+      : Engine("parts", "prove safety from only the components that matter, or by an assumption", Input::Network) {}
 
   bool needsParts() const override { return true; }
 

@@ -1,13 +1,14 @@
 //===- ToolBench.cpp - What a run of the tool costs -----------------------===//
 //
 // Whole runs of the program `tenon` that lies beside this one: start-up, a source of one
-// mebibyte, a process with a million index values.
+// mebibyte, a process with a million index values, a suite of a thousand models.
 //
 //===----------------------------------------------------------------------===//
 
 #include "Bench.h"
 
 #include "llvm/ADT/SmallString.h"
+#include "llvm/Support/Error.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FileUtilities.h"
 #include "llvm/Support/Path.h"
@@ -71,6 +72,27 @@ private:
   llvm::FileRemover remover;
 };
 
+/// The target is ten seconds on two cores.
+RunTimes timeSuite(llvm::StringRef tenon) {
+  constexpr double TargetMilliseconds = 10000;
+  llvm::SmallString<128> folder;
+  if (llvm::sys::fs::createUniqueDirectory("tenon-bench", folder))
+    return {};
+  for (unsigned i = 0; i < 1000; ++i) {
+    std::error_code error;
+    llvm::raw_fd_ostream((folder + "/" + llvm::Twine(i) + ".fsp").str(), error)
+        << "range Id = 1.." << 2 + i % 5 << "\nLOCK = (acquire -> release -> LOCK).\n"
+        << "WORKER = (acquire -> enter -> leave -> release -> WORKER).\n||S = (w[Id]:WORKER || w[Id]::LOCK).\n"
+        << "property ALONE = (w[i:Id].enter -> w[i].leave -> ALONE).\ncheck S satisfies ALONE;\ncheck deadlockfree "
+           "S;\n";
+  }
+  RunTimes times = timeRuns(tenon, {tenon, "test", folder, "--jobs=2"}, 3);
+  if (times.least > TargetMilliseconds)
+    fail("a suite of 1,000 small models takes more than 10 s");
+  llvm::consumeError(llvm::errorCodeToError(llvm::sys::fs::remove_directories(folder)));
+  return times;
+}
+
 void printTable() {
   llvm::SmallString<128> tenon(llvm::sys::fs::getMainExecutable(nullptr, nullptr));
   llvm::sys::path::remove_filename(tenon);
@@ -89,6 +111,8 @@ void printTable() {
   row("sizes of all processes of a 1 MiB source", tenon, {"lts", large.path, "--stats"}, 7);
   row("fmt of a 1 MiB source", tenon, {"fmt", large.path}, 7);
   row("LTS of a million index values", tenon, {"lts", indexed.path, "--stats"}, 3);
+  RunTimes suite = timeSuite(tenon);
+  std::printf("%-44s %9.1f %9.1f\n", "test of 1,000 small models, two jobs", suite.least, suite.median);
   std::printf("\n");
 }
 

@@ -57,9 +57,8 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   return true;
 }
 
-ExitCode runCheck(Session &session) {
+ExitCode checkArgumentFiles(Session &session, std::vector<FileReport> &reports) {
   const Options &options = session.options();
-  std::vector<FileReport> reports;
   bool good = true;
   std::vector<std::string> programFiles;
   for (const std::string &file : options.arguments)
@@ -71,11 +70,14 @@ ExitCode runCheck(Session &session) {
     }
   if (!programFiles.empty())
     good &= checkProgram(session, programFiles, reports.emplace_back());
-  bool anything = any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
-  if (good || anything)
-    if (Error problem = writeReport(session, reports))
-      return session.fail(std::move(problem));
   return good ? exitCodeOf(reports) : ExitCode::BadInput;
+}
+
+ExitCode runCheck(Session &session) {
+  std::vector<FileReport> reports;
+  ExitCode code = checkArgumentFiles(session, reports);
+  bool anything = any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
+  return code != ExitCode::BadInput || anything ? session.finish(writeReport(session, reports), code) : code;
 }
 
 } // namespace tenon::driver

@@ -45,6 +45,8 @@ static ExitCode printManPages(const Session &session, StringRef folder) {
 ExitCode runMan(Session &session) {
   const std::vector<std::string> &names = session.options().arguments;
   StringRef output = session.options().output;
+  if (session.options().markdown)
+    return print(session, output, [](raw_ostream &os) { writeOptionReference(programEntry(), os); });
   if (names.empty() && sys::fs::is_directory(output))
     return printManPages(session, output);
   return printManPage(session, names.empty() ? nullptr : programEntry().find(names.front()), output);

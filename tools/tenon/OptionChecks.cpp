@@ -114,6 +114,8 @@ Error checkOutputsSpareInputs(const Options &options) {
                    (isRepair && isReport ? "; --emit-source writes the repaired source" : ""));
   if (Error error = checkReplaceable(options.emitSource, source))
     return error;
+  if (Error error = checkReplaceable(options.junit))
+    return error;
   return checkReplaceable(options.emitAssumption);
 }
 
@@ -125,6 +127,10 @@ static bool checkOutput(const Options &options) {
     return usageError("--emit-source names the file that the report goes to; -o gives the report another one");
   if (!options.emitSource.empty() && isSameFile(options.emitSource, options.emitAssumption))
     return usageError("--emit-source and --emit-assumption name the same file");
+  if (!options.junit.empty() && isSameFile(options.junit, options.output))
+    return usageError("--junit names the file that the report goes to; -o gives the report another one");
+  if (options.command == Command::Test) // It finds its files first.
+    return true;
   // A run that ends early has not read these yet, and still writes a report.
   for_each(options.arguments, noteInput);
   noteInput(options.assumptionFile);
@@ -200,6 +206,8 @@ static bool checkView(const Options &options) {
 
 static bool checkMan(const Options &options) {
   ArrayRef<std::string> names = options.arguments;
+  if (options.markdown && !names.empty())
+    return usageError("--format=markdown writes one page about all commands, and takes no name");
   if (names.size() > 1)
     return usageError("at most the name of one command is possible: " + commandNames());
   if (!names.empty() && !programEntry().find(names.front()))
@@ -213,12 +221,18 @@ bool checkArguments(const Options &options) {
     return false;
   if (options.csv && options.command != Command::Grade)
     return usageError("--format=csv is for grade");
+  if (options.markdown && options.command != Command::Man)
+    return usageError("--format=markdown is for man");
   switch (options.command) {
   case Command::None:
     return usageError((options.arguments.empty() ? "a command is needed" : noCommand(options.arguments.front())) +
                       ": " + commandNames());
   case Command::Check:
   case Command::Fmt:
+    return checkFiles(options);
+  case Command::Test:
+    if (count == 0 || is_contained(options.arguments, "-"))
+      return usageError("files or folders with models or C programs are needed, as in 'tenon test .'");
     return checkFiles(options);
   case Command::Interface:
     if (count != 1)

@@ -36,8 +36,11 @@ constexpr double LongestTimeout = 1e9;
 constexpr double LargestMemory = 1e9;
 /// More threads than this, and than processors, are of no use, and the system may not give them.
 constexpr unsigned MaxJobs = 64;
+/// The default limits of each file of a suite. They are no share of the machine, so that the jobs change no verdict.
+constexpr double SecondsOfTest = 60, MemoryOfTest = 2;
 
 cl::SubCommand checkCommand("check", "Check the goals of a model, or the assertions of a C program");
+cl::SubCommand testCommand("test", "Check each model and C program under folders by itself, as a test suite");
 cl::SubCommand interfaceCommand("interface", "Find what a component needs from its environment");
 cl::SubCommand verifyCommand("verify", "Check one property of a system, directly or by assume-guarantee rules");
 cl::SubCommand repairCommand("repair", "Edit a model or a C program until its checks pass");
@@ -50,7 +53,7 @@ cl::SubCommand viewCommand("view", "Write a web page with graphs, verdicts, runs
 cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
 cl::SubCommand lspCommand("lsp", "Run a language server on standard input and output");
 cl::SubCommand completionCommand("completion", "Print a completion script for bash, zsh or fish");
-cl::SubCommand manCommand("man", "Print the manual page of a command, or of tenon");
+cl::SubCommand manCommand("man", "Print the manual page of a command or of tenon, or a reference of all options");
 
 cl::OptionCategory category("Options");
 
@@ -64,6 +67,7 @@ struct CommandRow {
 ArrayRef<CommandRow> commandTable() {
   static const CommandRow rows[] = {
       {Command::Check, runCheck, {&checkCommand, "FILE...", ""}},
+      {Command::Test, runTest, {&testCommand, "PATH...", ""}},
       {Command::Verify, runVerify, {&verifyCommand, "FILE --system S --property P", ""}},
       {Command::Interface, runInterface, {&interfaceCommand, "FILE --component M", ""}},
       {Command::Repair, runRepair, {&repairCommand, "FILE | PROGRAM.c...", ""}},
@@ -87,12 +91,13 @@ ArrayRef<CommandRow> commandTable() {
 
 cl::list<std::string> arguments(cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                 cl::cat(category));
-enum class OutputFormat { Text, Json, Csv };
+enum class OutputFormat { Text, Json, Csv, Markdown };
 ChoiceOption<OutputFormat>
     format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
            cl::values(clEnumValN(OutputFormat::Text, "text", "for people (default)"),
                       clEnumValN(OutputFormat::Json, "json", "for programs; see docs/schema.json"),
-                      clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only")),
+                      clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only"),
+                      clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options; man only")),
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<bool> quiet("quiet", cl::desc("Leave out the results that are as expected"), cl::sub(cl::SubCommand::getAll()),
                     cl::cat(category));
@@ -101,50 +106,61 @@ cl::opt<bool> verbose("verbose", cl::desc("Also print times, peak memory, method
 cl::opt<std::string> output("o", cl::desc("Write the output to a file; '-' is standard output"), cl::value_desc("file"),
                             cl::init("-"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<double> timeout("timeout",
-                        cl::desc("Stop after this time (default: no limit; grade: 10 a submission; lsp: 60 a check)"),
+                        cl::desc("Stop after this time (default: no limit; 60 for each file in test, 10 for each "
+                                 "submission in grade, 60 for each check in lsp)"),
                         cl::value_desc("seconds"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<double>
-    maxMemory("max-memory",
-              cl::desc("Limit resident memory (default: 85% of RAM; grade: 1 a submission; lsp: 4 a check)"),
-              cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<double> maxMemory("max-memory",
+                          cl::desc("Stop at this much memory (default: 85% of RAM; 2 for each file in test, 1 for each "
+                                   "submission in grade, 4 for each check in lsp)"),
+                          cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<uint64_t> maxStates("max-states",
-                            cl::desc("Limit the states of a search (default: no limit), a component with data "
-                                     "(1000000) or a graph in view (100000)"),
+                            cl::desc("Stop a search at N states (default: no limit, but 1000000 for one component with "
+                                     "data). In view, it limits the graphs instead (default: 100000)"),
                             cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
                             cl::cat(category));
-cl::opt<unsigned> jobs("jobs", cl::desc("Run N threads or tasks at a time (default: 1)"), cl::value_desc("N"),
-                       cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned> jobs("jobs",
+                       cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test, "
+                                "as many as processors and memory allow)"),
+                       cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
                   cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see docs/ltsa-differences.md")),
                   cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::list<std::string> definitions("D", cl::Prefix,
-                                  cl::desc("Set a constant, the default of all parameters of that name, or a C macro"),
-                                  cl::value_desc("NAME=VALUE"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::list<std::string>
+    definitions("D", cl::Prefix,
+                cl::desc("Override a constant of a model, the default of its parameters called NAME, or a C macro"),
+                cl::value_desc("NAME=VALUE"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 
 //===----------------------------------------------------------------------===//
 // Options of one command
 //===----------------------------------------------------------------------===//
 
-cl::opt<std::string>
-    systemName("system", cl::desc("The process or composite to work on; check and view then run the default checks"),
-               cl::value_desc("name"), cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(repairCommand),
-               cl::sub(viewCommand), cl::sub(compareCommand), cl::cat(category));
-cl::opt<bool> each("each", cl::desc("Run the default checks on every definition, instead of the goals"),
-                   cl::sub(checkCommand), cl::cat(category));
-cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning"), cl::sub(checkCommand),
-                     cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
-                     cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand), cl::sub(animateCommand),
-                     cl::sub(viewCommand), cl::sub(gradeCommand), cl::cat(category));
+/// `test` checks each file as `check` does.
+cl::SubCommandGroup checkingCommands{&checkCommand, &testCommand};
+
+cl::opt<std::string> systemName("system",
+                                cl::desc("The process or composite to work on; check, test and view then ignore the "
+                                         "goals and run the default checks on it"),
+                                cl::value_desc("name"), cl::sub(checkingCommands), cl::sub(verifyCommand),
+                                cl::sub(repairCommand), cl::sub(viewCommand), cl::sub(compareCommand),
+                                cl::cat(category));
+cl::opt<bool> each("each",
+                   cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
+                            "invariants) on every definition"),
+                   cl::sub(checkingCommands), cl::cat(category));
+cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; tenon test always does"),
+                     cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
+                     cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
+                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::cat(category));
 cl::opt<bool> certify("certify",
                       cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
-                      cl::sub(checkCommand), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
-                      cl::cat(category));
+                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
+                      cl::sub(repairCommand), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
-cl::SubCommandGroup askingCommands{&checkCommand, &verifyCommand, &repairCommand, &animateCommand,
-                                   &viewCommand,  &gradeCommand,  &lspCommand};
+cl::SubCommandGroup askingCommands{&checkCommand,   &testCommand, &verifyCommand, &repairCommand,
+                                   &animateCommand, &viewCommand, &gradeCommand,  &lspCommand};
 
 /// Adds the methods of the table as the values of an option.
 struct TableMethods {
@@ -152,84 +168,98 @@ struct TableMethods {
 
   template <typename Option> void apply(Option &option) const {
     option.getParser().addLiteralOption("auto", nullptr,
-                                        "let the engines take turns; verify also tries rules (default)");
+                                        "try the suitable methods in turns until one decides (default)");
     for (const Engine &engine : table->engines())
       if (!engine.name.empty())
         option.getParser().addLiteralOption(engine.name, &engine, engine.summary);
   }
 } const tableMethods;
-ChoiceOption<const Engine *> method("method", cl::desc("How goals are decided that name no method"), cl::init(nullptr),
-                                    tableMethods, cl::sub(checkCommand), cl::sub(verifyCommand),
+ChoiceOption<const Engine *> method("method",
+                                    cl::desc("How to decide the goals that do not name a method with 'using'"),
+                                    cl::init(nullptr), tableMethods, cl::sub(checkingCommands), cl::sub(verifyCommand),
                                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand),
                                     cl::sub(lspCommand), cl::cat(category));
 enum class EnginePart { PartialOrder, Symmetry, Compression };
 ChoiceListOption<EnginePart>
-    without("without", cl::desc("Turn off these parts of the search, separated by commas"), cl::CommaSeparated,
-            cl::values(clEnumValN(EnginePart::PartialOrder, "por", "partial-order reduction"),
-                       clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
+    without("without", cl::desc("Turn off these optimizations of the search, separated by commas"), cl::CommaSeparated,
+            cl::values(clEnumValN(EnginePart::PartialOrder, "por",
+                                  "partial-order reduction, which tries only one order of independent steps"),
+                       clEnumValN(EnginePart::Symmetry, "symmetry",
+                                  "symmetry reduction, which treats identical processes as interchangeable"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(askingCommands), cl::cat(category));
-cl::opt<uint64_t> seed("seed", cl::desc("Take other random walks; the same seed gives the same ones (default: 1)"),
-                       cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
+cl::opt<uint64_t>
+    seed("seed",
+         cl::desc("The seed of the random runs of the method walk; the same seed gives the same runs (default: 1)"),
+         cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
 
-cl::opt<unsigned> unwind("unwind",
-                         cl::desc("C: follow each loop for at most N rounds, and recursion N deep (default: 5)"),
-                         cl::value_desc("N"), cl::init(5), cl::sub(checkCommand), cl::sub(repairCommand),
-                         cl::sub(viewCommand), cl::cat(category));
+cl::opt<unsigned>
+    unwind("unwind", cl::desc("C: follow each loop for at most N iterations, and recursion to depth N (default: 5)"),
+           cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
+           cl::cat(category));
 enum class Integers { Words, Math };
 ChoiceOption<Integers>
     integers("int", cl::desc("C: how integers behave"), cl::init(Integers::Words),
              cl::values(clEnumValN(Integers::Words, "32", "as machine words; an int has 32 bits (default)"),
                         clEnumValN(Integers::Math, "math", "as in mathematics, without overflow or bit operators")),
-             cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+             cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> checkBounds("check-bounds", cl::desc("C: report an access outside an array even with --undefined=ignore"),
-                          cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+                          cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 enum class UndefinedBehavior { Error, Ignore };
 ChoiceOption<UndefinedBehavior> undefinedBehavior(
     "undefined", cl::desc("C: how undefined behavior is treated"), cl::init(UndefinedBehavior::Error),
     cl::values(clEnumValN(UndefinedBehavior::Error, "error", "report it like a failed assertion (default)"),
                clEnumValN(UndefinedBehavior::Ignore, "ignore",
                           "give it a fixed meaning: numbers wrap around, x / 0 is 0")),
-    cl::sub(checkCommand), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+    cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for headers in this folder"),
-                                    cl::value_desc("FOLDER"), cl::sub(checkCommand), cl::sub(repairCommand),
+                                    cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand),
                                     cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
-                                cl::value_desc("FOLDER"), cl::sub(repairCommand), cl::cat(category));
-cl::list<std::string>
-    freeFunctions("mutate", cl::desc("C: allow edits in these functions even if they look like a reference solution"),
-                  cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
+                                cl::value_desc("folder"), cl::sub(repairCommand), cl::cat(category));
+cl::list<std::string> freeFunctions(
+    "mutate",
+    cl::desc(
+        "C: allow edits in these functions, although a name such as sort_correct marks them as a reference solution"),
+    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
 
-cl::opt<unsigned> level("level",
-                        cl::desc("Mutation: higher levels try more kinds of edits (default: 2; with --tests: 3)"),
-                        cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> firstRepair("first", cl::desc("Mutation: stop at the first repair"), cl::sub(repairCommand),
+cl::opt<unsigned> level(
+    "level",
+    cl::desc(
+        "Repair by mutation: higher levels try more kinds of edits, and take longer (default: 2, or 3 with --tests)"),
+    cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> firstRepair("first", cl::desc("Repair by mutation: stop at the first repair"), cl::sub(repairCommand),
                           cl::cat(category));
-cl::opt<bool> allRepairs("all", cl::desc("Mutation: look for minimal repairs of any size"), cl::sub(repairCommand),
-                         cl::cat(category));
-cl::opt<unsigned> maxSize("max-size", cl::desc("Mutation: change at most N places in one repair (default: 2; view: 1)"),
-                          cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand),
-                          cl::cat(category));
-cl::list<std::string> fixedFunctions("no-mutate",
-                                     cl::desc("Mutation: never edit these functions, operations or component bodies"),
-                                     cl::value_desc("F,…"), cl::CommaSeparated, cl::sub(repairCommand),
-                                     cl::cat(category));
-cl::opt<bool> explainRefutations("explain", cl::desc("Mutation: show where an edit could avoid a counterexample"),
-                                 cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> allRepairs("all",
+                         cl::desc("Repair by mutation: list all minimal repairs, however many places they change"),
+                         cl::sub(repairCommand), cl::cat(category));
+cl::opt<unsigned>
+    maxSize("max-size",
+            cl::desc("Repair by mutation: change at most N places in one repair (default: 2, or 1 in view)"),
+            cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::list<std::string>
+    fixedFunctions("no-mutate",
+                   cl::desc("Repair by mutation: never edit these functions, operations or component bodies"),
+                   cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> explainRefutations(
+    "explain", cl::desc("Repair by mutation: also show the lines at which an edit could avoid a counterexample"),
+    cl::sub(repairCommand), cl::cat(category));
 
 cl::opt<std::string> componentName("component", cl::desc("The component to find an interface for, or to repair"),
                                    cl::value_desc("name"), cl::sub(interfaceCommand), cl::sub(repairCommand),
                                    cl::cat(category));
-cl::opt<std::string> propertyName("property", cl::desc("The property that must hold; repair also takes deadlockfree"),
+cl::opt<std::string> propertyName("property",
+                                  cl::desc("The property that must hold; verify and repair also take deadlockfree"),
                                   cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                                   cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<InterfaceOptions::Method> interfaceMethod(
     "method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
-    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct", "determinize the component (default)"),
+    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct",
+                          "compute it from all states of the component (default)"),
                clEnumValN(InterfaceOptions::Method::Learn, "learn",
-                          "learn it from queries; the result may forbid too much"),
+                          "learn it by asking which traces are safe; the result may forbid too much"),
                clEnumValN(InterfaceOptions::Method::MayMust, "maymust",
-                          "abstract the data by predicates; it may be unbounded")),
+                          "track only conditions on the variables (predicates), so the data may be unbounded")),
     cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<LearnerKind>
     learner("learner", cl::desc("The data structure for learning an assumption or interface"),
@@ -238,69 +268,81 @@ ChoiceOption<LearnerKind>
                        clEnumValN(LearnerKind::DiscriminationTree, "tree", "a discrimination tree")),
             cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<PredicateAbstraction::Kind>
-    abstraction("abstraction", cl::desc("maymust: how the solver finds the target of an abstract step"),
+    abstraction("abstraction",
+                cl::desc("With --method=maymust: how the solver finds the predicates that hold after a step"),
                 cl::init(PredicateAbstraction::Kind::Boolean),
                 cl::values(clEnumValN(PredicateAbstraction::Kind::Boolean, "boolean",
                                       "for all predicates together, which is exact (default)"),
                            clEnumValN(PredicateAbstraction::Kind::Cartesian, "cartesian",
-                                      "for each predicate alone, unless a counterexample needs more")),
+                                      "for each predicate alone, and together only where that proves too coarse")),
                 cl::sub(interfaceCommand), cl::cat(category));
-cl::opt<unsigned> maxPredicates("max-predicates", cl::desc("maymust: give up at this many predicates (default: 200)"),
-                                cl::init(200), cl::value_desc("n"), cl::sub(interfaceCommand), cl::cat(category));
-cl::list<std::string>
-    interfaceAlphabet("alphabet",
-                      cl::desc("The environment sees actions with these prefixes (default: shared actions)"),
-                      cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
-cl::opt<std::string> given("given", cl::desc("Check whether the interface in this file is safe and permissive"),
-                           cl::value_desc("file"), cl::sub(interfaceCommand), cl::cat(category));
+cl::opt<unsigned> maxPredicates("max-predicates",
+                                cl::desc("With --method=maymust: give up at this many predicates (default: 200)"),
+                                cl::init(200), cl::value_desc("N"), cl::sub(interfaceCommand), cl::cat(category));
+cl::list<std::string> interfaceAlphabet("alphabet",
+                                        cl::desc("The interface is about the actions with these prefixes (default: "
+                                                 "those that the component shares with others)"),
+                                        cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
+cl::opt<std::string> given(
+    "given",
+    cl::desc("Check that the interface in this file allows no error (safe) and forbids nothing else (permissive)"),
+    cl::value_desc("file"), cl::sub(interfaceCommand), cl::cat(category));
 
 enum class OnOff { Off, On };
+ChoiceOption<OnOff> alphabetRefinement(
+    "alphabet-refinement",
+    cl::desc("With the methods asym-learn, symmetric and nway: which actions an assumption uses"), cl::init(OnOff::On),
+    cl::values(clEnumValN(OnOff::On, "on", "add actions as the proof needs them (default)"),
+               clEnumValN(OnOff::Off, "off", "use all actions that the sides share, from the start")),
+    cl::sub(verifyCommand), cl::cat(category));
+ChoiceOption<OnOff> localization(
+    "localization", cl::desc("C: which candidate repairs are ruled out when one of them fails"), cl::init(OnOff::On),
+    cl::values(clEnumValN(OnOff::On, "on", "all that change none of the statements that caused the failure (default)"),
+               clEnumValN(OnOff::Off, "off", "only the one that failed")),
+    cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<OnOff>
-    alphabetRefinement("alphabet-refinement", cl::desc("asym-learn, symmetric, nway: which actions an assumption uses"),
-                       cl::init(OnOff::On),
-                       cl::values(clEnumValN(OnOff::On, "on", "add actions as the proof needs them (default)"),
-                                  clEnumValN(OnOff::Off, "off", "use all actions between the sides")),
-                       cl::sub(verifyCommand), cl::cat(category));
-ChoiceOption<OnOff> localization("localization", cl::desc("C: which candidates a counterexample rules out"),
-                                 cl::init(OnOff::On),
-                                 cl::values(clEnumValN(OnOff::On, "on", "all that leave its cause unchanged (default)"),
-                                            clEnumValN(OnOff::Off, "off", "only the one that failed")),
-                                 cl::sub(repairCommand), cl::cat(category));
-ChoiceOption<OnOff>
-    replay("replay", cl::desc("C: how a candidate is tested"), cl::init(OnOff::On),
-           cl::values(clEnumValN(OnOff::On, "on", "run known counterexamples before asking the solver (default)"),
+    replay("replay", cl::desc("C: how a candidate repair is tested"), cl::init(OnOff::On),
+           cl::values(clEnumValN(OnOff::On, "on",
+                                 "run it on the inputs that failed before, and only then ask the solver (default)"),
                       clEnumValN(OnOff::Off, "off", "always ask the solver")),
            cl::sub(repairCommand), cl::cat(category));
-ChoiceOption<ConstraintReading> constraints(
-    "constraints", cl::desc("With data: when a property evaluates a constraint"), cl::init(ConstraintReading::Urgent),
-    cl::values(clEnumValN(ConstraintReading::Urgent, "urgent", "as soon as it reaches the constraint (default)"),
-               clEnumValN(ConstraintReading::Interleaved, "interleaved",
-                          "at any later time; components may move first")),
-    cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
-ChoiceOption<Choice>
-    fair("fair", cl::desc("Which runs count for temporal formulas"), cl::init(Choice::Fair),
-         cl::values(clEnumValN(Choice::Fair, "on", "a choice that recurs for ever is made in every way (default)"),
-                    clEnumValN(Choice::Weak, "weak", "no thread stays able to move for ever without moving"),
-                    clEnumValN(Choice::Arbitrary, "off", "a formula must hold for every infinite run")),
-         cl::sub(askingCommands), cl::cat(category));
+ChoiceOption<ConstraintReading> constraints("constraints",
+                                            cl::desc("When a property tests a condition on data that it has reached"),
+                                            cl::init(ConstraintReading::Urgent),
+                                            cl::values(clEnumValN(ConstraintReading::Urgent, "urgent",
+                                                                  "at once, before any component moves (default)"),
+                                                       clEnumValN(ConstraintReading::Interleaved, "interleaved",
+                                                                  "at any later time; components may move first")),
+                                            cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
+ChoiceOption<Choice> fair(
+    "fair", cl::desc("Which runs count for temporal formulas"), cl::init(Choice::Fair),
+    cl::values(clEnumValN(Choice::Fair, "on",
+                          "runs in which a choice that comes up for ever is made in every possible way (default)"),
+               clEnumValN(Choice::Weak, "weak", "runs in which a thread that stays able to move does move in the end"),
+               clEnumValN(Choice::Arbitrary, "off", "all infinite runs")),
+    cl::sub(askingCommands), cl::cat(category));
 
-ChoiceOption<SatEncoding>
-    encoding("encoding", cl::desc("circular, nway: how assumptions are encoded for the SAT solver"),
-             cl::init(SatEncoding::OneHot),
-             cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "a variable for each word and state (default)"),
-                        clEnumValN(SatEncoding::Binary, "binary", "state numbers in bits")),
-             cl::sub(verifyCommand), cl::cat(category));
+ChoiceOption<SatEncoding> encoding(
+    "encoding", cl::desc("With the methods circular and nway: how assumptions are encoded for the SAT solver"),
+    cl::init(SatEncoding::OneHot),
+    cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "one variable for each pair of a trace and a state (default)"),
+               clEnumValN(SatEncoding::Binary, "binary", "the bits of a state's number for each trace")),
+    cl::sub(verifyCommand), cl::cat(category));
 cl::list<std::string>
-    splitNames("split", cl::desc("Divide the system into sides, as in A,B+C (default: operands; nway: components)"),
+    splitNames("split",
+               cl::desc("Divide the system into sides for a proof by parts: A,B+C sets A against B and C (default: the "
+                        "operands of the composition, or its components for nway)"),
                cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> assume("assume",
-                            cl::desc("asym-*, simulation: the side that the assumption is about (default: the second)"),
+                            cl::desc("With the methods asym-learn, asym-sat and simulation: the side that the "
+                                     "assumption is about (default: the second)"),
                             cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> assumptionFile("assumption",
-                                    cl::desc("asym-*: use the assumption in this file instead of searching for one"),
-                                    cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
+cl::opt<std::string> assumptionFile(
+    "assumption",
+    cl::desc("With the methods asym-learn and asym-sat: use the assumption in this file instead of searching for one"),
+    cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitSource("emit-source",
-                                cl::desc("Write the repaired source to this file, apart from the report or diff"),
+                                cl::desc("Also write the repaired source to this file, which may be the input itself"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions of the proof to this file"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
@@ -308,47 +350,58 @@ cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assum
 
 ChoiceOption<RepairMethod> repairMethod(
     "method", cl::desc("How repairs are found"), cl::init(RepairMethod::Best),
-    cl::values(clEnumValN(RepairMethod::Exact, "exact", "learn an assumption, and remove each error trace alone"),
-               clEnumValN(RepairMethod::Approximate, "approximate",
-                          "like exact, but remove all traces that end with the same step"),
-               clEnumValN(RepairMethod::Aggressive, "aggressive",
-                          "like exact, but remove all traces that end in the same state"),
-               clEnumValN(RepairMethod::Restriction, "restriction",
-                          "search only edits that take behavior away; for FSP processes"),
-               clEnumValN(RepairMethod::Best, "best",
-                          "search all kinds of edits, and take the best repair (default for models)"),
-               clEnumValN(RepairMethod::Mutation, "mutation",
-                          "list the smallest repairs at one --level (always used for C)")),
+    cl::values(
+        clEnumValN(RepairMethod::Exact, "exact",
+                   "learn an assumption, and remove each error trace that turns up, and no other trace"),
+        clEnumValN(RepairMethod::Approximate, "approximate",
+                   "like exact, but remove all traces that end with the same step"),
+        clEnumValN(RepairMethod::Aggressive, "aggressive",
+                   "like exact, but remove all traces that end in the same state"),
+        clEnumValN(RepairMethod::Restriction, "restriction",
+                   "search only edits that take behavior away; for FSP processes"),
+        clEnumValN(RepairMethod::Best, "best",
+                   "search all kinds of edits, and take the best repair (default for models)"),
+        clEnumValN(
+            RepairMethod::Mutation, "mutation",
+            "list the smallest sets of edits that work; --level says which edits are tried (always used for C)")),
     cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<Placement> place(
-    "place", cl::desc("With data: where the learning methods put a condition that blocks an error trace"),
+    "place",
+    cl::desc("With the methods exact, approximate and aggressive: where to put a condition on data that blocks an "
+             "error trace"),
     cl::init(Placement::Early),
-    cl::values(clEnumValN(Placement::Early, "early", "as soon as its variables have their values (default)"),
-               clEnumValN(Placement::End, "end", "at the end of the trace; best then learns instead of searching")),
+    cl::values(
+        clEnumValN(Placement::Early, "early", "as soon as its variables have their values (default)"),
+        clEnumValN(
+            Placement::End, "end",
+            "at the end of the trace; the method best then also removes error traces, instead of searching edits")),
     cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> allowTrivial("allow-trivial",
-                           cl::desc("If every repair stops an action or breaks another goal, take the best anyway"),
-                           cl::sub(repairCommand), cl::cat(category));
-cl::opt<unsigned>
-    alternatives("alternatives",
-                 cl::desc("Show up to N repairs, best first (default: 1; view: 3; mutation: all; --tests: 5)"),
-                 cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> allowTrivial(
+    "allow-trivial",
+    cl::desc("If every repair makes an action impossible or breaks another goal, take the best of them anyway"),
+    cl::sub(repairCommand), cl::cat(category));
+cl::opt<unsigned> alternatives(
+    "alternatives",
+    cl::desc("Show up to N repairs, best first (default: 1; 3 in view, all for repair by mutation, 5 with --tests)"),
+    cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch -p0 applies"),
+cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which 'patch -p0' applies"),
                    cl::sub(repairCommand), cl::cat(category));
 
-ChoiceOption<EmitFormat> emit("emit", cl::desc("The output format"), cl::init(EmitFormat::Fsp),
-                              cl::values(clEnumValN(EmitFormat::Fsp, "fsp", "an FSP process (default)"),
-                                         clEnumValN(EmitFormat::Aut, "aut", "Aldebaran"),
-                                         clEnumValN(EmitFormat::Dot, "dot", "Graphviz"),
-                                         clEnumValN(EmitFormat::Hoa, "hoa", "a Hanoi omega-automaton"),
-                                         clEnumValN(EmitFormat::Svg, "svg", "a drawing"),
-                                         clEnumValN(EmitFormat::Json, "json", "the LTS object of docs/schema.json"),
-                                         clEnumValN(EmitFormat::Promela, "promela", "a model for Spin, not composed")),
-                              cl::sub(ltsCommand), cl::cat(category));
+ChoiceOption<EmitFormat>
+    emit("emit", cl::desc("The output format"), cl::init(EmitFormat::Fsp),
+         cl::values(clEnumValN(EmitFormat::Fsp, "fsp", "an FSP process (default)"),
+                    clEnumValN(EmitFormat::Aut, "aut", "the Aldebaran format, which CADP and mCRL2 read"),
+                    clEnumValN(EmitFormat::Dot, "dot", "a graph for Graphviz"),
+                    clEnumValN(EmitFormat::Hoa, "hoa", "the Hanoi format for omega-automata"),
+                    clEnumValN(EmitFormat::Svg, "svg", "a drawing"),
+                    clEnumValN(EmitFormat::Json, "json", "the LTS object of docs/schema.json"),
+                    clEnumValN(EmitFormat::Promela, "promela", "a model for Spin, which keeps the components apart")),
+         cl::sub(ltsCommand), cl::cat(category));
 ChoiceOption<LabelStyle>
-    labelStyle("labels", cl::desc("How aut, dot and hoa spell labels"), cl::init(LabelStyle::Plain),
+    labelStyle("labels", cl::desc("How the formats aut, dot and hoa spell the names of actions"),
+               cl::init(LabelStyle::Plain),
                cl::values(clEnumValN(LabelStyle::Plain, "plain", "as Tenon does: snd.1.true (default)"),
                           clEnumValN(LabelStyle::Mcrl2, "mcrl2", "as mCRL2 does: snd(1,true)"),
                           clEnumValN(LabelStyle::Cadp, "cadp", "as CADP does: snd !1 !true, and i for tau in aut")),
@@ -362,8 +415,10 @@ ChoiceOption<Equivalence> minimize("minimize",
                                               clEnumValN(Equivalence::Trace, "trace", "equality of traces"),
                                               clEnumValN(Equivalence::Simulation, "simulation", "mutual simulation")),
                                    cl::sub(ltsCommand), cl::cat(category));
-cl::opt<bool> stats("stats", cl::desc("Print the size of every definition, or of the named one"), cl::sub(ltsCommand),
-                    cl::cat(category));
+cl::opt<bool>
+    stats("stats",
+          cl::desc("Print only the numbers of states and transitions, of every definition or of the named one"),
+          cl::sub(ltsCommand), cl::cat(category));
 
 enum class Relation { Trace, Strong, Weak, Branching, Simulation, WeakSimulation };
 ChoiceOption<Relation>
@@ -373,17 +428,27 @@ ChoiceOption<Relation>
                         clEnumValN(Relation::Weak, "weak", "weak bisimilarity"),
                         clEnumValN(Relation::Branching, "branching", "branching bisimilarity"),
                         clEnumValN(Relation::Simulation, "simulation", "the second simulates the first"),
-                        clEnumValN(Relation::WeakSimulation, "weak-simulation", "the same, ignoring silent steps")),
+                        clEnumValN(Relation::WeakSimulation, "weak-simulation",
+                                   "the second simulates the first if silent steps are ignored")),
              cl::sub(compareCommand), cl::cat(category));
 
+cl::opt<std::string> junit("junit",
+                           cl::desc("Also write the results to this file as JUnit XML, which CI services show"),
+                           cl::value_desc("file"), cl::sub(testCommand), cl::cat(category));
+cl::list<std::string>
+    excluded("exclude", cl::desc("Leave out the files and folders whose name or path matches; * stands for any text"),
+             cl::value_desc("pattern"), cl::sub(testCommand), cl::cat(category));
+
 cl::opt<unsigned> hints("hints",
-                        cl::desc("0 gives verdicts, 1 adds a run (default), 2 the lines to change, 3 the edits"),
+                        cl::desc("How much a report gives away: 0 only verdicts, 1 also a failing run (default), 2 "
+                                 "also the lines to change, 3 also the edits"),
                         cl::value_desc("0|1|2|3"), cl::init(1), cl::sub(gradeCommand), cl::cat(category));
 cl::opt<std::string> pages("pages",
-                           cl::desc("Write index.html and a page for each group here, replacing earlier pages"),
+                           cl::desc("Write index.html and a web page for each group of similar submissions into this "
+                                    "folder, replacing earlier pages"),
                            cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
 
-cl::opt<bool> stdio("stdio", cl::desc("Use standard input and output, as without it; many editors add this option"),
+cl::opt<bool> stdio("stdio", cl::desc("This option changes nothing, and is accepted because many editors pass it"),
                     cl::sub(lspCommand), cl::cat(category));
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
 cl::opt<bool> checkFormat("check",
@@ -584,9 +649,26 @@ static void readOutputOptions(Options &options) {
   options.csv = format == OutputFormat::Csv;
   options.hints = hints;
   options.pages = pages;
-  if (options.command == Command::Grade) {
-    options.secondsEach = std::exchange(options.timeout, 0);
-    options.memoryEach = std::exchange(options.maxMemory, 0);
+  options.markdown = format == OutputFormat::Markdown;
+  options.junit = junit;
+  options.excluded = excluded;
+}
+
+/// For the commands that work on each file in a process of its own.
+static void readLimitsOfFiles(Options &options) {
+  if (options.command != Command::Grade && options.command != Command::Test)
+    return;
+  options.secondsEach = std::exchange(options.timeout, 0);
+  options.memoryEach = std::exchange(options.maxMemory, 0);
+  if (options.command != Command::Test)
+    return;
+  if (!(options.secondsEach > 0))
+    options.secondsEach = SecondsOfTest;
+  if (!(options.memoryEach > 0))
+    options.memoryEach = std::min(MemoryOfTest, defaultMaxMemory());
+  if (jobs.getNumOccurrences() == 0) {
+    double fitting = defaultMaxMemory(systemLimits().container) / options.memoryEach;
+    options.jobs = static_cast<unsigned>(std::max(1.0, std::min<double>(fitting, processorCount())));
   }
 }
 
@@ -596,6 +678,8 @@ static bool checkNumbers() {
     return usageError("--timeout, --max-memory and --jobs take positive numbers");
   if (unwind == 0 || maxStates == 0)
     return usageError(maxStates == 0 ? "--max-states takes a positive number" : "--unwind takes a positive number");
+  if (junit.getNumOccurrences() && junit.empty())
+    return usageError("--junit takes the name of a file");
   if (alternatives == 0)
     return usageError("--alternatives is at least 1");
   if (allRepairs && maxSize.getNumOccurrences())
@@ -621,6 +705,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   readProofOptions(options);
   readRepairOptions(options);
   readOutputOptions(options);
+  readLimitsOfFiles(options);
   parseInterface(options);
   if (!checkNumbers() || !parseDefinitions(options) || !checkArguments(options))
     return std::nullopt;

@@ -28,6 +28,7 @@ class Session;
 enum class Command {
   None,
   Check,
+  Test,
   Verify,
   Interface,
   Repair,
@@ -105,7 +106,11 @@ struct Options {
   unsigned hints = 1;
   bool csv = false;
   std::string pages;
-  double secondsEach = 0, memoryEach = 0; ///< Grade: the limits are those of each submission, not of the run.
+  double secondsEach = 0, memoryEach = 0; ///< Grade and test: the limits are those of each file, not of the run.
+
+  std::string junit;                 ///< Test: the file for the XML, or empty.
+  std::vector<std::string> excluded; ///< Test: patterns of paths.
+  bool markdown = false;
 
   bool usesRule() const { return method && method->input == Engine::Input::Source; }
   bool uses(Rule rule) const { return method && method->name == ruleName(rule); }

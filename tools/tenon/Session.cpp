@@ -77,18 +77,15 @@ private:
 
 } // namespace
 
-/// Nothing in a file.
 static void showProgress(Budget &budget) {
-  if (!sys::Process::StandardErrIsDisplayed())
-    return;
   auto line = std::make_shared<ProgressLine>();
   budget.onProgress = [line](const SearchProgress &p) { line->show(p); };
   budget.onProofProgress = [line](const ProofProgress &p) { line->show(p); };
 }
 
-static void clearProgressLine() {
-  if (sys::Process::StandardErrIsDisplayed())
-    errs() << "\r\033[J";
+void Session::clearProgressLine() const {
+  if (messages.is_displayed())
+    messages << "\r\033[J";
 }
 
 void Session::logProgress(void (*listener)(const SearchProgress &)) {
@@ -103,13 +100,15 @@ double defaultMaxMemory(size_t grantedBytes) {
   return static_cast<double>(std::min(physicalMemory(), grantedBytes)) * 0.85 / 1073741824.0;
 }
 
-Session::Session(const Options &options) : settings(options), known(options) {
+Session::Session(const Options &options, raw_ostream &messages)
+    : settings(options), messages(messages), known(options) {
   if (options.timeout > 0 && options.command != Command::Lsp) // There it is that of each check.
     limits.setTimeout(options.timeout);
   limits.setMaxMemory(options.maxMemory > 0 ? options.maxMemory : defaultMaxMemory());
   if (options.command != Command::View) // There it limits the graphs, and leaves the verdicts alone.
     limits.setMaxStates(options.searchStates);
-  showProgress(limits);
+  if (messages.is_displayed())
+    showProgress(limits);
 }
 
 void Session::exit(ExitCode code) const {
@@ -140,7 +139,7 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
 }
 
 void Session::warn(Warning kind, const std::string &message) const {
-  errs() << "tenon: warning: " << message << " [" << warningName(kind) << "]\n";
+  messages << "tenon: warning: " << message << " [" << warningName(kind) << "]\n";
   known.keep(PlacedDiagnostic{.severity = "warning", .message = message, .name = warningName(kind).str()});
 }
 
@@ -148,7 +147,7 @@ ExitCode Session::withWarnings(ExitCode code) const {
   size_t count = settings.strict && code != ExitCode::BadInput && code != ExitCode::Failure ? known.warningCount() : 0;
   if (count == 0)
     return code;
-  errs() << "tenon: --strict: the run fails because of " << countOf(count, "warning") << '\n';
+  messages << "tenon: --strict: the run fails because of " << countOf(count, "warning") << '\n';
   return ExitCode::Failure;
 }
 
@@ -194,14 +193,14 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   const seq::Program *program = frontend.analyze(settings.isMath);
   // Every construct outside the subset is shown, in files of any sensible size.
   constexpr unsigned MaxErrors = 2000;
-  frontend.diagnosticEngine().print(errs(), MaxErrors);
+  frontend.diagnosticEngine().print(messages, MaxErrors);
   known.keep(frontend.diagnosticEngine());
   return checkOutputs() ? program : nullptr;
 }
 
 bool Session::printDiagnostics(const Workspace &workspace) const {
   clearProgressLine();
-  workspace.diagnostics().print(errs());
+  workspace.diagnostics().print(messages);
   known.keep(workspace.diagnostics());
   return workspace.diagnostics().hasErrors();
 }
@@ -211,12 +210,12 @@ ExitCode Session::fail(Error error, ExitCode code) const {
   handleAllErrors(
       std::move(error),
       [&](const PrintedDiagnostics &e) {
-        errs() << e.message() << '\n';
+        messages << e.message() << '\n';
         for (const PlacedDiagnostic &diagnostic : e.all())
           known.keep(diagnostic);
       },
       [&](const ErrorInfoBase &e) {
-        errs() << "tenon: " << e.message() << '\n';
+        messages << "tenon: " << e.message() << '\n';
         if (e.convertToErrorCode() == std::errc::operation_canceled) // A limit is no mistake in the input.
           code = ExitCode::Undecided;
         known.keep(PlacedDiagnostic{code == ExitCode::Undecided ? "undecided" : "error", e.message()});
@@ -230,7 +229,7 @@ ExitCode Session::undecided(const Lowering &lowering, StringRef what) const {
 
 ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   clearProgressLine();
-  errs() << "tenon: " << what << (what.empty() ? "" : " is ") << "undecided: " << reason << '\n';
+  messages << "tenon: " << what << (what.empty() ? "" : " is ") << "undecided: " << reason << '\n';
   known.keep(PlacedDiagnostic{"undecided", reason});
   return ExitCode::Undecided;
 }

@@ -13,7 +13,8 @@ namespace tenon::driver {
 /// Options, budget and clock of one run of the tool.
 class Session {
 public:
-  explicit Session(const Options &options);
+  /// Diagnostics and progress go to `messages`.
+  explicit Session(const Options &options, llvm::raw_ostream &messages = llvm::errs());
   Session(const Session &) = delete;
   Session &operator=(const Session &) = delete;
 
@@ -24,6 +25,7 @@ public:
   double seconds() const { return watch.seconds(); }
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }
+  bool isCancelled() const { return limits.exceeded() == Budget::Limit::Cancelled; }
   /// Shows the progress of searches also where standard error is no terminal, and passes it on to `listener`.
   void logProgress(void (*listener)(const SearchProgress &));
   /// Called by the supervisor as soon as an ending signal has come; may be null.
@@ -55,7 +57,10 @@ public:
   [[noreturn]] void exit(ExitCode code) const;
 
 private:
+  void clearProgressLine() const;
+
   const Options &settings;
+  llvm::raw_ostream &messages;
   Budget limits;
   mutable Outcome known;
   Stopwatch watch;
@@ -69,6 +74,7 @@ double defaultMaxMemory(size_t grantedBytes = SIZE_MAX);
 [[noreturn]] void supervise(Session &session, ExitCode (*command)(Session &));
 
 ExitCode runCheck(Session &session);
+ExitCode runTest(Session &session);
 ExitCode runInterface(Session &session);
 ExitCode runRepairProgram(Session &session);
 ExitCode runRepair(Session &session);
@@ -83,6 +89,9 @@ ExitCode runView(Session &session);
 ExitCode runGrade(Session &session);
 ExitCode runCompletion(Session &session);
 ExitCode runMan(Session &session);
+
+/// The work of `tenon check`, without writing the reports. The result is its exit code apart from --strict.
+ExitCode checkArgumentFiles(Session &session, std::vector<FileReport> &reports);
 
 /// The automaton in a file of its own, with labels of its own: a transition system, or FSP with one definition, one
 /// property, or one definition that is named as wanted (`M1Interface`, also spelled `M1_INTERFACE`). Null, with what is

@@ -45,6 +45,9 @@ void writeManPage(const ProgramEntry &program, const CommandEntry *command, llvm
 /// The name of the file in which man looks for that page: `tenon-check.1`.
 std::string manPageName(const ProgramEntry &program, const CommandEntry *command);
 
+/// One page in Markdown with the options of all commands. An option is explained under the first command that has it.
+void writeOptionReference(const ProgramEntry &program, llvm::raw_ostream &os);
+
 enum class Shell { Bash, Zsh, Fish };
 
 /// A script for the shell that completes commands, options, their values, and files.

@@ -1,0 +1,111 @@
+//===- SuiteFiles.cpp - Finding the files of a suite ----------------------===//
+
+#include "Suite.h"
+
+#include "tenon/Support/Input.h"
+#include "tenon/Support/InputFormat.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/GlobPattern.h"
+#include "llvm/Support/Path.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+namespace {
+
+class TestFinder {
+public:
+  std::vector<GlobPattern> excluded;
+  std::vector<TestCase> found;
+
+  /// What the command line names is checked whatever its name and kind are.
+  void addNamed(const std::string &path) {
+    if (isExcluded(path))
+      return;
+    size_t before = candidates;
+    if (sys::fs::is_directory(path))
+      addFolder(path);
+    else
+      add({path});
+    if (candidates == before)
+      add({path, TestCase::Status::Error, "this folder has no file that ends in .fsp, .lts or .c"});
+  }
+
+private:
+  /// A pattern may match the whole path, or what follows any of its slashes.
+  bool isExcluded(StringRef path) const {
+    for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second)
+      if (any_of(excluded, [&](const GlobPattern &pattern) { return pattern.match(path); }))
+        return true;
+    return false;
+  }
+
+  /// A link in another folder is a test of its own, because it finds other includes there.
+  void add(TestCase test) {
+    ++candidates;
+    std::string folder = realPathOf(sys::path::has_parent_path(test.path) ? sys::path::parent_path(test.path) : ".");
+    std::string real = sys::fs::is_regular_file(test.path) ? realPathOf(test.path) : "";
+    if (seen.emplace(folder, real.empty() ? test.path : real).second)
+      found.push_back(std::move(test));
+  }
+
+  void addFolder(const std::string &folder) {
+    std::vector<std::string> paths;
+    std::error_code error;
+    for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error))
+      paths.push_back(entry->path());
+    if (error)
+      add({folder, TestCase::Status::Error, "cannot read this folder: " + error.message()});
+    sort(paths);
+    for (const std::string &path : paths)
+      if (!sys::path::filename(path).starts_with("."))
+        addEntry(path);
+  }
+
+  void addEntry(const std::string &path) {
+    sys::fs::file_status status;
+    std::error_code error = sys::fs::status(path, status);
+    bool isTest = isCFile(path) || is_contained({".fsp", ".lts"}, sys::path::extension(path).lower());
+    // What cannot be looked at may be a folder of models.
+    if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
+      return;
+    if (isExcluded(path))
+      ++candidates;
+    else if (error)
+      add({path, TestCase::Status::Error, "cannot read it: " + error.message()});
+    else if (is_regular_file(status))
+      add({path});
+    else if (!is_directory(status))
+      add({path, TestCase::Status::Skipped, "it is not a regular file"});
+    else if (sys::fs::is_symlink_file(path)) // It may lead in a circle, or out of the suite.
+      add({path, TestCase::Status::Skipped, "it is a link to a folder; name it to check its files"});
+    else
+      addFolder(path);
+  }
+
+  std::set<std::pair<std::string, std::string>> seen;
+  size_t candidates = 0; ///< It also counts what is excluded, or was seen before.
+};
+
+} // namespace
+
+Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<std::string> excluded) {
+  TestFinder finder;
+  for (StringRef text : excluded) {
+    Expected<GlobPattern> pattern = GlobPattern::create(sys::path::remove_leading_dotslash(text).rtrim('/'));
+    if (!pattern)
+      return problem("--exclude '" + text + "': " + toString(pattern.takeError()));
+    finder.excluded.push_back(std::move(*pattern));
+  }
+  for (const std::string &path : paths)
+    finder.addNamed(path);
+  return std::move(finder.found);
+}
+
+} // namespace tenon::driver

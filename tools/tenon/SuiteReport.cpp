@@ -1,0 +1,155 @@
+//===- SuiteReport.cpp - The results of a suite as text, JSON and XML -----===//
+
+#include "Suite.h"
+
+#include "tenon/Emit/Report.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/ConvertUTF.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+/// In the order of TestCase::Status.
+static constexpr StringRef StatusNames[] = {"passed", "failed", "error", "undecided", "skipped", "unchecked"};
+
+static StringRef nameOf(TestCase::Status status) {
+  return StatusNames[static_cast<size_t>(status)];
+}
+
+static size_t countWith(ArrayRef<TestCase> tests, TestCase::Status status) {
+  return count_if(tests, [&](const TestCase &test) { return test.status == status; });
+}
+
+ExitCode exitCodeOf(ArrayRef<TestCase> tests) {
+  using enum TestCase::Status;
+  if (countWith(tests, Error) != 0)
+    return ExitCode::BadInput;
+  if (countWith(tests, Failed) != 0)
+    return ExitCode::Failure;
+  return countWith(tests, Undecided) + countWith(tests, Unchecked) != 0 ? ExitCode::Undecided : ExitCode::Success;
+}
+
+/// Writes `\x1B` for each byte that a terminal would obey or that XML forbids, unless it is among `kept`.
+static std::string printable(StringRef text, StringRef kept = "") {
+  std::string result;
+  while (!text.empty()) {
+    unsigned char first = text.front();
+    StringRef character = text.take_front(getNumBytesForUTF8(first));
+    bool isGood = isASCII(text.front()) ? isPrint(text.front()) || kept.contains(text.front())
+                                        : json::isUTF8(character) && character != "\uFFFE" && character != "\uFFFF";
+    result += isGood ? character.str() : "\\x" + toHex(first);
+    text = text.drop_front(isGood ? character.size() : 1);
+  }
+  return result;
+}
+
+void writeTestText(const TestCase &test, bool withTime, raw_ostream &os) {
+  bool isGood = test.status == TestCase::Status::Passed || test.status == TestCase::Status::Skipped;
+  os << formatv("{0,-9}  {1}  {2}", isGood ? nameOf(test.status).str() : nameOf(test.status).upper(),
+                printable(test.path), printable(test.summary));
+  if (withTime)
+    os << formatv("; {0:F3} s", test.seconds);
+  os << '\n';
+  if (test.details.empty())
+    return;
+  for (StringRef line : split(StringRef(test.details).rtrim('\n'), '\n'))
+    os << "    " << printable(line, "\t") << '\n';
+}
+
+void writeSuiteTally(ArrayRef<TestCase> tests, raw_ostream &os) {
+  os << countOf(tests.size(), "file") << ": ";
+  ListSeparator separator;
+  for (size_t number = 0; number < std::size(StatusNames); ++number) {
+    auto status = static_cast<TestCase::Status>(number);
+    if (size_t count = countWith(tests, status); count != 0)
+      os << separator << count << ' ' << (status == TestCase::Status::Error ? "with errors" : nameOf(status));
+  }
+  os << '\n';
+}
+
+void writeSuiteJson(ArrayRef<TestCase> tests, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
+  auto valid = [](const std::string &text) { return json::isUTF8(text) ? text : json::fixUTF8(text); };
+  writeDocument(os, [&](json::OStream &json) {
+    writeObjects(json, "tests", tests, [&](const TestCase &test) {
+      json.attribute("file", valid(test.path));
+      json.attribute("status", nameOf(test.status));
+      json.attribute("summary", valid(test.summary));
+      if (test.report.empty())
+        return;
+      json.attributeBegin("report");
+      json.rawValue(join(split(StringRef(test.report).rtrim(), '\n'), "\n      "));
+      json.attributeEnd();
+    });
+    writeDiagnostics(diagnostics, json);
+    json.attributeObject("run", [&] { json.attribute("seconds", seconds); });
+  });
+}
+
+static std::string xmlText(StringRef text, bool isAttribute = false) {
+  std::string result;
+  for (char c : printable(text, "\t\n\r")) {
+    // A reader would turn white space in an attribute into blanks, and a carriage return into a line feed.
+    bool isChanged = c == '\r' || (isAttribute && (c == '\t' || c == '\n'));
+    result += c == '<'    ? "&lt;"
+              : c == '>'  ? "&gt;"
+              : c == '&'  ? "&amp;"
+              : c == '"'  ? "&quot;"
+              : isChanged ? "&#" + std::to_string(c) + ";"
+                          : std::string(1, c);
+  }
+  return result;
+}
+
+static std::string xmlAttribute(StringRef name, StringRef value) {
+  return (" " + name + "=\"" + xmlText(value, /*isAttribute=*/true) + "\"").str();
+}
+
+/// Readers group the cases by their class, and take dots in it for the levels of a package.
+static std::string classOfTest(StringRef path) {
+  std::string name = "tenon";
+  for (StringRef folder : split(sys::path::parent_path(path), '/'))
+    if (!folder.trim('.').empty())
+      name += "." + join(split(folder, '.'), "_");
+  return name;
+}
+
+static void writeJUnitCase(const TestCase &test, raw_ostream &os) {
+  constexpr size_t MaxDetails = size_t(1) << 20; // libxml2 refuses texts of ten megabytes.
+  // In the order of TestCase::Status. What is undecided must not look like a pass.
+  constexpr StringRef Elements[] = {"", "failure", "error", "error", "skipped", "skipped"};
+  StringRef element = Elements[static_cast<size_t>(test.status)];
+  os << "    <testcase" << xmlAttribute("classname", classOfTest(test.path)) << xmlAttribute("name", test.path)
+     << xmlAttribute("file", sys::path::remove_leading_dotslash(test.path))
+     << formatv(" time=\"{0:F3}\"", test.seconds);
+  if (element.empty()) {
+    os << "/>\n";
+    return;
+  }
+  os << ">\n      <" << element << xmlAttribute("message", test.summary);
+  if (element != "skipped")
+    os << xmlAttribute("type", nameOf(test.status));
+  // Some readers show only the text, and not the message.
+  StringRef text = test.details.empty() ? test.summary : test.details;
+  os << '>' << xmlText(text.take_front(MaxDetails))
+     << (text.size() > MaxDetails ? "\n(The rest is cut off; `tenon check` prints all of it.)" : "") << "</" << element
+     << ">\n    </testcase>\n";
+}
+
+void writeJUnit(ArrayRef<TestCase> tests, double seconds, raw_ostream &os) {
+  using enum TestCase::Status;
+  std::string totals =
+      formatv(R"( name="tenon" tests="{0}" failures="{1}" errors="{2}" time="{3:F3}")", tests.size(),
+              countWith(tests, Failed), countWith(tests, Error) + countWith(tests, Undecided), seconds);
+  os << "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" << totals << ">\n  <testsuite" << totals
+     << " skipped=\"" << countWith(tests, Skipped) + countWith(tests, Unchecked) << "\">\n";
+  for (const TestCase &test : tests)
+    writeJUnitCase(test, os);
+  os << "  </testsuite>\n</testsuites>\n";
+}
+
+} // namespace tenon::driver

@@ -1,0 +1,249 @@
+//===- TestCommand.cpp - tenon test ---------------------------------------===//
+
+#include "TestWorkers.h"
+
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Output.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+//===----------------------------------------------------------------------===//
+// In a worker
+//===----------------------------------------------------------------------===//
+
+/// Reads the files that this one includes, so that the result names them. A pipe or a device is left to the check.
+static void readIncludes(Session &session, TestCase &test) {
+  if (isCFile(test.path)) {
+    CFrontend(session.options().definitions, session.options().headerFolders).parse(test.path);
+    return;
+  }
+  Frontend frontend;
+  frontend.overlay = [](StringRef path) { return fileIdentity(path) ? std::nullopt : std::optional<std::string>(""); };
+  frontend.parse(test.path);
+}
+
+/// Whether a file that another includes also asks something by itself: it is complete, and has goals or `main`.
+static bool standsAlone(const Session &session, const std::string &path) {
+  if (!isCFile(path)) {
+    Workspace workspace(session.workspaceOptions(), session.budget());
+    return workspace.load(path) && !workspace.model().goals.empty();
+  }
+  CFrontend frontend(session.options().definitions, session.options().headerFolders);
+  return frontend.parse(path) && frontend.analyze(session.options().isMath) &&
+         any_of(frontend.files().back().items, [](const ast::CExternal &item) {
+           return item.function && item.function->body && item.function->name.name == "main";
+         });
+}
+
+static std::string reportText(const Session &session, ArrayRef<FileReport> reports, bool quiet, bool verbose) {
+  std::string text;
+  raw_string_ostream os(text);
+  writeText(reports, {quiet, verbose, /*asSource=*/false, session.outcome().warningCount()}, session.seconds(), os);
+  return text;
+}
+
+static void checkTest(Session &session, TestCase &test) {
+  if (!test.includer.empty() && !standsAlone(session, test.path)) {
+    test.status = TestCase::Status::Skipped;
+    test.summary = "it is a part of " + test.includer;
+    return;
+  }
+  std::vector<FileReport> reports;
+  test.status = static_cast<TestCase::Status>(session.withWarnings(checkArgumentFiles(session, reports)));
+  std::vector<PlacedDiagnostic> diagnostics = session.outcome().diagnostics();
+  std::vector<StringRef> errors;
+  for (const PlacedDiagnostic &diagnostic : diagnostics)
+    if (diagnostic.severity == "error")
+      errors.emplace_back(diagnostic.message);
+  if (errors.size() == 1 && isCFile(test.path) && errors.front().contains("`main` is missing")) {
+    test = {test.path, TestCase::Status::Skipped, "it has no `main`, and no single function to start with"};
+    return;
+  }
+  ArrayRef<Answer> results = reports.front().results;
+  std::string whole = reportText(session, reports, /*quiet=*/false, /*verbose=*/false);
+  StringRef tally = StringRef(whole).rtrim();
+  test.summary = errors.empty() ? tally.substr(tally.rfind('\n') + 1) : errors.front();
+  // A quiet report leaves out a verdict that is as expected, even if its certificate is wrong.
+  bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
+  if (!results.empty())
+    test.details += reportText(session, reports, !isWhole, session.options().verbose);
+  if (test.details == "error: " + test.summary + "\n")
+    test.details.clear();
+  if (raw_string_ostream os(test.report); session.options().json)
+    writeJson(reports, diagnostics, session.seconds(), os);
+}
+
+//===----------------------------------------------------------------------===//
+// Outputs
+//===----------------------------------------------------------------------===//
+
+/// Protects a file that a worker reads from the outputs. Noting all of them would have each later worker send them
+/// back.
+static void protectFromOutputs(const Options &options, const std::string &input) {
+  for (const std::string *output : {&options.output, &options.junit})
+    if (*output != "-" && !output->empty() && sys::fs::equivalent(input, *output))
+      noteInput(input);
+}
+
+/// Tries to write a file, and leaves it as it is. A pipe is not opened, since its reader would take that for the end.
+static Error checkWritable(StringRef path) {
+  sys::fs::file_status status;
+  if (path.empty() || path == "-" || (!sys::fs::status(path, status) && is_other(status)))
+    return Error::success();
+  bool isOpen = false;
+  Error error = writeOutput(path, [&](raw_ostream &) {
+    isOpen = true;
+    return problem("this was only a trial");
+  });
+  if (!isOpen)
+    return error;
+  consumeError(std::move(error));
+  return Error::success();
+}
+
+/// In `--junit *.fsp`, the first model is not an input, and would be lost.
+static Error checkIsEarlierXml(StringRef path) {
+  if (!fileIdentity(path) || path == "-" || path.ends_with_insensitive(".xml"))
+    return Error::success();
+  ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFileSlice(path, 1, 0);
+  if (old && is_contained({'<', '\0'}, (*old)->getBuffer().front())) // An empty file is read as zeros.
+    return Error::success();
+  return problem("--junit would replace '" + path + "', which is not XML");
+}
+
+static bool checkSuiteOutputs(const Session &session) {
+  const Options &options = session.options();
+  if (!session.checkOutputs())
+    return false;
+  Error error = joinErrors(checkIsEarlierXml(options.junit),
+                           joinErrors(checkWritable(options.junit), checkWritable(options.output)));
+  return session.finish(std::move(error)) == ExitCode::Success;
+}
+
+//===----------------------------------------------------------------------===//
+// The suite
+//===----------------------------------------------------------------------===//
+
+/// The parsers build their tables at their first use, which takes longer than the check of a small model. Workers
+/// inherit what is built here.
+static void prepareParsers(ArrayRef<TestCase> tests) {
+  Frontend().parseText(
+      "const N = 2 range R = 1..N P = Q[0], Q[i:0..N] = (when (i < N) a[i] -> b -> Q[i + 1] | c -> P) + {d, e}. "
+      "property A = (p[i:R].b -> p[i].c -> A). ||S = (p[R]:P || p[1..N]::P) / {x/y}. "
+      "check deadlockfree S; check S satisfies A expect violated;",
+      "<sample>");
+  if (any_of(tests, [](const TestCase &test) { return isCFile(test.path); }))
+    CFrontend().parseText("int main(void) { int x = 1; assert(x > 0); return 0; }", "<sample>");
+}
+
+/// A pipe can be read only once, so it is left to its check.
+static bool mayInclude(const TestCase &test) {
+  if (test.status != TestCase::Status::Unchecked || !sys::fs::is_regular_file(test.path))
+    return false;
+  ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(test.path);
+  return text && (*text)->getBuffer().contains("include");
+}
+
+/// Only a file that nothing includes counts as an includer, since it is sure to be checked. So files that include each
+/// other cannot all be skipped.
+static void findIncluders(const Session &session, MutableArrayRef<TestCase> tests) {
+  std::vector<size_t> numbers;
+  for (size_t number = 0; number < tests.size(); ++number)
+    if (mayInclude(tests[number]))
+      numbers.push_back(number);
+  std::map<std::string, std::set<size_t>> includers; // By the real path of the included file.
+  runWorkers(session, tests, numbers, readIncludes, [&](size_t number, const TestResult &result) {
+    std::string own = realPathOf(tests[number].path);
+    for (const std::string &input : result.inputs) {
+      protectFromOutputs(session.options(), input);
+      if (std::string real = realPathOf(input); real != own)
+        includers[real].insert(number);
+    }
+  });
+  for (TestCase &test : tests)
+    for (size_t number : includers[realPathOf(test.path)])
+      if (test.includer.empty() && includers[realPathOf(tests[number].path)].empty())
+        test.includer = tests[number].path;
+}
+
+static void writeTestLines(const Options &options, ArrayRef<TestCase> tests, raw_ostream &os) {
+  using enum TestCase::Status;
+  for (const TestCase &test : tests)
+    if (test.status != Unchecked && !(options.quiet && (test.status == Passed || test.status == Skipped)))
+      writeTestText(test, options.verbose, os);
+}
+
+/// Checks the files. Text on standard output appears as soon as all earlier files are done; the result is the number of
+/// files that are shown in this way.
+static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
+  const Options &options = session.options();
+  std::vector<size_t> numbers;
+  for (size_t number = 0; number < tests.size(); ++number)
+    if (tests[number].status == TestCase::Status::Unchecked)
+      numbers.push_back(number);
+  size_t shown = 0;
+  runWorkers(session, tests, numbers, checkTest, [&](size_t number, TestResult result) {
+    tests[number] = std::move(result.test);
+    for (const std::string &input : result.inputs)
+      protectFromOutputs(options, input);
+    if (options.json || options.output != "-")
+      return;
+    ArrayRef<TestCase> done = tests.drop_front(shown).take_while(
+        [](const TestCase &test) { return test.status != TestCase::Status::Unchecked; });
+    // If this fails, so does the writing of the rest, which reports it.
+    if (!errorToBool(session.outcome().print([&](raw_ostream &os) { writeTestLines(options, done, os); })))
+      shown += done.size();
+  });
+  return shown;
+}
+
+ExitCode runTest(Session &session) {
+  const Options &options = session.options();
+  std::vector<TestCase> tests;
+  if (Error error = findTests(options.arguments, options.excluded).moveInto(tests))
+    return session.fail(std::move(error));
+  for (const TestCase &test : tests)
+    protectFromOutputs(options, test.path);
+  if (!session.checkOutputs())
+    return ExitCode::BadInput;
+  prepareParsers(tests);
+  findIncluders(session, tests);
+  if (!checkSuiteOutputs(session))
+    return ExitCode::BadInput;
+  size_t shown = checkTests(session, tests);
+
+  ExitCode code = exitCodeOf(tests);
+  if (all_of(tests, [](const TestCase &test) { return test.status == TestCase::Status::Skipped; }))
+    code = session.fail(problem("there is nothing to check: every file is skipped or excluded"));
+  for (TestCase &test : tests)
+    if (test.status == TestCase::Status::Unchecked)
+      test.summary = "the run was interrupted before its turn";
+  if (!options.junit.empty())
+    code = session.finish(writeOutput(options.junit,
+                                      [&](raw_ostream &os) {
+                                        writeJUnit(tests, session.seconds(), os);
+                                        return Error::success();
+                                      }),
+                          code);
+  if (isInput(options.output) && !session.checkOutputs()) // A model has imported it.
+    code = ExitCode::BadInput;
+  Error written = session.outcome().print([&](raw_ostream &os) {
+    if (options.json)
+      return writeSuiteJson(tests, session.outcome().diagnostics(), session.seconds(), os);
+    writeTestLines(options, ArrayRef(tests).drop_front(shown), os);
+    if (!tests.empty() && (!options.quiet || code != ExitCode::Success))
+      writeSuiteTally(tests, os);
+  });
+  return session.finish(std::move(written), code);
+}
+
+} // namespace tenon::driver
