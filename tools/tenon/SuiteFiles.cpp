@@ -51,7 +51,7 @@ private:
     ++candidates;
     std::string folder = realPathOf(sys::path::has_parent_path(test.path) ? sys::path::parent_path(test.path) : ".");
     std::string real = sys::fs::is_regular_file(test.path) ? realPathOf(test.path) : "";
-    if (seen.emplace(folder, real.empty() ? test.path : real).second)
+    if (seen.emplace(folder, real.empty() ? sys::path::filename(test.path).str() : real).second)
       found.push_back(std::move(test));
   }
 
