@@ -36,9 +36,11 @@ static void writeOptionTable(ArrayRef<OptionEntry> options, raw_ostream &os) {
     return;
   os << "\n| option | meaning |\n|---|---|\n";
   for (const OptionEntry &option : options) {
+    std::string placeholder =
+        all_of(option.value, isAlpha) ? option.value.upper() : join(split(option.value, '|'), "\\|");
     os << "| `" << option.spelling();
     if (!option.isFlag)
-      os << (option.isPrefix ? "" : option.isShort() ? " " : "=") << join(split(option.value.upper(), '|'), "\\|");
+      os << (option.isPrefix ? "" : option.isShort() ? " " : "=") << placeholder;
     os << "` | " << markdownText(option.text) << (option.choices.empty() ? '.' : ':');
     for (const auto &[value, text] : option.choices)
       os << "<br>`" << value << "`: " << markdownText(text);

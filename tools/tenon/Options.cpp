@@ -386,7 +386,7 @@ cl::opt<unsigned> alternatives(
     cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which 'patch -p0' applies"),
+cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch applies with -p0"),
                    cl::sub(repairCommand), cl::cat(category));
 
 ChoiceOption<EmitFormat>
