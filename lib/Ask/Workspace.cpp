@@ -104,7 +104,7 @@ std::unique_ptr<Animation> Workspace::animateUnwatched(StringRef system, const R
   }
   std::optional<Network> network = lowered->networkNamed(system);
   // Under priority, a property with silent steps has watched the composed system.
-  if (ArrayRef<Component> own = run && network ? run->partOf(*network) : std::nullopt;
+  if (ArrayRef<Component> own = run && network ? run->partOf(*network) : ArrayRef<Component>();
       own.size() == 1 && own.front().name == system)
     network = networkOfOne(own.front().lts);
   return network ? tenon::animate(std::move(*network), &*lowered) : nullptr;

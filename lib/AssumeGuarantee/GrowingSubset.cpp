@@ -178,7 +178,7 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
   }
   budget.spend(30 * sharers.size() + 100 * trace.size() + 50 * system.size());
   PartialRun run(system, std::move(trace), std::move(settled), target.has_value(), budget);
-  for (uint32_t member : target ? members() : std::nullopt) {
+  for (uint32_t member : target ? members() : ArrayRef<uint32_t>()) {
     [[maybe_unused]] bool follows = run.join(member, member == target);
     assert((follows || run.limit() != Budget::Limit::None) && "a member can do the words of its projection");
   }

@@ -10,7 +10,7 @@ namespace tenon {
 
 StateId ModularInvariant::after(StateId mode, LabelId label) const {
   std::optional<Action> action = modes.alphabet().find(label);
-  ArrayRef<Transition> next = action ? modes.successors(mode, *action) : std::nullopt;
+  ArrayRef<Transition> next = action ? modes.successors(mode, *action) : ArrayRef<Transition>();
   return next.empty() ? mode : next.front().target;
 }
 

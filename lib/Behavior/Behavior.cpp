@@ -265,7 +265,8 @@ static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::arr
     std::vector<StateId> states = sets[side];
     closeSilently(*spaces[side], states);
     for (StateId state : states)
-      for (const StateSpace::Edge &edge : state == ErrorState ? std::nullopt : spaces[side]->edges(state)) {
+      for (const StateSpace::Edge &edge :
+           state == ErrorState ? ArrayRef<StateSpace::Edge>() : spaces[side]->edges(state)) {
         edges += side == 0;
         ++spaces[1]->work;
         if (edge.label != LabelTable::Tau && edge.target != ErrorState)

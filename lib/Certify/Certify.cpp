@@ -322,7 +322,7 @@ std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &thre
   if (claim.found && !replay(network, claim.found->prefix))
     return false;
   Configuration start(network.components.size(), Lts::initial());
-  for (const Step &step : claim.found ? llvm::ArrayRef(claim.found->prefix.steps) : std::nullopt)
+  for (const Step &step : claim.found ? llvm::ArrayRef(claim.found->prefix.steps) : llvm::ArrayRef<Step>())
     for (auto [mover, target] : llvm::zip(step.movers, step.targets))
       start[mover] = target;
   ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);

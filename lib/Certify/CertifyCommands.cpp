@@ -143,7 +143,7 @@ CommandCertifier::Cases CommandCertifier::split(Term term, uint32_t level, Set s
     for (const auto &[value, smaller] : casesOf(term->operand(isTrue(first) ? 1 : 2), level, part))
       add(value, smaller);
   }
-  for (Term operand : term->op() == TermOp::IfThenElse ? std::nullopt : term->operands().drop_front())
+  for (Term operand : term->op() == TermOp::IfThenElse ? ArrayRef<Term>() : term->operands().drop_front())
     for (const auto &[left, part] : std::exchange(cases, {}))
       for (const auto &[right, smaller] : casesOf(operand, level, part))
         add(applyScalar(term->op(), term->sort(), {&left, &right}), smaller);

@@ -331,7 +331,8 @@ std::vector<Answer> Checker::run(StringRef system) {
     compileEverything();
   if (!useGoals && system.empty())
     requireInvariantsToFit(chosen);
-  for (upcoming = useGoals ? ArrayRef(model.goals) : std::nullopt; !upcoming.empty(); upcoming = upcoming.drop_front())
+  for (upcoming = useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>(); !upcoming.empty();
+       upcoming = upcoming.drop_front())
     llvm::move(ask({options, upcoming.front()}), std::back_inserter(all));
   for (std::optional<DefinitionRef> target : chosen)
     llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));

@@ -11,14 +11,14 @@ namespace tenon {
 FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
                                      const Lowering &lowering)
     : occurring(network.visibleAlphabet()), model(lowering.theModel().labels), lowering(lowering),
-      changes(graph ? ArrayRef(graph->changes) : std::nullopt) {
+      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()) {
   size_t condition = 0;
   for (uint32_t number : fluentsOf(source)) {
     model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
     Fluent &fluent = model.fluents[number] = lowering.theModel().fluents[number];
     fluent.starting = expand(fluent.starting);
     fluent.ending = expand(fluent.ending);
-    for (const SystemGraph::Change &change : fluent.condition ? changes : std::nullopt)
+    for (const SystemGraph::Change &change : fluent.condition ? changes : ArrayRef<SystemGraph::Change>())
       if (change.started[condition] || change.ended[condition])
         (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
     condition += fluent.condition != nullptr;

@@ -42,13 +42,14 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
       connected.insert(part.written);
   TermContext terms;
   Program program = lowerComponent(*end.use.who->leaf.component, model, terms, {/*clean=*/false});
-  SetVector<Location> reached;
-  reached.insert(program.initial);
+  SetVector<Location> reached; // Without ErrorLocation, which has no steps and which a DenseSet reserves.
+  if (program.initial != ErrorLocation)
+    reached.insert(program.initial);
   for (size_t next = 0; next < reached.size(); ++next)
     for (const ProgramTransition &transition : program.from(reached[next])) {
       if (transition.action.label == end.use.part->written)
         return true;
-      if (!connected.contains(transition.action.label))
+      if (transition.to != ErrorLocation && !connected.contains(transition.action.label))
         reached.insert(transition.to);
     }
   return false;

@@ -145,7 +145,7 @@ CellRelations::Residue CellRelations::residueOf(const Command &command, bool wri
   Needs needs;
   for (auto [element, index] : command.lookups)
     needs.push_back({topOf(element), false, index});
-  for (auto [cell, value] : writes ? ArrayRef(command.writes) : std::nullopt)
+  for (auto [cell, value] : writes ? ArrayRef(command.writes) : ArrayRef<std::pair<uint32_t, Term>>())
     needs.push_back({levelOf[cell], true, value});
   return intern(command.guard, std::move(needs));
 }

@@ -79,7 +79,7 @@ APInt Counter::below(uint32_t level, Node node, RelationId relation) {
   APInt sum(width, 0);
   for (Edge edge : space.forest.edges(node)) {
     RelationId skip = rows ? rows->skip : relation;
-    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt) {
+    for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>()) {
       sum += below(level - 1, edge.child, move.next);
       skip = isDistinct && move.to == edge.value ? Never : skip;
     }
@@ -111,7 +111,7 @@ APInt Counter::pairs(ArrayRef<RelationId> relations) {
     findWays();
   for (RelationId relation : relations) {
     uint32_t level = space.table.top(relation);
-    for (Node node : relation == Never || space.meter.isStopped() ? std::nullopt : ArrayRef(layers[level]))
+    for (Node node : relation == Never || space.meter.isStopped() ? ArrayRef<Node>() : ArrayRef(layers[level]))
       if (APInt count = below(level, node, relation); !count.isZero() && spend(1 + width / 256))
         sum += count * ways[node];
     if (known.size() > 16 * ways.size() + (1 << 16))

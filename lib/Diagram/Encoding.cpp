@@ -147,7 +147,7 @@ void Encoding::addRestRule(Meter &meter) {
     for (const auto &member : members) {
       uint32_t component = member.first, v = places[component].first;
       auto [effect, isNew] = allowed.try_emplace(v);
-      for (uint32_t value : isNew ? ArrayRef(values[v]) : std::nullopt)
+      for (uint32_t value : isNew ? ArrayRef(values[v]) : ArrayRef<uint32_t>())
         effect->second.emplace_back(value, value);
       erase_if(effect->second, [&](auto move) {
         StateId state = variables[v].stateOf(places[component].second, move.first);

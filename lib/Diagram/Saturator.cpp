@@ -83,7 +83,7 @@ void Saturator::saturate(uint32_t level, Node within) {
   for (size_t next = 0; next < frame.queue.size() && !hasSeenError && !meter.isStopped(); ++next) {
     uint32_t value = frame.queue[next];
     frame.slots[value].isQueued = false;
-    for (RelationId failing : isWatching ? ArrayRef(frame.failing) : std::nullopt)
+    for (RelationId failing : isWatching ? ArrayRef(frame.failing) : ArrayRef<RelationId>())
       for (const Move &move : table.rows(failing).of(value))
         hasSeenError = hasSeenError || meets(level - 1, frame.slots[value].child, move.next);
     for (RelationId relation : within == Empty ? frame.forward : frame.backward) {
@@ -109,7 +109,7 @@ Node Saturator::build(uint32_t level, const Request &request) {
     Edge edge = forest.edges(request.node)[i]; // A collection moves the edges.
     if (!rows || rows->skip != Never)
       apply(level, {edge.value, edge.value, rows ? rows->skip : request.relation}, edge.child, request.within, false);
-    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt)
+    for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
       apply(level, move, edge.child, request.within, false);
   }
   saturate(level, request.within);
@@ -192,7 +192,7 @@ Node Saturator::lacking(uint32_t level, Node node, RelationId relation) {
   size_t start = forest.begin();
   for (Edge edge : forest.edges(node)) {
     Node rest = lacking(level - 1, edge.child, rows ? rows->skip : relation);
-    for (const Move &move : rows ? rows->of(edge.value) : std::nullopt)
+    for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
       rest = lacking(level - 1, rest, move.next);
     forest.push(edge.value, rest);
     meter.spend(10);

@@ -61,11 +61,11 @@ public:
   void run() {
     for (Outline outline(own, words.system); const Outline::Expression &expression : outline.expressions)
       collectFormulas(*expression.root);
-    for (const ast::Definition *other : hasData ? ArrayRef(words.system) : std::nullopt)
+    for (const ast::Definition *other : hasData ? ArrayRef(words.system) : ArrayRef<const ast::Definition *>())
       if (other != &own && isa<ast::ComponentDefinition, ast::FunctionDefinition>(other))
         append_range(tokens, tokenize(spellingOf(other->range)));
     Scope scope;
-    for (const ast::Definition *other : hasData ? ArrayRef(words.system) : std::nullopt)
+    for (const ast::Definition *other : hasData ? ArrayRef(words.system) : ArrayRef<const ast::Definition *>())
       if (const auto *shared = dyn_cast<ast::SharedDefinition>(other))
         declare(shared->declaration, scope, /*isShared=*/true);
     auto visitAll = [&](const auto &definition, ArrayRef<const ast::Statement *> items) {
@@ -268,7 +268,7 @@ private:
   static std::vector<const ast::FunctionStatement *> operationsOf(const ast::Definition &definition) {
     std::vector<const ast::FunctionStatement *> operations;
     const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
-    for (const ast::Statement *item : component ? component->items : std::nullopt)
+    for (const ast::Statement *item : component ? component->items : ArrayRef<const ast::Statement *>())
       if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->isOperation)
         operations.push_back(function);
     return operations;
@@ -418,7 +418,7 @@ private:
       }
       if (action->statement)
         visit(*action->statement, scope, /*mayWait=*/false);
-      for (const ast::LabelPart &part : action->label ? action->label->parts : std::nullopt)
+      for (const ast::LabelPart &part : action->label ? action->label->parts : ArrayRef<ast::LabelPart>())
         declare(part.index, scope);
     }
     visit(alternative.body, scope);

@@ -333,7 +333,7 @@ private:
     constexpr size_t FewValues = 4, MaxSpellings = 24;
     std::map<std::vector<StringRef>, std::map<size_t, std::set<int64_t>>> families;
     auto labels = words.labels.find(name);
-    for (StringRef label : labels == words.labels.end() ? std::nullopt : ArrayRef(labels->second)) {
+    for (StringRef label : labels == words.labels.end() ? ArrayRef<std::string>() : ArrayRef(labels->second)) {
       SmallVector<StringRef, 4> parts(split(label, '.'));
       std::vector<StringRef> names;
       int64_t number = 0;
@@ -349,7 +349,8 @@ private:
       for (auto [i, part] : enumerate(names)) {
         std::vector<std::string> ends;
         const std::set<int64_t> &values = indices[i];
-        for (const Outline::Variable &variable : part.empty() ? ArrayRef(scope.variables) : std::nullopt)
+        for (const Outline::Variable &variable :
+             part.empty() ? ArrayRef(scope.variables) : ArrayRef<Outline::Variable>())
           ends.push_back(cat("[", variable.name, "]"));
         if (values.size() > 1)
           ends.push_back(cat("[", std::to_string(*values.begin()), "..", std::to_string(*values.rbegin()), "]"));
@@ -357,13 +358,13 @@ private:
           if (values.size() <= FewValues || value == *values.begin())
             ends.push_back(cat("[", std::to_string(value), "]"));
         for (const Outline::Variable &variable :
-             part.empty() && i + 1 == names.size() ? ArrayRef(scope.variables) : std::nullopt)
+             part.empty() && i + 1 == names.size() ? ArrayRef(scope.variables) : ArrayRef<Outline::Variable>())
           for (int by : {1, -1})
             ends.push_back(cat("[", shifted(variable.name, by), "]"));
         if (!part.empty())
           ends = {cat(i == 0 ? "" : ".", part)};
         for (const Outline::Variable &variable :
-             i > 0 && members.contains(part) ? ArrayRef(scope.variables) : std::nullopt)
+             i > 0 && members.contains(part) ? ArrayRef(scope.variables) : ArrayRef<Outline::Variable>())
           ends.push_back(cat("[", variable.name, "]"));
         for (const std::string &start : std::exchange(spellings, {}))
           for (const std::string &end : ends)
@@ -438,7 +439,7 @@ private:
       if (scope.isAtomic)
         continue;
       const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition);
-      for (const ast::LabelElement *label : channel ? channel->names : std::nullopt)
+      for (const ast::LabelElement *label : channel ? channel->names : ArrayRef<const ast::LabelElement *>())
         for (StringRef value : operandsOf(spellingOf(channel->type.range)))
           for (StringRef direction : {"!", "?"})
             if (direction == "!" || isLower(value.front()))
@@ -818,7 +819,7 @@ private:
   std::vector<StringRef> guardedBlocks() const {
     std::vector<StringRef> blocks;
     for (const Outline &other : system)
-      for (const Outline::Row &row : isUsers(other) && hasData ? ArrayRef(other.rows) : std::nullopt)
+      for (const Outline::Row &row : isUsers(other) && hasData ? ArrayRef(other.rows) : ArrayRef<Outline::Row>())
         for (const Outline::Step &step : row.steps)
           if (StringRef word = step.text.take_while(isAlnum);
               !row.alternative && is_contained({"if", "while", "when", "assume"}, word) &&
@@ -831,8 +832,8 @@ private:
   Texts waysOut() const {
     Texts ways, firsts = plainCalls(/*onlyWaiting=*/true);
     for (const Outline &other : system)
-      for (const Outline::Choice &choice : isUsers(other) ? ArrayRef(other.choices) : std::nullopt)
-        for (StringRef branch : choice.body ? std::nullopt : ArrayRef(choice.branches)) {
+      for (const Outline::Choice &choice : isUsers(other) ? ArrayRef(other.choices) : ArrayRef<Outline::Choice>())
+        for (StringRef branch : choice.body ? ArrayRef<StringRef>() : ArrayRef(choice.branches)) {
           // A plain action is the component's own choice, unless a process such as a timer offers it.
           StringRef first = branch.split(';').first;
           auto offers = [&](const Outline &process) {
@@ -859,10 +860,11 @@ private:
     auto firstOf = [](const ast::Alternative *one) { return spellingOf(one->actions.front()->range); };
     StringRef all = spellingOf(row.alternative->range);
     for (const Outline &partner : system)
-      for (const Outline::Choice &choice : &partner == &own ? std::nullopt : ArrayRef(partner.choices)) {
-        ArrayRef<const ast::Alternative *> theirs = choice.body ? choice.body->alternatives : std::nullopt;
+      for (const Outline::Choice &choice : &partner == &own ? ArrayRef<Outline::Choice>() : ArrayRef(partner.choices)) {
+        ArrayRef<const ast::Alternative *> theirs =
+            choice.body ? choice.body->alternatives : ArrayRef<const ast::Alternative *>();
         auto isAlike = [&](const ast::Alternative *one) { return lastPartOf(firstOf(one)) == lastPartOf(step.plain); };
-        for (const ast::Alternative *other : any_of(theirs, isAlike) ? theirs : std::nullopt)
+        for (const ast::Alternative *other : any_of(theirs, isAlike) ? theirs : ArrayRef<const ast::Alternative *>())
           for (const std::string &state : isAlike(other) || isErrorBody(other->body) ? Texts() : statesIn(step.scope)) {
             std::string added =
                 cat(prefixOf(step.plain), firstOf(other).substr(prefixOf(firstOf(other)).size()), " -> ", state);
@@ -897,8 +899,9 @@ private:
     if (step.scope.isAtomic || (!usesShared(step.plain) && !step.plain.ends_with(")")))
       return;
     for (const Outline &other : system)
-      for (const Outline::Row &target :
-           &other != &own && is_contained(words.editable, &other.definition) ? ArrayRef(other.rows) : std::nullopt)
+      for (const Outline::Row &target : &other != &own && is_contained(words.editable, &other.definition)
+                                            ? ArrayRef(other.rows)
+                                            : ArrayRef<Outline::Row>())
         for (size_t to = 0; to < target.steps.size() && !target.alternative && !target.steps[to].scope.isAtomic; ++to)
           add(EditKind::Reshape, {removal(row, at), insertion(target, to, step.text)},
               cat(quote(step.plain), " is moved to ", nameOf(other.definition), placeIn(target, to)));
@@ -947,7 +950,7 @@ private:
         if (step.isSimple && !hasData && other != step.plain)
           replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other, "}"), {}, probe);
       }
-      for (StringRef block : row.alternative || step.scope.isAtomic ? std::nullopt : ArrayRef(blocks))
+      for (StringRef block : row.alternative || step.scope.isAtomic ? ArrayRef<StringRef>() : ArrayRef(blocks))
         if (step.text.begin() < block.begin() || step.text.begin() > block.end())
           add(EditKind::Copy, {insertion(row, at, movedTo(block, step.text))},
               cat(quote(block), " is repeated", placeOf(at)));
@@ -1086,7 +1089,7 @@ private:
               cat("if (", spellingOf(unwrapped(*only->guard).range), ") then (",
                   spellingOf({only->actions.front()->range.Start, only->range.End}), ") else END"));
     for (const std::string &way :
-         choice.body || choice.scope.isAtomic || choice.branches.empty() ? std::nullopt : ways.getArrayRef())
+         choice.body || choice.scope.isAtomic || choice.branches.empty() ? ArrayRef<std::string>() : ways.getArrayRef())
       add(EditKind::Borrow, {edit(choice.branches.back().take_back(0), cat(" or ", way))},
           cat("the branch ", quote(way), " is added"));
     for (const std::string &state : choice.body ? statesIn(choice.scope) : Texts())
@@ -1128,7 +1131,8 @@ private:
       if (!ownSteps.contains(label))
         add(EditKind::Alphabet, {blocking(label)}, cat(quote(label), " is added to the alphabet, and so is blocked"));
     Outline::Choice members;
-    for (const ast::LabelElement *member : own.extension ? own.extension->elements : std::nullopt)
+    for (const ast::LabelElement *member :
+         own.extension ? own.extension->elements : ArrayRef<const ast::LabelElement *>())
       members.branches.push_back(spellingOf(member->range));
     for (auto [i, member] : enumerate(members.branches))
       add(EditKind::Alphabet,
@@ -1154,8 +1158,9 @@ private:
       return operand.isInParallel ? both : cat("(", both, ")");
     };
     const ast::LabelElement *prefix = operand.instance->decoration.prefix;
-    for (const ast::LabelPart &piece : prefix ? prefix->parts : std::nullopt) {
-      if (ArrayRef<const ast::LabelElement *> members = piece.set ? piece.set->elements : std::nullopt;
+    for (const ast::LabelPart &piece : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
+      if (ArrayRef<const ast::LabelElement *> members =
+              piece.set ? piece.set->elements : ArrayRef<const ast::LabelElement *>();
           members.size() > 1) {
         StringRef rest = spellingOf({members[1]->range.Start, members.back()->range.End});
         return two(spellingOf(piece.set->range), spellingOf(members[0]->range),
@@ -1267,7 +1272,8 @@ void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const Str
                                       : tokenize(spellingOf(definition->range)))
       watched.insert(token.text);
     for (Outline outline(*definition, words.system);
-         const Outline::Expression &expression : isCode ? ArrayRef(outline.expressions) : std::nullopt)
+         const Outline::Expression &expression :
+         isCode ? ArrayRef(outline.expressions) : ArrayRef<Outline::Expression>())
       for (const TextToken &token : tokenize(spellingOf(expression.root->range)))
         read.insert(token.text);
   }
@@ -1275,7 +1281,7 @@ void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const Str
   for (const ast::Definition *definition : words.editable) {
     Outline outline(*definition, words.system);
     for (const Outline::Row &row : outline.rows)
-      for (const Outline::Step &step : row.alternative ? std::nullopt : ArrayRef(row.steps)) {
+      for (const Outline::Step &step : row.alternative ? ArrayRef<Outline::Step>() : ArrayRef(row.steps)) {
         if (StringRef target = step.plain.take_while([](char c) { return isAlnum(c) || c == '_'; });
             assigns(step.plain) && watched.contains(target) && !read.contains(target) &&
             none_of(tokenize(step.plain.split('=').second), [](const TextToken &token) {

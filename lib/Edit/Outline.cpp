@@ -13,8 +13,9 @@ bool isErrorBody(const ast::ProcessBody *body) {
 
 Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definition *> system) : definition(definition) {
   Scope scope;
-  for (const ast::Definition *other :
-       isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition) ? system : std::nullopt)
+  for (const ast::Definition *other : isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition)
+                                          ? system
+                                          : ArrayRef<const ast::Definition *>())
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(other))
       add(shared->declaration, scope);
   expressions.clear(); // Their initial values are not part of this definition.
@@ -72,9 +73,9 @@ void Outline::add(const ast::IndexSpec &index, Scope &scope) {
 }
 
 void Outline::add(const ast::LabelElement *label, Scope &scope) {
-  for (const ast::LabelPart &part : label ? label->parts : std::nullopt) {
+  for (const ast::LabelPart &part : label ? label->parts : ArrayRef<ast::LabelPart>()) {
     add(part.index, scope);
-    for (const ast::LabelElement *member : part.set ? part.set->elements : std::nullopt) {
+    for (const ast::LabelElement *member : part.set ? part.set->elements : ArrayRef<const ast::LabelElement *>()) {
       Scope inner = scope;
       add(member, inner);
     }
@@ -165,9 +166,10 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
     }
     add(decoration.share, scope);
     add(decoration.prefix, scope);
-    for (const ast::Expr *argument : instance ? instance->arguments : std::nullopt)
+    for (const ast::Expr *argument : instance ? instance->arguments : ArrayRef<const ast::Expr *>())
       add(argument, scope);
-    for (const ast::CompositeBody *operand : instance ? std::nullopt : cast<ast::CompositeParallel>(body)->operands)
+    for (const ast::CompositeBody *operand :
+         instance ? ArrayRef<const ast::CompositeBody *>() : cast<ast::CompositeParallel>(body)->operands)
       add(operand, scope, /*isInParallel=*/true);
   }
 }

@@ -126,7 +126,7 @@ static void writeSearch(const Answer &result, raw_ostream &os) {
 /// What is true where.
 static void writeInvariant(const Answer &result, raw_ostream &os) {
   constexpr size_t ListedPlaces = 50;
-  ArrayRef<std::string> lines = result.invariant() ? ArrayRef(result.invariant()->lines) : std::nullopt;
+  ArrayRef<std::string> lines = result.invariant() ? ArrayRef(result.invariant()->lines) : ArrayRef<std::string>();
   for (const std::string &line : lines.take_front(ListedPlaces))
     os << "  at " << line << '\n';
   if (lines.size() > ListedPlaces)
@@ -394,7 +394,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       writeInterface(*result.interface(), os);
     for (const std::string &note : result.notes)
       os << "  " << note << '\n';
-    for (const std::string &sentence : result.repair() ? ArrayRef(result.repair()->diagnosis) : std::nullopt)
+    for (const std::string &sentence : result.repair() ? ArrayRef(result.repair()->diagnosis) : ArrayRef<std::string>())
       os << "  " << sentence << '\n';
     if (result.repair() && result.repair()->alternatives.size() > 1)
       writeAlternatives(result.repair()->alternatives, os);

@@ -205,7 +205,7 @@ private:
   }
 
   Error beginAs(const Run &run) override {
-    ArrayRef<Component> own = run.network ? run.partOf(network) : std::nullopt;
+    ArrayRef<Component> own = run.network ? run.partOf(network) : ArrayRef<Component>();
     if (!run.network || own.size() != network.components.size())
       return createStringError("the run is not one of these transition systems");
     offset = static_cast<uint32_t>(own.begin() - run.network->components.data());

@@ -89,7 +89,8 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     }
     leaf.state = location.name;
     size_t before = leaves.size();
-    for (const ProgramTransition &t : leaf.standing == Standing::Stopped ? transitions : std::nullopt) {
+    for (const ProgramTransition &t :
+         leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
       // An operation is only offered, and a step that can only fail passes the arguments of a function.
       if (t.isBystander || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))

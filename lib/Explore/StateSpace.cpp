@@ -127,7 +127,8 @@ public:
         samples.emplace(abs(number.numerator) / number.denominator + step);
       }
     for (bool isAllowed : {false, true})
-      for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+      for (const ProgramTransition &t :
+           system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
         if (!isAllowed && t.action.label != LabelTable::Tau)
           blocked.insert(t.action.label);
         else if (t.to != ErrorLocation)
@@ -148,7 +149,8 @@ public:
     packed.reset();
     for (const Program &component : system.components)
       live.push_back(liveVariables(component, system.variables.size()));
-    for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+    for (const ProgramTransition &t :
+         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
       for (VariableId id : t.action.variablesRead())
         watched.insert(id);
   }
@@ -282,7 +284,7 @@ private:
         std::vector<Rational> values;
         for (const DataValue &input : inputs)
           append_range(values, input.elements);
-        for (Term result : action.isAccess() ? std::nullopt : ArrayRef(action.sent))
+        for (Term result : action.isAccess() ? ArrayRef<Term>() : ArrayRef(action.sent))
           append_range(values, terms.evaluate(result, row).elements);
         offers.emplace(action.label, std::move(values));
       });
@@ -560,7 +562,8 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states) {
   SmallDenseSet<uint64_t, 16> seen;
   erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
   for (size_t next = 0; next < states.size() && states.size() < MaxStates; ++next)
-    for (const StateSpace::Edge &edge : states[next] == ErrorState ? std::nullopt : space.edges(states[next]))
+    for (const StateSpace::Edge &edge :
+         states[next] == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(states[next]))
       if (edge.label == LabelTable::Tau && seen.insert(edge.target).second)
         states.push_back(edge.target);
   llvm::sort(states);
@@ -574,7 +577,7 @@ bool goesAsBadly(StateSpace &space, const BadRun &run) {
       if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
         return true;
       for (const StateSpace::Edge &edge :
-           state == ErrorState || done == run.steps.size() ? std::nullopt : space.edges(state))
+           state == ErrorState || done == run.steps.size() ? ArrayRef<StateSpace::Edge>() : space.edges(state))
         if (edge.label == run.steps[done] || edge.action == run.steps[done])
           states.push_back(edge.target);
     }

@@ -34,8 +34,9 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
   const Monitor *monitor = run.programs->monitor ? &*run.programs->monitor : nullptr;
   for (const Run::Step &step : run.trace) {
     // The search may have gone on to ERROR from a state in which the invariant was false already.
-    for (const ProgramTransition &test :
-         monitor && monitor->role == Monitor::Role::Invariant ? ArrayRef(monitor->program.transitions) : std::nullopt)
+    for (const ProgramTransition &test : monitor && monitor->role == Monitor::Role::Invariant
+                                             ? ArrayRef(monitor->program.transitions)
+                                             : ArrayRef<ProgramTransition>())
       if (!condition && test.range.isValid() && holdsIn(recorder.state(), test.action.defined) &&
           holdsIn(recorder.state(), test.action.guard))
         condition = conditionOf(*monitor, test, recorder);

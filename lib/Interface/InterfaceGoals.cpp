@@ -322,7 +322,8 @@ static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &questio
     if (!data || other.shared.empty() || any_of(data->leaves, isOther))
       continue;
     for (const SystemLeaf &leaf : data->leaves)
-      for (const VariableModel &variable : leaf.component ? ArrayRef(leaf.component->shared) : std::nullopt)
+      for (const VariableModel &variable :
+           leaf.component ? ArrayRef(leaf.component->shared) : ArrayRef<VariableModel>())
         if (is_contained(map_range(other.shared, std::mem_fn(&VariableModel::name)), variable.name)) {
           lowering.theDiagnostics()
               .error(variable.range, "'" + data->name + "' has no interface: it shares the variable '" + variable.name +

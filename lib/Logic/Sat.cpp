@@ -111,7 +111,7 @@ SatSolver::Answer SatSolver::solve(llvm::ArrayRef<SatLiteral> assumptions, const
     return Answer::Unknown;
   if (answer == l_True)
     return Answer::Satisfiable;
-  const Minisat::vec<Minisat::Lit> &conflict = engine->solver.conflict;
+  const auto &conflict = engine->solver.conflict;
   for (int i = 0; i < conflict.size(); ++i)
     failed.emplace_back(static_cast<uint32_t>(Minisat::var(conflict[i])), !Minisat::sign(conflict[i]));
   std::sort(failed.begin(), failed.end());

@@ -2,7 +2,7 @@
 
 #include "ComponentBuilder.h"
 
-#include "llvm/ADT/ScopeExit.h"
+#include "tenon/Support/Portable.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace tenon;
@@ -235,7 +235,7 @@ private:
       addCondition(statement, "While", head, body, after);
     }
     {
-      auto restore = llvm::make_scope_exit([this, outer = loop] { loop = outer; });
+      ScopeExit restore([this, outer = loop] { loop = outer; });
       loop = LoopTargets{after, next};
       if (std::optional<Point> end = lower(*statement.children[0], body))
         builder.pass(*end, next);
@@ -262,7 +262,7 @@ private:
   }
 
   std::optional<Point> lowerCall(const Statement &statement, Point at) {
-    auto restore = llvm::make_scope_exit([this, outer = returnTo, outerLoop = loop] {
+    ScopeExit restore([this, outer = returnTo, outerLoop = loop] {
       returnTo = outer;
       loop = outerLoop;
     });

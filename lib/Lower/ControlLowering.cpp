@@ -6,8 +6,7 @@
 
 #include "tenon/Lts/LabelSpelling.h"
 #include "tenon/Support/LabelSets.h"
-
-#include "llvm/ADT/ScopeExit.h"
+#include "tenon/Support/Portable.h"
 
 #include <map>
 
@@ -246,7 +245,7 @@ ControlTask *Lowering::controlTask(const CompositeModel &composite, ArrayRef<Val
     diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
     return nullptr;
   }
-  auto leave = make_scope_exit([&] { tasksInProgress.erase(name); });
+  ScopeExit leave([&] { tasksInProgress.erase(name); });
   std::optional<Network> plant;
   if (std::optional<DividedNetwork> body = bodyNetwork(&composite, arguments))
     plant = std::move(body->network);

@@ -146,7 +146,7 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
       if (Subject &subject = subjects.insert({operation, {owner}}).first->second; subject.owner != owner)
         subject.owner.clear();
     }
-  for (const LeafAction &action : subjects.empty() ? std::nullopt : actions) {
+  for (const LeafAction &action : subjects.empty() ? ArrayRef<LeafAction>() : actions) {
     // If the label has come here from another leaf, its way from here on is known.
     ArrayRef<const LabelOperation *> own = system.leaves[action.leaf].operations;
     own = own.drop_while([](const LabelOperation *first) { return first->kind == LabelOperation::Kind::Enclose; });

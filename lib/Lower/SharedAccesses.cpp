@@ -395,7 +395,7 @@ void SharedConnector::followJoints(uint32_t number) {
     }
     for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
       program.transitions.push_back(step);
-      for (LabelId rule : step.action.label == action ? ArrayRef(joint.rules) : std::nullopt)
+      for (LabelId rule : step.action.label == action ? ArrayRef(joint.rules) : ArrayRef<LabelId>())
         program.transitions.emplace_back(step).action.label = rule;
     }
   }

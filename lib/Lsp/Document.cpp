@@ -76,9 +76,10 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overla
   for (const ast::SourceFile &file : model->files())
     for (const ast::Definition *definition : file.definitions)
       if (const auto *imported = dyn_cast<ast::ImportDefinition>(definition)) {
-        SmallString<128> target = imported->file.name;
-        sys::fs::make_absolute(sys::path::parent_path(sources().getMemoryBuffer(file.bufferId)->getBufferIdentifier()),
-                               target);
+        SmallString<128> target;
+        if (sys::path::is_relative(imported->file.name))
+          target = sys::path::parent_path(sources().getMemoryBuffer(file.bufferId)->getBufferIdentifier());
+        sys::path::append(target, imported->file.name);
         model->overlay(target);
       }
   symbols = collectSymbols(model->files());

@@ -25,10 +25,10 @@ Session::Handler Session::handlerOf(StringRef method) {
 }
 
 bool Session::needsPosition(StringRef method) {
-  return StringSwitch<bool>(method)
-      .Cases("textDocument/completion", "textDocument/hover", "textDocument/definition", "textDocument/references",
-             "textDocument/documentHighlight", "textDocument/prepareRename", "textDocument/rename", true)
-      .Default(false);
+  return is_contained({"textDocument/completion", "textDocument/hover", "textDocument/definition",
+                       "textDocument/references", "textDocument/documentHighlight", "textDocument/prepareRename",
+                       "textDocument/rename"},
+                      method);
 }
 
 std::optional<size_t> Session::offsetIn(OpenDocument &open, const Params &params) {

@@ -119,7 +119,7 @@ void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
       field.set(next.data(), field.domain.contains(number) ? static_cast<int64_t>(number.numerator) : field.domain.low);
   }
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    for (const BitField &field : isLive(state.place, id) ? std::nullopt : layout.cellsOf(id))
+    for (const BitField &field : isLive(state.place, id) ? ArrayRef<BitField>() : layout.cellsOf(id))
       field.set(next.data(), field.domain.low);
 }
 

@@ -51,7 +51,7 @@ std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableI
 }
 
 std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) const {
-  PackedCode code(table->layout, std::nullopt);
+  PackedCode code(table->layout, {});
   PackedCode::Root root = code.add(condition);
   return [code, root, machine = PackedMachine(table->layout)](const uint64_t *state) mutable {
     machine.load(code, state, nullptr);

@@ -96,7 +96,7 @@ BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &
 //===----------------------------------------------------------------------===//
 
 StepFacts::StepFacts(const StepTable &table, const StepReductions &reductions)
-    : steps(reductions.steps.size()), ledAt(table.stations.size()), code(table.layout, std::nullopt) {
+    : steps(reductions.steps.size()), ledAt(table.stations.size()), code(table.layout, {}) {
   DenseMap<Term, uint32_t> numbers;
   std::vector<BitVector> reads;
   auto factOf = [&](Term term, const StaticStep &source) {

@@ -99,7 +99,7 @@ void StepSlots::findBounds(VariableId id) {
 }
 
 ArrayRef<StaticStep::Bounds> StepSlots::boundsAt(uint32_t component, Location location) const {
-  return component < known.size() ? ArrayRef(known[component][location]) : std::nullopt;
+  return component < known.size() ? ArrayRef(known[component][location]) : ArrayRef<StaticStep::Bounds>();
 }
 
 void StepSlots::narrow(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {

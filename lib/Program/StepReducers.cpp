@@ -34,7 +34,7 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
           next.count == 0 && !station.eager.empty())
         next = runner.run(station.eager, &station, state.data());
     if (next.count == 0) {
-      rules = sets ? sets->choose(state.data()) : std::nullopt;
+      rules = sets ? sets->choose(state.data()) : ArrayRef<uint32_t>();
       if (rules.empty())
         for (uint32_t component : table.leaders)
           append_range(rules, table.stations[table.stationOf(component, state.data())].rules);

@@ -100,7 +100,7 @@ void StepTable::addEagerRules(uint32_t component, Location location) {
               !is_contained(station.eager, rule))
             station.eager.push_back(rule);
   }
-  station.isEager = station.code.emplace(layout, std::nullopt).add(at.condition);
+  station.isEager = station.code.emplace(layout, ArrayRef<StepInput>()).add(at.condition);
   station.isLocal = at.isLocal;
   if (eagerComponents.empty() || eagerComponents.back() != component)
     eagerComponents.push_back(component);
@@ -155,7 +155,7 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   }
   if (guard != system.terms->boolean(true))
     step.guard = step.code.add(guard);
-  for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : std::nullopt)
+  for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
     step.message.push_back(step.code.add(value));
   step.inputCount = countValues(step.source.inputs);
   step.cleared.resize(layout.words());
@@ -182,7 +182,7 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
       addWakes(step, component);
     if (from)
       for (unsigned id : plan.components[component][(*from)[component]].live.set_bits())
-        for (const BitField &field : isLive(target, id) ? std::nullopt : layout.cellsOf(id))
+        for (const BitField &field : isLive(target, id) ? ArrayRef<BitField>() : layout.cellsOf(id))
           step.cleared[field.word] |= field.mask;
   }
   return step;

@@ -170,14 +170,15 @@ private:
   std::vector<Run::Leaf> processesOf(const Run &run) const {
     Run leaves;
     ArrayRef<Run::Step> earlier = ArrayRef(run.trace).drop_back();
-    for (auto mover : run.programs ? ArrayRef(run.trace.back().inPrograms.movers) : std::nullopt)
+    for (auto mover :
+         run.programs ? ArrayRef(run.trace.back().inPrograms.movers) : ArrayRef<std::pair<uint32_t, uint32_t>>())
       if (const Program &program = programAt(*run.programs, mover.first);
           !program.process.empty() && !transitionAt(*run.programs, mover).isBystander)
         leaves.leaves.push_back({.name = program.name,
                                  .process = program.process,
                                  .stateCount = program.locations.size(),
                                  .number = transitionAt(*run.programs, mover).from});
-    for (uint32_t mover : run.programs ? std::nullopt : ArrayRef(run.trace.back().inNetwork.movers)) {
+    for (uint32_t mover : run.programs ? ArrayRef<uint32_t>() : ArrayRef(run.trace.back().inNetwork.movers)) {
       const auto &[name, lts, rest, origin] = run.network->components[mover];
       Run::Leaf leaf{.name = name, .process = lts->name(), .stateCount = lts->stateCount()};
       for (const Run::Step &step : earlier)
@@ -215,7 +216,7 @@ private:
   std::string describeOpenValues() const {
     std::vector<Valuation> open;
     const ProgramSystem *programs = counterexample.programs.get();
-    for (auto [id, value] : enumerate(programs ? ArrayRef(counterexample.initialValues) : std::nullopt)) {
+    for (auto [id, value] : enumerate(programs ? ArrayRef(counterexample.initialValues) : ArrayRef<Valuation>())) {
       const ProgramVariable &variable = programs->variables[id];
       const Program &owner = programs->components[variable.component];
       if (!variable.initial && owner.initial != ErrorLocation &&

@@ -113,7 +113,8 @@ bool GameArena::findProbes() {
     if (!suffix.empty() || termOf.contains(id))
       noticed.insert(id);
   }
-  for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+  for (const ProgramTransition &t :
+       system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
     for (VariableId id : t.action.variablesRead())
       noticed.insert(id);
   auto isProbe = [&](LabelId label) { return system.labels->text(label).contains(SiteProbeGap); };

@@ -122,7 +122,7 @@ private:
     std::optional<EditWords> words =
         whole.isGood() ? expectedToStdOptional(wordsFor(whole, Mentions(whole), question, {})) : std::nullopt;
     std::vector<std::string> names;
-    for (const ast::Definition *definition : words ? ArrayRef(words->editable) : std::nullopt)
+    for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
       if (none_of(original.frontend().files().back().definitions,
                   [&](const ast::Definition *own) { return own->name.name == definition->name.name; }))
         names.push_back(definition->name.name.str());

@@ -265,8 +265,8 @@ private:
     aim.known.resize(std::min(aim.known.size(), MaxKnown));
     aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
     // Transition systems have tried all values already.
-    for (const Run::Step &step :
-         takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace) : std::nullopt)
+    for (const Run::Step &step : takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace)
+                                                                                : ArrayRef<Run::Step>())
       for (const DataValue &value : step.inPrograms.inputs)
         if (numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
           numbers.push_back(value.scalar());

@@ -146,7 +146,8 @@ public:
       sent.push_back(step.inPrograms);
     for (const Program &component : system.components)
       live.push_back(liveVariables(component, system.variables.size()));
-    for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+    for (const ProgramTransition &t :
+         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
       for (VariableId id : t.action.variablesRead())
         watched.set(id);
     for (const Valuation &valuation : run.initialValues)

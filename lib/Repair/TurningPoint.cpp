@@ -182,7 +182,7 @@ private:
       positions[node] = position;
     std::vector<Arcs> arcs(region.size());
     for (auto [own, node] : zip(arcs, region))
-      for (const Link &link : nodes[node].links ? ArrayRef(*nodes[node].links) : std::nullopt)
+      for (const Link &link : nodes[node].links ? ArrayRef(*nodes[node].links) : ArrayRef<Link>())
         if (isOpen(link) && positions.contains(link.target))
           own.emplace_back(positions[link.target], &link);
     return arcs;

@@ -25,7 +25,9 @@ Mentions::Mentions(const LoadedModel &loaded) {
     const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
     for (const TextToken &token : tokenize(spellingOf(definition->range)))
       own.insert(token.text);
-    for (const ast::LocalProcess &local : process ? process->locals : component ? component->locals : std::nullopt)
+    for (const ast::LocalProcess &local : process     ? process->locals
+                                          : component ? component->locals
+                                                      : ArrayRef<ast::LocalProcess>())
       own.erase(local.name.name);
     // An observer or fluent that looks at the variables of a component is not made of it.
     const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);

@@ -30,7 +30,7 @@ public:
       wanted[a] = labels.contains(label);
       rulesWith[label].push_back(a);
     }
-    for (LabelId label : every ? llvm::ArrayRef(source.labels) : std::nullopt)
+    for (LabelId label : every ? llvm::ArrayRef(source.labels) : llvm::ArrayRef<LabelId>())
       if (rulesWith[label].size() != 1)
         for (Action a : choices.emplace_back(rulesWith[label]))
           wanted.reset(a);

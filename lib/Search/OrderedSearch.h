@@ -13,8 +13,7 @@
 #include "StateTable.h"
 
 #include "tenon/Support/Host/Threads.h"
-
-#include "llvm/ADT/ScopeExit.h"
+#include "tenon/Support/Portable.h"
 
 #include <condition_variable>
 #include <deque>
@@ -251,7 +250,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
     hasWork.notify_all();
     threads.clear();
   };
-  auto atExit = llvm::make_scope_exit(dismiss);
+  ScopeExit atExit(dismiss);
   Work unpaid = product.setUpWork();
   for (size_t nextCheck = 0; !frontier.queue.empty();) {
     if (!budget.allowsStates(frontier.found))

@@ -396,7 +396,7 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
       range, "no channel named '" + text + "'" +
                  suggestion(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
   std::string parts;
-  for (const ChannelModel &known : diagnostics.maySuggest() ? ArrayRef(channels) : std::nullopt)
+  for (const ChannelModel &known : diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
     if (isLabelPrefix(analyzer.model->labels->text(label), analyzer.model->labels->text(known.label)) &&
         parts.size() < 40)
       parts += (parts.empty() ? "" : ", ") + known.name;

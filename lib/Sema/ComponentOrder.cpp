@@ -21,7 +21,7 @@ namespace tenon {
 
 ComponentElaborator::Operands ComponentElaborator::indicesOf(const ast::LabelElement *label) {
   Operands indices;
-  for (const ast::LabelPart &part : label ? label->parts : std::nullopt)
+  for (const ast::LabelPart &part : label ? label->parts : ArrayRef<ast::LabelPart>())
     if (part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression)
       indices.push_back(part.index.low);
   return indices;

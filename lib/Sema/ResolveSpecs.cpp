@@ -1,8 +1,7 @@
 //===- ResolveSpecs.cpp - Goals of controllers, and macros ----------------===//
 
 #include "Analyzer.h"
-
-#include "llvm/ADT/StringSwitch.h"
+#include "tenon/Support/Portable.h"
 
 using namespace llvm;
 
@@ -111,14 +110,14 @@ void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
 
 void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite) {
   StringRef word = definition.control.name;
-  composite.control = StringSwitch<ControlKind>(word)
-                          .Cases("controller", "gr", ControlKind::Controller)
-                          .Case("heuristic", ControlKind::Heuristic)
-                          .Case("monolithicDirector", ControlKind::Director)
-                          .Case("checkCompatibility", ControlKind::Compatibility)
-                          .Case("plant", ControlKind::Plant)
-                          .Case("controlled_det", ControlKind::Determinized)
-                          .Default(ControlKind::None);
+  composite.control = WordSwitch<ControlKind>(word)
+                          .on({"controller", "gr"}, ControlKind::Controller)
+                          .on({"heuristic"}, ControlKind::Heuristic)
+                          .on({"monolithicDirector"}, ControlKind::Director)
+                          .on({"checkCompatibility"}, ControlKind::Compatibility)
+                          .on({"plant"}, ControlKind::Plant)
+                          .on({"controlled_det"}, ControlKind::Determinized)
+                          .otherwise(ControlKind::None);
   if (!definition.spec) {
     if (!word.empty())
       diagnostics.error(definition.control.range,

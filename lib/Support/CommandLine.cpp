@@ -21,7 +21,7 @@ void acceptOnly(cl::OptionCategory &category, ArrayRef<cl::SubCommand *> command
     cl::HideUnrelatedOptions(category, command);
     for (auto &entry : cl::getRegisteredOptions(command))
       if (entry.second->getOptionHiddenFlag() == cl::ReallyHidden ||
-          is_contained({"print-options", "print-all-options"}, entry.getKey()))
+          is_contained({"print-options", "print-all-options"}, entry.second->ArgStr))
         foreign.insert(entry.second);
   };
   collect(cl::SubCommand::getTopLevel());

@@ -229,14 +229,15 @@ void StateNormalizer::Task::solveConditions() {
 /// Conditions on symbols that have nothing to do with the store: they can be true, and no more is needed.
 void StateNormalizer::Task::dropUnrelated() {
   EquivalenceClasses<VariableId> classes;
-  constexpr VariableId Kept = ~VariableId(0);
-  classes.insert(Kept);
+  std::optional<VariableId> kept; // One variable stands for all that are kept.
   auto join = [&](Term term, bool isKept) {
     std::vector<VariableId> ids = variablesOf(term);
     for (VariableId id : ids) {
       classes.unionSets(ids.front(), id);
-      if (isKept || isPrimed(id))
-        classes.unionSets(Kept, id);
+      if (isKept || isPrimed(id)) {
+        kept = kept.value_or(id);
+        classes.unionSets(*kept, id);
+      }
     }
   };
   for (Term value : store)
@@ -246,7 +247,7 @@ void StateNormalizer::Task::dropUnrelated() {
     join(condition, false);
   erase_if(conditions, [&](Term condition) {
     std::vector<VariableId> ids = variablesOf(condition);
-    return ids.empty() || !classes.isEquivalent(Kept, ids.front());
+    return ids.empty() || !kept || !classes.isEquivalent(*kept, ids.front());
   });
 }
 

@@ -2,8 +2,8 @@
 
 #include "SyntaxErrors.h"
 
+#include "tenon/Support/Portable.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 
@@ -29,17 +29,16 @@ bool SyntaxErrorReporter::component() {
 
 /// What to write for a word of Promela or C; empty for other words.
 llvm::StringRef SyntaxErrorReporter::foreignAdvice(llvm::StringRef word) {
-  return llvm::StringSwitch<llvm::StringRef>(word)
-      .Cases("enum", "mtype", "a set is an enumeration: `set Kind = {data, ack}`, and then `Kind k = ack;`")
-      .Cases("typedef", "record", "a record is `struct Packet { 0..9 id; bool last; }`")
-      .Case("chan", "a channel is declared outside of components: `channel c : int buffer 3;`")
-      .Cases("proctype", "active", "a process with variables is `component P { … }`")
-      .Cases("ltl", "never",
-             "a formula is `assert Served = [](ask -> <>enter)`, and a goal `check S satisfies Served;`")
-      .Case("inline", "a function is `void f(int x) { … }`")
-      .Case("d_step", "`atomic { … }` is one step")
-      .Case("goto", "use a loop with `break` and `continue`, or the automaton form")
-      .Default("");
+  return WordSwitch<llvm::StringRef>(word)
+      .on({"enum", "mtype"}, "a set is an enumeration: `set Kind = {data, ack}`, and then `Kind k = ack;`")
+      .on({"typedef", "record"}, "a record is `struct Packet { 0..9 id; bool last; }`")
+      .on({"chan"}, "a channel is declared outside of components: `channel c : int buffer 3;`")
+      .on({"proctype", "active"}, "a process with variables is `component P { … }`")
+      .on({"ltl", "never"}, "a formula is `assert Served = [](ask -> <>enter)`, and a goal `check S satisfies Served;`")
+      .on({"inline"}, "a function is `void f(int x) { … }`")
+      .on({"d_step"}, "`atomic { … }` is one step")
+      .on({"goto"}, "use a loop with `break` and `continue`, or the automaton form")
+      .otherwise("");
 }
 
 bool SyntaxErrorReporter::foreignWord() {

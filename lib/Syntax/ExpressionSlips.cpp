@@ -1,8 +1,7 @@
 //===- ExpressionSlips.cpp - Slips in brackets, labels and formulas -------===//
 
 #include "SyntaxErrors.h"
-
-#include "llvm/ADT/StringSwitch.h"
+#include "tenon/Support/Portable.h"
 
 namespace tenon {
 
@@ -111,12 +110,12 @@ bool SyntaxErrorReporter::misspeltComparison() {
   // The first half may be an operator of its own, so that only the second does not fit.
   for (auto [begin, end] : {std::pair(at, at + 2), std::pair(at - 1, at + 1), std::pair(at, at + 1)}) {
     std::string written = text(begin, end);
-    auto [meant, meantType] = llvm::StringSwitch<std::pair<llvm::StringRef, size_t>>(written)
-                                  .Cases("=<", "= <", "< =", {"<=", T::LessEqual})
-                                  .Cases("=>", "= >", "> =", {">=", T::GreaterEqual})
-                                  .Cases("=!", "! =", "<>", "/=", "~=", "!==", {"!=", T::NotEqual})
-                                  .Cases("===", "= =", {"==", T::EqualEqual})
-                                  .Default({});
+    auto [meant, meantType] = WordSwitch<std::pair<llvm::StringRef, size_t>>(written)
+                                  .on({"=<", "= <", "< ="}, {"<=", T::LessEqual})
+                                  .on({"=>", "= >", "> ="}, {">=", T::GreaterEqual})
+                                  .on({"=!", "! =", "<>", "/=", "~=", "!=="}, {"!=", T::NotEqual})
+                                  .on({"===", "= ="}, {"==", T::EqualEqual})
+                                  .otherwise({});
     if (meant.empty() || atEnd(end - 1))
       continue;
     error(tokens.range(tokens.at(begin).begin, tokens.at(end - 1).end),

@@ -61,7 +61,7 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
 std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary) {
   std::vector<std::string> words;
   for (size_t type = 0; type <= vocabulary.getMaxTokenType(); ++type) {
-    std::string literal = vocabulary.getLiteralName(type);
+    std::string literal(vocabulary.getLiteralName(type));
     llvm::StringRef word = llvm::StringRef(literal).trim('\'');
     bool isOperator = word == "X" || word == "U" || word == "W";
     if (!word.empty() && !isOperator && llvm::all_of(word, [](char c) { return llvm::isAlpha(c) || c == '_'; }))

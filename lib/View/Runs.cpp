@@ -53,7 +53,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
     return;
   json::Object buffers; // For each array of a buffer, the variable that counts the messages, and their width.
   const ProgramVariable *length = nullptr;
-  for (const ProgramVariable &variable : run.programs ? ArrayRef(run.programs->variables) : std::nullopt)
+  for (const ProgramVariable &variable : run.programs ? ArrayRef(run.programs->variables) : ArrayRef<ProgramVariable>())
     if (!length || length->component != variable.component)
       length = &variable;
     else if (programAt(*run.programs, variable.component).isBuffer)

@@ -186,7 +186,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Option
   bool hasRepairGoals = !tasks.empty(), isNamed = !options.system.empty() || !options.property.empty();
   if (!options.system.empty() && !options.property.empty()) {
     // A formula means what its goal says.
-    for (const Goal *goal : hasRepairGoals ? std::nullopt : model.goalsAbout(options.system, options.property))
+    for (const Goal *goal :
+         hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(options.system, options.property))
       if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
         tasks.emplace_back(RepairTask::of(*goal)).question.component = options.component;
     return tasks.empty() ? completed(model, options) : tasks;

@@ -205,7 +205,7 @@ struct Answer {
   const ControlReport *control() const { return std::get_if<ControlReport>(&evidence); }
   llvm::ArrayRef<TerminalSetReport> terminalSets() const {
     const auto *sets = std::get_if<TerminalSets>(&evidence);
-    return sets ? llvm::ArrayRef(sets->listed) : std::nullopt;
+    return sets ? llvm::ArrayRef(sets->listed) : llvm::ArrayRef<TerminalSetReport>();
   }
   /// The counterexample, and the run into each terminal set.
   std::vector<Run *> runs();

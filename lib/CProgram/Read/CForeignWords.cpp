@@ -1,8 +1,7 @@
 //===- CForeignWords.cpp - Words of C that the subset does not have -------===//
 
 #include "CForeignWords.h"
-
-#include "llvm/ADT/StringSwitch.h"
+#include "tenon/Support/Portable.h"
 
 namespace tenon {
 
@@ -20,14 +19,14 @@ enum class Place {
 } // namespace
 
 static Place placeOf(llvm::StringRef word) {
-  return llvm::StringSwitch<Place>(word)
-      .Cases("_Thread_local", "_Atomic", "_Noreturn", "_Alignas", "_Complex", Place::Nothing)
-      .Cases("__attribute__", "__attribute", "__declspec", "__extension__", "__thread", Place::Nothing)
-      .Cases("__restrict", "__restrict__", "__inline", "__inline__", "__volatile__", Place::Nothing)
-      .Cases("_Static_assert", "asm", "__asm__", "__asm", Place::Statement)
-      .Cases("_Alignof", "__alignof__", "_Generic", "__builtin_offsetof", Place::Number)
-      .Cases("typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64", Place::Type)
-      .Default(Place::Known);
+  return WordSwitch<Place>(word)
+      .on({"_Thread_local", "_Atomic", "_Noreturn", "_Alignas", "_Complex"}, Place::Nothing)
+      .on({"__attribute__", "__attribute", "__declspec", "__extension__", "__thread"}, Place::Nothing)
+      .on({"__restrict", "__restrict__", "__inline", "__inline__", "__volatile__"}, Place::Nothing)
+      .on({"_Static_assert", "asm", "__asm__", "__asm"}, Place::Statement)
+      .on({"_Alignof", "__alignof__", "_Generic", "__builtin_offsetof"}, Place::Number)
+      .on({"typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64"}, Place::Type)
+      .otherwise(Place::Known);
 }
 
 /// Behind the parentheses that open there.

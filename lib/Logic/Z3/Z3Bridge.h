@@ -37,8 +37,9 @@ public:
   /// Each check of the solver may cost so much.
   void setEffort(z3::solver &solver, uint64_t effort, SmtTheory theory = SmtTheory::General);
 
-  /// The variables that no term of a program has, for use within this room; numbered from 0.
-  static VariableId internalVariable(uint32_t number) { return ~VariableId(0) - number; }
+  /// The variables that no term of a program has, for use within this room; numbered from 0. The two greatest
+  /// numbers are left out, because a DenseMap reserves them.
+  static VariableId internalVariable(uint32_t number) { return ~VariableId(0) - 2 - number; }
 
   uint32_t countedEffort = 0; ///< What a budget has been told of.
 

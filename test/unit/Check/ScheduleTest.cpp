@@ -82,7 +82,8 @@ CheckOptions eagerTurns(uint64_t seed) {
 
 std::vector<std::string> actionsOf(const Answer &result) {
   std::vector<std::string> actions;
-  for (const Run::Step &step : result.counterexample ? llvm::ArrayRef(result.counterexample->trace) : std::nullopt)
+  for (const Run::Step &step :
+       result.counterexample ? llvm::ArrayRef(result.counterexample->trace) : llvm::ArrayRef<Run::Step>())
     actions.push_back(step.action);
   return actions;
 }
