@@ -4,6 +4,7 @@ project(tenon VERSION 0.1.0 LANGUAGES C CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and looking for them would read every source twice.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Build type" FORCE)
@@ -13,31 +14,19 @@ option(BUILD_TESTING "Build the tests and benchmarks, too" OFF)
 option(TENON_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(TENON_COVERAGE "Build with gcov instrumentation" OFF)
 option(TENON_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
-option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors" ON)
+option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors, as the presets have it" OFF)
 
 include(GNUInstallDirs)
-find_package(LLVM 19.1 REQUIRED CONFIG)
-find_package(antlr4-runtime REQUIRED CONFIG)
-find_package(Threads REQUIRED)
-find_program(ANTLR4_TOOL antlr4 REQUIRED)
+include(cmake/Dependencies.cmake)
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   # Without this setting, ccache passes over every file that uses a precompiled header.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
 endif()
 
-llvm_map_components_to_libnames(TENON_LLVM_LIBRARIES support)
-# LLVM's Support has a client of Z3 that Tenon does not use, and would make every program link the solver.
-get_target_property(llvm_dependencies LLVMSupport INTERFACE_LINK_LIBRARIES)
-list(FILTER llvm_dependencies EXCLUDE REGEX "z3")
-set_target_properties(LLVMSupport PROPERTIES INTERFACE_LINK_LIBRARIES "${llvm_dependencies}")
-
 configure_file(include/tenon/Config/Version.h.in include/tenon/Config/Version.h @ONLY)
 
 # What `tenon --version` says of the build.
-find_path(Z3_INCLUDE_DIR z3++.h REQUIRED)
-file(STRINGS ${Z3_INCLUDE_DIR}/z3_version.h TENON_Z3_VERSION REGEX "Z3_FULL_VERSION")
-string(REGEX REPLACE ".*\"([0-9.]+)\".*" "\\1" TENON_Z3_VERSION "${TENON_Z3_VERSION}")
 configure_file(include/tenon/Config/Build.h.in include/tenon/Config/Build.h @ONLY)
 set(TENON_REVISION_HEADER ${PROJECT_BINARY_DIR}/include/tenon/Config/Revision.h)
 add_custom_target(tenonRevision BYPRODUCTS ${TENON_REVISION_HEADER}
@@ -150,24 +139,4 @@ file(GENERATE OUTPUT compile_flags.txt CONTENT "-xc++
 -isystem$<JOIN:${LLVM_INCLUDE_DIRS};${MPI_C_INCLUDE_DIRS};$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>;${PROJECT_BINARY_DIR}/lib/CProgram/Read/generated,\n-isystem>
 ")
 
-# The texts of an installation are those of the repository.
-install(FILES README.md TYPE DOC)
-install(FILES LICENSE TYPE DOC RENAME copyright)
-install(DIRECTORY docs examples TYPE DOC)
-
-# What is packed is what `./dev package` builds, not the tests.
-set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
-set(CPACK_PACKAGE_NAME tenon)
-set(CPACK_PACKAGE_VENDOR "the Tenon developers")
-set(CPACK_PACKAGE_CONTACT "the Tenon developers <tenon@localhost>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Compiler of models of concurrent systems to verdicts and repairs")
-set(CPACK_PACKAGE_DESCRIPTION
-    "Reads FSP and components with data, checks deadlock, safety, progress and temporal formulas, proves properties with
-learned assumptions, synthesizes interfaces, and repairs models and C programs as edits of their source.")
-set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
-set(CPACK_STRIP_FILES ON)
-set(CPACK_GENERATOR DEB)
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-include(CPack)
+include(cmake/Packages.cmake)

@@ -1,6 +1,3 @@
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-find_package(GTest REQUIRED)
-find_package(rapidcheck REQUIRED CONFIG)
 include(GoogleTest)
 include(ProcessorCount)
 
@@ -24,11 +21,6 @@ set(TENON_TEST_ENVIRONMENT
     "UBSAN_OPTIONS=print_stacktrace=1")
 
 # lit: one ctest test for each folder here that has tests in it.
-find_program(TENON_LIT NAMES lit llvm-lit lit.py REQUIRED
-             HINTS ${LLVM_TOOLS_BINARY_DIR} ${LLVM_INSTALL_PREFIX}/build/utils/lit ${LLVM_INSTALL_PREFIX}/utils/lit)
-foreach(tool FileCheck not split-file count)
-  find_program(TENON_${tool} NAMES ${tool} ${tool}-19 REQUIRED HINTS ${LLVM_TOOLS_BINARY_DIR})
-endforeach()
 if(TARGET tenon-mpi AND MPIEXEC_EXECUTABLE)
   set(TENON_HAS_MPI ON)
 else()

@@ -1,30 +1,70 @@
 #!/usr/bin/env bash
 # Installs Tenon in the ways of docs/install.md, and checks an example with each installation from another folder.
-# usage: test/installations.sh [dev] [cmake] [package] [container]     (all four unless some are named)
+# usage: test/installations.sh [--keep FOLDER] [WAY...]     (all ways unless some are named)
 #
-# `cmake` and `container` build the last commit from scratch. `package` needs root, and so does `container` without Docker.
+#   dev        `cmake --install` of this clone's build
+#   cmake      plain CMake
+#   debian13   both commands of the README in a fresh Debian 13
+#   conda      plain CMake with the toolchain of conda-forge, and the verdicts of all examples; it needs micromamba, and
+#              MiniSat from the system
+#   archive    the archive in bare Debian 12 and 13, for a user who is not root
+#   package    the Debian package in a bare Debian 12
+#   container  the Dockerfile
+#
+# `dev`, `archive` and `package` take the files as they are, and the others build the last commit. Whatever runs in
+# another Debian needs root. With --keep, the systems and builds stay in FOLDER, and the next run goes on from them.
 set -euo pipefail
 
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
-work=$(mktemp -d)
-trap 'rm -rf --one-file-system "$work"' EXIT
+jobs=${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}
+if [[ ${1:-} == --keep ]]; then
+  mkdir -p "$2"
+  work=$(realpath "$2")
+  shift 2
+else
+  work=$(mktemp -d)
+  trap 'rm -rf --one-file-system "$work"' EXIT
+fi
 cd "$work"
 
 # check PREFIX COMMAND...
 check() { "${@:2}" check "$1/share/doc/tenon/examples/lock.fsp" | grep 'all as wanted$'; }
 
-# clean_debian FOLDER
-clean_debian() {
-  if [[ ! -d debian ]]; then
-    command -v debootstrap >/dev/null || apt-get install -y -qq debootstrap
-    debootstrap --variant=minbase bookworm debian | tail -n 3
-    cp -r /etc/apt/apt.conf.d/. debian/etc/apt/apt.conf.d/ # a proxy, where one is needed
-  fi
-  cp -a debian "$1"
+# last_commit FOLDER
+last_commit() {
+  git init -q "$1"
+  git -C "$1" fetch -q "$root" HEAD
+  git -C "$1" checkout -q --detach FETCH_HEAD
 }
 
-# inside FOLDER COMMAND...: Java needs /proc, which is mounted for this command alone.
-inside() { unshare --mount-proc="$1/proc" chroot "$@"; }
+# clean_debian FOLDER [RELEASE]
+clean_debian() {
+  local release=${2:-bookworm}
+  if [[ ! -d $release ]]; then
+    command -v debootstrap >/dev/null || apt-get install -y -qq debootstrap
+    rm -rf --one-file-system unfinished
+    debootstrap --variant=minbase "$release" unfinished | tail -n 3
+    cp -r /etc/apt/apt.conf.d/. unfinished/etc/apt/apt.conf.d/ # a proxy, where one is needed
+    mv unfinished "$release"
+  fi
+  rm -rf --one-file-system "$1"
+  cp -a "$release" "$1"
+}
+
+# inside [OPTION...] FOLDER COMMAND...: like chroot, with /proc and /dev mounted for this command alone. Of the
+# environment it gets only the number of jobs and the proxies.
+inside() {
+  local options=() name variables=(HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin CMAKE_BUILD_PARALLEL_LEVEL="$jobs")
+  while [[ $1 == --* ]]; do
+    options+=("$1")
+    shift
+  done
+  for name in http_proxy https_proxy no_proxy; do
+    [[ -z ${!name:-} ]] || variables+=("$name=${!name}")
+  done
+  unshare --mount-proc="$1/proc" sh -c 'mount --rbind /dev "$0/dev" && exec "$@"' "$1" \
+    env -i "${variables[@]}" chroot "${options[@]}" "$@"
+}
 
 by_dev() {
   "$root/dev" --version
@@ -33,22 +73,63 @@ by_dev() {
 }
 
 by_cmake() {
-  git clone -q "file://$root" clone
-  (cd clone && cmake -B build && cmake --build build && cmake --install build --prefix "$work/cmake" >/dev/null)
+  last_commit clone
+  (cd clone && cmake -B build && cmake --build build --parallel "$jobs" && cmake --install build --prefix "$work/cmake" >/dev/null)
   rm -rf clone
   check "$work/cmake" cmake/bin/tenon
 }
 
+by_debian13() {
+  [[ -d debian13 ]] || clean_debian debian13 trixie
+  last_commit debian13/tenon
+  cp /etc/ssl/certs/ca-certificates.crt debian13/etc/outer.crt # npm has to trust what this machine trusts.
+  inside debian13 sh -c 'cd /tenon && ./dev check examples/lock.fsp && NODE_EXTRA_CA_CERTS=/etc/outer.crt ./dev test'
+}
+
+by_conda() {
+  local example run=(micromamba run --prefix "$work/conda")
+  [[ -d conda ]] || micromamba create --yes --quiet --prefix "$work/conda" --override-channels --channel conda-forge \
+    gxx cmake ninja ccache llvmdev antlr antlr-cpp-runtime libz3 libutf8proc
+  last_commit conda-source
+  "${run[@]}" cmake -S conda-source -B conda-build -G Ninja
+  "${run[@]}" cmake --build conda-build --parallel "$jobs"
+  "${run[@]}" cmake --install conda-build --prefix "$work/conda-prefix" >/dev/null
+  conda-prefix/bin/tenon --version
+  for example in conda-prefix/share/doc/tenon/examples/*.fsp; do
+    conda-prefix/bin/tenon check "$example" >verdicts 2>&1 || { echo "$example:" && cat verdicts && exit 1; }
+  done
+}
+
+by_archive() {
+  local archive release
+  archive=$("$root/dev" package | grep '[.]tar[.]gz$')
+  for release in bookworm trixie; do
+    clean_debian archive "$release"
+    install -m 644 "$archive" archive/tmp/tenon.tar.gz
+    inside --userspec=nobody:nogroup archive env HOME=/tmp sh -e <<'END'
+mkdir "/tmp/my tools" /tmp/bin
+tar -xzf /tmp/tenon.tar.gz -C "/tmp/my tools" --strip-components=1
+ln -s "/tmp/my tools/bin/tenon" /tmp/bin/tenon
+cd "/tmp/my tools/share/doc/tenon"
+test -s licenses/z3.txt
+if ldd ../../../bin/* ../../../lib*/*.so* | grep 'not found'; then exit 1; fi
+"/tmp/my tools/bin/tenon" check examples/lock.fsp | grep 'all as wanted$'
+/tmp/bin/tenon repair examples/password.fsp -o /tmp/repaired.fsp >/dev/null
+/tmp/bin/tenon verify /tmp/repaired.fsp --system Protocol --property Encrypts
+END
+  done
+}
+
 by_package() {
   clean_debian package
-  cp "$("$root/dev" package)" package/tmp/tenon.deb
-  chroot package sh -c 'apt-get update -qq && apt-get install -y -qq --no-install-recommends /tmp/tenon.deb' >/dev/null
-  check /usr chroot package tenon
+  cp "$("$root/dev" package | grep '[.]deb$')" package/tmp/tenon.deb
+  inside package sh -c 'apt-get update -qq && apt-get install -y -qq --no-install-recommends /tmp/tenon.deb' >/dev/null
+  check /usr inside package tenon
 }
 
 # Without a Docker engine, the lines of the Dockerfile are carried out here, each stage in a clean Debian.
 by_container() {
-  git clone -q "file://$root" context
+  last_commit context
   if docker info >/dev/null 2>&1; then
     check /usr/local docker run --rm "$(docker build -q -f context/tools/docker/Dockerfile context)"
     return
@@ -67,9 +148,9 @@ by_container() {
   check /usr/local chroot "$stage" /usr/local/bin/tenon
 }
 
-(($#)) || set -- dev cmake package container
+(($#)) || set -- dev cmake debian13 conda archive package container
 for way; do
-  declare -F "by_$way" >/dev/null || { echo "'$way' is none of dev, cmake, package and container" >&2 && exit 2; }
+  declare -F "by_$way" >/dev/null || { echo "'$way' is none of the ways at the top of $0" >&2 && exit 2; }
   "by_$way"
   echo "$way: the installation works"
 done

@@ -9,6 +9,7 @@ import sys
 from xml.etree import ElementTree
 
 REMEDIES = {
+    "browser": "install Chromium and Node.js",
     "corpus": "set TENON_CORPUS",
     "long-run": "set TENON_RUNS=1",
     "mpi": "./dev mpi installs it",

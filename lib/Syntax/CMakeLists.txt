@@ -10,9 +10,9 @@ function(tenon_add_grammar target grammar)
   set(outputs ${generated_dir}/${grammar}Lexer.cpp ${generated_dir}/${grammar}Parser.cpp)
   add_custom_command(
     OUTPUT ${outputs} ${generated_dir}/${grammar}Lexer.h ${generated_dir}/${grammar}Parser.h
-    COMMAND ${ANTLR4_TOOL} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
+    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
             -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Lexer.g4
-    COMMAND ${ANTLR4_TOOL} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
+    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
             -lib ${generated_dir} -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Parser.g4
     DEPENDS ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
     COMMENT "Generating the parser of ${grammar}"
@@ -20,7 +20,7 @@ function(tenon_add_grammar target grammar)
   add_library(${target} STATIC ${outputs})
   target_include_directories(${target} SYSTEM PUBLIC
                              ${PROJECT_BINARY_DIR}/lib/Syntax/antlr ${ANTLR4_INCLUDE_DIR} ${generated_dir})
-  target_link_libraries(${target} PUBLIC antlr4_static)
+  target_link_libraries(${target} PUBLIC tenon::antlr4)
   target_compile_options(${target} PRIVATE -w)
   tenon_compile_together(${target})
   tenon_optimize(${target} g)
