@@ -50,6 +50,9 @@ if(TENON_COVERAGE)
   target_compile_options(tenonOptions INTERFACE --coverage)
   target_link_options(tenonOptions INTERFACE --coverage)
 endif()
+# The programs and the shared library are linked from the same objects. The library exports none of their names, so the
+# optimizer may rely on each definition, and it keeps only the functions that it can reach.
+add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
 # Instrumentation is for everything that is compiled here, the generated parser included.
 if(TENON_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
