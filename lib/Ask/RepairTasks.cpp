@@ -186,7 +186,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
   if (!scope.system.empty() && !scope.property.empty()) {
     // A formula means what its goal says.
-    for (const Goal *goal : hasRepairGoals ? std::nullopt : model.goalsAbout(scope.system, scope.property))
+    for (const Goal *goal : hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(scope.system, scope.property))
       if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
         tasks.emplace_back(RepairTask::of(*goal)).question.component = scope.component;
     return tasks.empty() ? completed(model, scope) : tasks;

@@ -59,6 +59,7 @@ public:
       result.unvisited = space.unvisited();
       findRestored();
       findInevitable();
+      findUnaided();
     }
     result.partners = space.partners;
     result.isSampled = space.isSampled;
@@ -230,6 +231,22 @@ private:
         result.inevitable.insert(word.first.str());
   }
 
+  void findUnaided() {
+    for (size_t thread = 0; thread < space.threads.size(); ++thread) {
+      uint32_t seen = ++marks;
+      for (std::vector<SeenState *> pending{&states.front()}; !pending.empty();) {
+        SeenState *state = pending.back();
+        pending.pop_back();
+        for (auto [edge, next] : zip(state->edges, state->next))
+          if (counts(edge) && (edge.movers & ~(uint64_t(1) << thread)) == 0) {
+            result.unaided.insert(edge.action);
+            if (std::exchange(next->mark, seen) != seen)
+              pending.push_back(next);
+          }
+      }
+    }
+  }
+
   StateSpace &space;
   const DenseSet<LabelId> &avoided;
   std::vector<StateId> ends, quiescent;
@@ -265,7 +282,8 @@ static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::arr
     std::vector<StateId> states = sets[side];
     closeSilently(*spaces[side], states);
     for (StateId state : states)
-      for (const StateSpace::Edge &edge : state == ErrorState ? std::nullopt : spaces[side]->edges(state)) {
+      for (const StateSpace::Edge &edge :
+           state == ErrorState ? ArrayRef<StateSpace::Edge>() : spaces[side]->edges(state)) {
         edges += side == 0;
         ++spaces[1]->work;
         if (edge.label != LabelTable::Tau && edge.target != ErrorState)

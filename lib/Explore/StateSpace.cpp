@@ -127,7 +127,8 @@ public:
         samples.emplace(abs(number.numerator) / number.denominator + step);
       }
     for (bool isAllowed : {false, true})
-      for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+      for (const ProgramTransition &t :
+           system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
         if (!isAllowed && t.action.label != LabelTable::Tau)
           blocked.insert(t.action.label);
         else if (t.to != ErrorLocation)
@@ -148,7 +149,8 @@ public:
     packed.reset();
     for (const Program &component : system.components)
       live.push_back(liveVariables(component, system.variables.size()));
-    for (const ProgramTransition &t : system.monitor ? ArrayRef(system.monitor->program.transitions) : std::nullopt)
+    for (const ProgramTransition &t :
+         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
       for (VariableId id : t.action.variablesRead())
         watched.insert(id);
   }
@@ -282,7 +284,7 @@ private:
         std::vector<Rational> values;
         for (const DataValue &input : inputs)
           append_range(values, input.elements);
-        for (Term result : action.isAccess() ? std::nullopt : ArrayRef(action.sent))
+        for (Term result : action.isAccess() ? ArrayRef<Term>() : ArrayRef(action.sent))
           append_range(values, terms.evaluate(result, row).elements);
         offers.emplace(action.label, std::move(values));
       });
@@ -344,8 +346,9 @@ private:
     isSampled |= packed->hasOverflowed();
   }
 
-  /// Some rows of values of these types: all combinations of the samples while those are few.
-  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types) {
+  /// Some rows of values of these types: all combinations of the samples while those are few. Of the types after the
+  /// first `important` ones, it is enough that each sample occurs.
+  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types, size_t important = SIZE_MAX) {
     std::vector<Values> rows(1);
     for (const ProgramVariable &type : types) {
       Sort sort = type.sort.kind == SortKind::Array ? type.sort.elementSort() : type.sort;
@@ -354,7 +357,7 @@ private:
         own.insert(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
                    : type.low                  ? std::max(*type.low, std::min(number, *type.high))
                                                : system.terms->number(sort, number)->constant());
-      bool isMany = rows.size() > FewValues;
+      bool isMany = rows.size() > FewValues || (rows.front().size() >= important && rows.size() > 1);
       for (auto [r, row] : enumerate(std::exchange(rows, {})))
         for (auto [i, number] : enumerate(own))
           if (!isMany || i == r % own.size())
@@ -364,10 +367,11 @@ private:
     return rows;
   }
 
-  bool matters(const Place &place, VariableId id) const {
+  bool isLive(const Place &place, VariableId id) const {
     uint32_t owner = system.variables[id].component;
-    return watched.contains(id) || (place[owner] != ErrorLocation && live[owner][place[owner]][id]);
+    return place[owner] != ErrorLocation && live[owner][place[owner]][id];
   }
+  bool matters(const Place &place, VariableId id) const { return watched.contains(id) || isLive(place, id); }
 
   StateId numberOf(ConcreteState state) {
     if (isViolation(system, state.place))
@@ -386,10 +390,15 @@ private:
     ConcreteState first = leastInitialState(system);
     std::vector<ProgramVariable> types;
     std::vector<VariableId> open;
-    for (auto [id, variable] : enumerate(system.variables))
-      if (!variable.initial && matters(first.place, id))
-        types.push_back(system.variables[open.emplace_back(id)]);
-    for (const Values &row : samplesOf(types)) {
+    // What only the property looks at is nearly always stored first.
+    size_t important = 0;
+    for (bool isRead : {true, false}) {
+      important = open.size();
+      for (auto [id, variable] : enumerate(system.variables))
+        if (!variable.initial && matters(first.place, id) && isLive(first.place, id) == isRead)
+          types.push_back(system.variables[open.emplace_back(id)]);
+    }
+    for (const Values &row : samplesOf(types, important)) {
       for (auto [id, value] : zip(open, row))
         first.values[id] = value;
       found.emplace_back().target = numberOf(first);
@@ -560,7 +569,8 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states) {
   SmallDenseSet<uint64_t, 16> seen;
   erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
   for (size_t next = 0; next < states.size() && states.size() < MaxStates; ++next)
-    for (const StateSpace::Edge &edge : states[next] == ErrorState ? std::nullopt : space.edges(states[next]))
+    for (const StateSpace::Edge &edge :
+         states[next] == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(states[next]))
       if (edge.label == LabelTable::Tau && seen.insert(edge.target).second)
         states.push_back(edge.target);
   llvm::sort(states);
@@ -574,7 +584,7 @@ bool goesAsBadly(StateSpace &space, const BadRun &run) {
       if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
         return true;
       for (const StateSpace::Edge &edge :
-           state == ErrorState || done == run.steps.size() ? std::nullopt : space.edges(state))
+           state == ErrorState || done == run.steps.size() ? ArrayRef<StateSpace::Edge>() : space.edges(state))
         if (edge.label == run.steps[done] || edge.action == run.steps[done])
           states.push_back(edge.target);
     }
