@@ -37,7 +37,8 @@ set_target_properties(tenonApi PROPERTIES OUTPUT_NAME tenon EXPORT_NAME tenon VE
 
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tenon)
 write_basic_package_version_file(TenonConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-install(TARGETS tenonApi EXPORT Tenon LIBRARY COMPONENT library)
+# `./dev check` builds only tenon, and that build can be installed, too.
+install(TARGETS tenonApi EXPORT Tenon LIBRARY COMPONENT library OPTIONAL)
 install(FILES ${PROJECT_SOURCE_DIR}/include/tenon/Tenon.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/tenon COMPONENT library)
 install(EXPORT Tenon NAMESPACE Tenon:: FILE TenonTargets.cmake DESTINATION ${package_dir} COMPONENT library)
 install(FILES TenonConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TenonConfigVersion.cmake DESTINATION ${package_dir}
