@@ -81,16 +81,17 @@ private:
     Configuration c = configurationOf(state);
     StateId watcher = c.back();
     c.pop_back();
-    for (auto [component, own] : zip(network.components, c))
-      work += component.lts->successors(own).size() / 8;
     std::vector<Interpreter::Move> moves = interpreter.moves(c);
+    work += (moves.size() + 1) * (c.size() / 6);
     // The numbers of labels differ between versions of a model, so the edges go by components and their alphabets.
-    auto rank = [&](const Interpreter::Move &move) {
+    SmallVector<std::tuple<uint32_t, Action, size_t>, 32> order;
+    for (auto [i, move] : enumerate(moves)) {
       const Alphabet &alphabet = network.components[move.movers.front()].lts->alphabet();
-      return std::pair(move.movers.front(), alphabet.find(move.visibleLabel).value_or(TauAction));
-    };
-    stable_sort(moves, [&](const Interpreter::Move &a, const Interpreter::Move &b) { return rank(a) < rank(b); });
-    for (Interpreter::Move &move : moves) {
+      order.emplace_back(move.movers.front(), alphabet.find(move.visibleLabel).value_or(TauAction), i);
+    }
+    llvm::sort(order);
+    for (const auto &place : order) {
+      Interpreter::Move &move = moves[std::get<2>(place)];
       move.target.push_back(watcher);
       if (std::optional<Action> action =
               property && move.label != LabelTable::Tau ? property->alphabet().find(move.label) : std::nullopt)
@@ -577,17 +578,23 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states) {
 }
 
 bool goesAsBadly(StateSpace &space, const BadRun &run) {
-  std::vector<StateId> states{0};
-  for (size_t done = 0; !states.empty(); ++done) {
-    closeSilently(space, states);
-    for (StateId state : std::exchange(states, {})) {
-      if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
-        return true;
-      for (const StateSpace::Edge &edge :
-           state == ErrorState || done == run.steps.size() ? ArrayRef<StateSpace::Edge>() : space.edges(state))
-        if (edge.label == run.steps[done] || edge.action == run.steps[done])
-          states.push_back(edge.target);
-    }
+  // The search goes deep and puts silent steps off, since most orders of these end alike.
+  constexpr size_t StatesForEachStep = 500;
+  using Position = std::pair<uint64_t, size_t>; // It has a state, and the number of steps that are done.
+  DenseSet<Position> seen;
+  for (std::vector<Position> pending{{0, 0}};
+       !pending.empty() && seen.size() <= StatesForEachStep * (run.steps.size() + 1);) {
+    auto [state, done] = pending.back();
+    pending.pop_back();
+    if (!seen.insert({state, done}).second)
+      continue;
+    if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
+      return true;
+    for (bool isSilent : {true, false})
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+        if (isSilent ? edge.label == LabelTable::Tau
+                     : done < run.steps.size() && (edge.label == run.steps[done] || edge.action == run.steps[done]))
+          pending.emplace_back(edge.target, done + !isSilent);
   }
   return false;
 }

@@ -140,22 +140,42 @@ StringSet<> Regret::loneWords(const std::string &system) {
   return words;
 }
 
-/// Counts the actions of the faulty model that cannot happen or have no partner. Values do not tell actions apart.
-uint32_t Regret::countIdle(const Baseline &before, const Behavior &all, const Behavior &allowed,
-                           const Behavior &after) const {
-  DenseSet<StringRef> dead, lone;
+/// The actions of the faulty model that cannot happen. Values do not tell actions apart.
+Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
+                                    const Behavior &after) const {
+  Behavior::Names dead;
   for (LabelId action : make_first_range(before.space->partners))
     if (!before.space->calls.contains(action) && !before.space->blocked.contains(action) &&
         all.possible.contains(action) == allowed.possible.contains(action) &&
         !before.allowed.forbidden.contains(action) && !settings.sema.labels->text(action).contains('#'))
-      dead.insert(nameOf(action));
+      dead.insert(nameOf(action).str());
   for (LabelId action : make_first_range(after.possible))
-    dead.erase(nameOf(action));
+    dead.erase(nameOf(action).str());
+  return dead;
+}
+
+size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
+  DenseSet<StringRef> lone;
   for (LabelId action : before.lone)
     if (unsigned partners = after.partners.lookup(action);
         partners == 0 || (partners == 1 && after.possible.contains(action)))
       lone.insert(nameOf(action));
-  return dead.size() + lone.size();
+  return lone.size();
+}
+
+/// Whether a run has a step with which the space can do nothing but fail.
+static bool passesFailure(StateSpace &space, const BadRun &run) {
+  std::vector<StateId> states{0};
+  for (LabelId step : run.steps) {
+    closeSilently(space, states);
+    for (StateId state : std::exchange(states, {}))
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+        if (edge.label == step || edge.action == step)
+          states.push_back(edge.target);
+    if (all_of(states, [](StateId state) { return state == ErrorState; }))
+      return !states.empty();
+  }
+  return false;
 }
 
 std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
@@ -202,7 +222,9 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   }
   std::vector<std::string> costs = told.describe(*space->labels);
   revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
-  revision.harms |= told.deadlock || told.reachesError || (!all.reachesError && !lost.endangered.empty());
+  // A deadlock that lies behind the failure was hidden by it, and is not the repair's doing.
+  bool addsDeadlock = told.deadlock && !(all.reachesError && passesFailure(*before.space, *told.deadlock));
+  revision.harms |= addsDeadlock || told.reachesError || (!all.reachesError && !lost.endangered.empty());
   auto blame = [&](bool &flag, const Behavior::Names &names, auto isBad, StringRef what) {
     std::vector<StringRef> found;
     copy_if(names, std::back_inserter(found), isBad);
@@ -260,12 +282,22 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     if (revision.changesValues)
       blame(revision.loses, owed.varying, isNot(after.varying), "this no longer changes: ");
   }
+  Behavior::Names dead = isAsked ? deadActions(before, all, allowed, after) : Behavior::Names();
+  size_t idle = dead.size() + countLone(before, after);
+  // The fault may have kept an action from happening, and a repair that leaves it so may have missed the point.
+  for (LabelId action : make_first_range(all.possible))
+    dead.erase(nameOf(action).str());
+  std::vector<LabelId> stillDead;
+  copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
+    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action);
+  });
+  if (after.isComplete && !after.isSampled && !stillDead.empty())
+    costs.push_back("this still cannot happen: " + describeActions(stillDead, *space->labels));
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
-    revision.flaws = countIdle(before, all, allowed, after) + unsigned(after.reachesError) +
-                     unsigned(after.deadlock.has_value()) + after.stuck.size();
+    revision.flaws = idle + unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + after.stuck.size();
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Where the first runs are the same, the number of steps tells how much has changed further on.

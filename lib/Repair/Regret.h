@@ -53,7 +53,9 @@ private:
   };
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
-  uint32_t countIdle(const Baseline &before, const Behavior &all, const Behavior &allowed, const Behavior &after) const;
+  Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
+                              const Behavior &after) const;
+  size_t countLone(const Baseline &before, const Behavior &after) const;
   /// A label without the values at its end.
   llvm::StringRef nameOf(LabelId label) const;
   llvm::StringRef wordOf(LabelId label) const { return wordOfLabel(settings.sema.labels->text(label)); }

@@ -381,7 +381,8 @@ private:
                                                    /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
       if (!answer)
         return;
-      work += ShortWork + answer->statistics.transitions / 2;
+      // A decision diagram counts transitions that it has never taken.
+      work += ShortWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
       learn(aim, *answer, /*takesValues=*/false);
       if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
         revision.outcome = Outcome::Undecided;

@@ -14,6 +14,17 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
   for (auto [i, component] : llvm::enumerate(network.components))
     for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
+  // A property offers nearly everything in each state, so a label is looked for in its owner with the fewest choices.
+  auto choicesOf = [&](auto owner) {
+    const Lts &lts = *network.components[owner.first].lts;
+    return lts.transitionCount() / std::max<size_t>(lts.stateCount(), 1);
+  };
+  leads.resize(network.components.size());
+  for (const auto &entry : owners) {
+    auto [i, action] = *std::ranges::min_element(entry.second, {}, choicesOf);
+    leads[i].resize(network.components[i].lts->alphabet().size() + 1);
+    leads[i][action] = true;
+  }
 }
 
 /// The labels that all who have them offer, sorted, and tau if anybody has a silent step.
@@ -24,15 +35,12 @@ llvm::SmallVector<LabelId, 32> Interpreter::offeredRules(const Configuration &c)
   };
   for (uint32_t i = 0; i < c.size(); ++i) {
     const Lts &lts = *network.components[i].lts;
-    for (const Transition &t : lts.successors(c[i])) {
-      if (t.action == TauAction) {
-        offered.push_back(LabelTable::Tau);
-        continue;
-      }
-      const auto &[label, all] = *owners.find(lts.alphabet().label(t.action));
-      if (all.front().first == i && llvm::all_of(llvm::drop_begin(all), offers))
-        offered.push_back(label);
-    }
+    if (!lts.successors(c[i], TauAction).empty())
+      offered.push_back(LabelTable::Tau);
+    for (const Transition &t : leads[i].empty() ? llvm::ArrayRef<Transition>() : lts.successors(c[i]))
+      if (leads[i][t.action])
+        if (const auto &[label, all] = *owners.find(lts.alphabet().label(t.action)); llvm::all_of(all, offers))
+          offered.push_back(label);
   }
   llvm::sort(offered);
   offered.erase(llvm::unique(offered), offered.end());

@@ -51,6 +51,8 @@ private:
   RestRule rest;
   /// For each label, who has it in the alphabet, and as which action.
   llvm::DenseMap<LabelId, llvm::SmallVector<std::pair<uint32_t, Action>, 2>> owners;
+  /// For each component, which of its actions are looked for there. It is empty if none is.
+  std::vector<std::vector<bool>> leads;
 };
 
 /// Returns the configurations in which a run's prefix can end and from where its cycle leads back to the same
