@@ -43,7 +43,7 @@ UNSTABLE = [
 
 # Commands that install, build, publish or start something else. Only these may be marked `not-run`.
 UNRUNNABLE = {"apt-get", "apt", "sudo", "docker", "podman", "npm", "npx", "code", "dpkg", "debootstrap", "cmake", "cpack",
-              "ninja", "pre-commit", "mpirun", "srun"}
+              "conda", "ninja", "pre-commit", "mpirun", "srun"}
 # The first words that `./dev` keeps for itself: it runs tenon with all others.
 DEV_WORDS = {"build", "test", "bench", "sanitize", "fuzz", "format", "lint", "package", "mpi", "help"}
 EXIT_CODES = {"violated": 1, "wrong": 2, "unknown": 3}
