@@ -116,6 +116,7 @@ endfunction()
 
 add_subdirectory(lib)
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
+add_subdirectory(lib/Api)
 add_subdirectory(tools/tenon)
 add_subdirectory(tools/tenon-opt)
 # Cluster is not among TENON_LIBRARIES, so that nothing else needs MPI.

@@ -1,4 +1,7 @@
 tenon_add_library(Support OPTIMIZE 2)
 target_link_libraries(tenonSupport PUBLIC tenon::llvm PRIVATE tenon::utf8proc)
 tenon_add_to_host(tenonFullHost Linux Host/Linux 1 tenonSupport Threads::Threads)
+tenon_add_to_host(tenonFullHost Process Host/Process 1 tenonSupport Threads::Threads)
+target_precompile_headers(tenonLinux REUSE_FROM tenonCommonHeaders)
+target_precompile_headers(tenonProcess REUSE_FROM tenonCommonHeaders)
 tenon_add_to_host(tenonPlainHost Plain Host/Plain 1 tenonSupport)
