@@ -13,11 +13,9 @@ target_compile_features(tenonApi INTERFACE cxx_std_17)
 
 # Debian's archives of ANTLR and MiniSat are not position-independent. Their shared libraries come first on the command
 # line, so that the linker takes nothing from the archives.
-cmake_path(GET ANTLR4_INCLUDE_DIR PARENT_PATH antlr_headers)
-find_library(ANTLR4_SHARED_LIBRARY libantlr4-runtime.so HINTS ${antlr_headers}/../lib ${antlr_headers}/../lib64)
-string(REGEX REPLACE "[.]a$" .so MINISAT_SHARED_LIBRARY ${MINISAT_LIBRARY})
 target_link_libraries(tenonApi PRIVATE -Wl,--push-state,--no-as-needed)
-foreach(library ${ANTLR4_SHARED_LIBRARY} ${MINISAT_SHARED_LIBRARY})
+foreach(library ${ANTLR4_LIBRARY} ${MINISAT_LIBRARY})
+  string(REGEX REPLACE "[.]a$" .so library ${library})
   if(EXISTS ${library})
     target_link_libraries(tenonApi PRIVATE ${library})
   endif()
@@ -35,11 +33,16 @@ endif()
 # A minor version may add members to the structs, so programs are compiled again for it.
 set_target_properties(tenonApi PROPERTIES OUTPUT_NAME tenon EXPORT_NAME tenon VERSION ${PROJECT_VERSION}
                       SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
-                      LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/Exports.map
-                      INSTALL_RPATH $ORIGIN INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
+                      LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/Exports.map)
 
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tenon)
 write_basic_package_version_file(TenonConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+# `./dev check` builds only tenon, and that build can be installed, too.
+install(CODE [[
+  if(NOT EXISTS "$<TARGET_FILE:tenonApi>")
+    message(STATUS "Not installing the library, which has not been built")
+    return()
+  endif()]] COMPONENT library)
 install(TARGETS tenonApi EXPORT Tenon LIBRARY COMPONENT library)
 install(FILES ${PROJECT_SOURCE_DIR}/include/tenon/Tenon.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/tenon COMPONENT library)
 install(EXPORT Tenon NAMESPACE Tenon:: FILE TenonTargets.cmake DESTINATION ${package_dir} COMPONENT library)
