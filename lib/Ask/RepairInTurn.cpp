@@ -21,16 +21,23 @@ static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef ve
 Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
                                      const JoinedSource *joined, const RepairListener &listener) {
   RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
+  StringSet<> unrepaired; // One fault often violates several goals of these systems.
   auto repair = [&](const RepairTask &task) {
     listener.begins(task);
-    Expected<Answer> result = workspace.repair(task, how, model.text);
+    RepairSettings settings = how;
+    settings.hasFailed = unrepaired.contains(task.question.system);
+    Expected<Answer> result = workspace.repair(task, settings, model.text);
     if (!result)
       return result;
+    if (result->verdict == Verdict::Violated)
+      unrepaired.insert(task.question.system);
     std::string repaired = result->repair()->source;
     if (joined)
       joined->separate(*result, model.text);
-    if (!repaired.empty())
+    if (!repaired.empty()) {
       model.text = std::move(repaired);
+      unrepaired.clear();
+    }
     return result;
   };
   size_t lastRepaired = 0;

@@ -1086,7 +1086,8 @@ private:
       if (alternative || branch.count(';') > 1 || !branch.ends_with(");"))
         add(EditKind::LeaveOut, {withoutBranch(choice, i)}, description);
       if (!alternative) {
-        if (others.size() == 1)
+        // A thread that is idle serves whatever comes.
+        if (others.size() == 1 && !between(words.text.begin(), choice.text.begin()).rtrim().ends_with("idle"))
           replace(EditKind::Turns, choice.text, cat("{ ", branch, " ", others.front(), " }"));
         continue;
       }

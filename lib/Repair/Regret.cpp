@@ -73,8 +73,13 @@ void Regret::allowFor(const RepairQuestion &violated) {
     for (LabelId action : make_first_range(early.possible))
       names.insert(nameOf(action));
     for (LabelId action : make_first_range(watched->partners))
-      if (early.isComplete && !early.possible.contains(action) && names.contains(nameOf(action)))
-        allowed.late.insert(action);
+      if (early.isComplete && !early.possible.contains(action)) {
+        if (names.contains(nameOf(action)))
+          allowed.late.insert(action);
+        // If the system can run for ever without the violation, then what only follows it is a symptom.
+        else if (!early.recurring.empty())
+          allowed.limited.insert(action);
+      }
   }
   if (const AssertionModel *assertion = model.findAssertion(violated.property))
     addForbidden(*assertion->formula, true, model, allowed.forbidden);
@@ -222,8 +227,11 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   }
   std::vector<std::string> costs = told.describe(*space->labels);
   revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
-  // A deadlock that lies behind the failure was hidden by it, and is not the repair's doing.
-  bool addsDeadlock = told.deadlock && !(all.reachesError && passesFailure(*before.space, *told.deadlock));
+  // The failure may have hidden a part of the model. If all of that works now, a deadlock in it is not the repair's
+  // doing.
+  Behavior::Names dead = deadActions(before, all, allowed, after);
+  bool addsDeadlock = told.deadlock && !(dead.empty() && !deadActions(before, all, allowed, all).empty() &&
+                                         passesFailure(*before.space, *told.deadlock));
   revision.harms |= addsDeadlock || told.reachesError || (!all.reachesError && !lost.endangered.empty());
   auto blame = [&](bool &flag, const Behavior::Names &names, auto isBad, StringRef what) {
     std::vector<StringRef> found;
@@ -282,16 +290,17 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     if (revision.changesValues)
       blame(revision.loses, owed.varying, isNot(after.varying), "this no longer changes: ");
   }
-  Behavior::Names dead = isAsked ? deadActions(before, all, allowed, after) : Behavior::Names();
+
   size_t idle = dead.size() + countLone(before, after);
   // The fault may have kept an action from happening, and a repair that leaves it so may have missed the point.
   for (LabelId action : make_first_range(all.possible))
     dead.erase(nameOf(action).str());
   std::vector<LabelId> stillDead;
   copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
-    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action);
+    // Every buffer has a `clear`, whether or not the model uses it.
+    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action) && wordOf(action) != "clear";
   });
-  if (after.isComplete && !after.isSampled && !stillDead.empty())
+  if (isAsked && after.isComplete && !after.isSampled && !stillDead.empty())
     costs.push_back("this still cannot happen: " + describeActions(stillDead, *space->labels));
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));

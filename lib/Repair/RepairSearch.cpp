@@ -6,6 +6,7 @@
 #include "RepairAnswers.h"
 #include "RepairTarget.h"
 
+#include "tenon/Certify/Lasso.h"
 #include "tenon/Repair/ConditionGame.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -90,7 +91,9 @@ public:
       // A goal that is only vacuous stays that, unless a repair counts.
       bool isVacuous = asWritten.vacuous && !asWritten.counterexample;
       static_cast<EditSearchResult &>(result) = searchEdits(
-          original, file, *this, settings, {options.alternatives, options.maxEdits, SearchWork, !isVacuous}, budget);
+          original, file, *this, settings,
+          {options.alternatives, options.maxEdits, settings.hasFailed ? SearchWork / 3 : SearchWork, !isVacuous},
+          budget);
       if (result.repairs.empty() && isVacuous)
         asWritten.verdict = Verdict::Holds;
       result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) { return !certify(repair); });
@@ -133,6 +136,15 @@ private:
            (asked.kind == Goal::Kind::Satisfies &&
             (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property) ||
              regret.processOf(asked.property)));
+  }
+
+  bool looksAtValues() const {
+    const Model &model = original.theModel();
+    const AssertionModel *assertion = model.findAssertion(question.property);
+    return model.findObserver(question.property) ||
+           (assertion && assertion->formula && any_of(fluentsOf(*assertion->formula), [&](uint32_t number) {
+              return model.fluents[number].condition != nullptr;
+            }));
   }
 
   bool isUnbounded(StringRef system) const {
@@ -209,7 +221,7 @@ private:
     });
     // A goal that looks at values is there to judge them, so that changing them is the last resort.
     for (ModelEdit &edit : edits)
-      if (edit.changesValues && original.theModel().findObserver(question.property))
+      if (edit.changesValues && looksAtValues())
         edit.ownWeight = weightOf(EditKind::Recast);
     return edits;
   }

@@ -56,6 +56,7 @@ struct RepairSettings {
   bool allowTrivial = false;
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
+  bool hasFailed = false; ///< A search has just failed for another goal of this system, so that this one is shorter.
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
   CheckOptions check; ///< How each version of the model is checked.
