@@ -73,12 +73,29 @@ endfunction()
 
 # Nearly every library includes these, and would spend a second or two on parsing them.
 file(CONFIGURE OUTPUT CommonHeaders.cpp CONTENT "")
-add_library(tenonCommonHeaders OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
-target_link_libraries(tenonCommonHeaders PRIVATE tenonOptions)
-target_precompile_headers(tenonCommonHeaders PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
-                          <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
-                          <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
-                          <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
+function(tenon_add_common_headers name)
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
+  target_link_libraries(${name} PRIVATE tenonOptions)
+  target_precompile_headers(${name} PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
+                            <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
+                            <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
+                            <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
+endfunction()
+tenon_add_common_headers(tenonCommonHeaders)
+# Since GCC 13, headers that were precompiled at level 2 or 3 do not fit the lower levels.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  tenon_add_common_headers(tenonLowLevelHeaders)
+  tenon_optimize(tenonLowLevelHeaders 1)
+endif()
+
+# Lets a target with that level of optimization use the precompiled headers.
+function(tenon_use_common_headers target level)
+  if(level MATCHES "[1g]" AND TARGET tenonLowLevelHeaders)
+    target_precompile_headers(${target} REUSE_FROM tenonLowLevelHeaders)
+  else()
+    target_precompile_headers(${target} REUSE_FROM tenonCommonHeaders)
+  endif()
+endfunction()
 
 # The sources of a target are compiled as one unit, so that headers are parsed and templates instantiated once. Private
 # names therefore have to differ within a folder.
@@ -93,7 +110,7 @@ function(tenon_add_library name)
   add_library(tenon${name} STATIC ${sources})
   target_link_libraries(tenon${name} PUBLIC tenonOptions)
   tenon_compile_together(tenon${name})
-  target_precompile_headers(tenon${name} REUSE_FROM tenonCommonHeaders)
+  tenon_use_common_headers(tenon${name} ${ARG_OPTIMIZE})
   tenon_optimize(tenon${name} ${ARG_OPTIMIZE})
   foreach(dependency ${ARG_DEPENDS})
     target_link_libraries(tenon${name} PUBLIC tenon${dependency})

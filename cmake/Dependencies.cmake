@@ -125,6 +125,13 @@ elseif(NOT MINISAT_INCLUDE_DIR IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)
   set_target_properties(tenon::minisat PROPERTIES INTERFACE_INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/minisat)
 endif()
 
+include(CheckIncludeFileCXX)
+check_include_file_cxx(zlib.h TENON_HAS_ZLIB_HEADER)
+if(NOT TENON_HAS_ZLIB_HEADER)
+  unset(TENON_HAS_ZLIB_HEADER CACHE) # The next run looks again.
+  tenon_lacks("zlib.h, which MiniSat's headers include" zlib1g-dev zlib)
+endif()
+
 tenon_find_library(utf8proc utf8proc.h utf8proc STATIC)
 if(NOT TARGET tenon::utf8proc)
   tenon_lacks("utf8proc (UTF8PROC_INCLUDE_DIR, UTF8PROC_LIBRARY)" libutf8proc-dev libutf8proc)

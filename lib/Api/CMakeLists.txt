@@ -6,7 +6,7 @@ add_library(tenonApi SHARED ${sources})
 add_library(Tenon::tenon ALIAS tenonApi)
 tenon_compile_together(tenonApi)
 tenon_optimize(tenonApi g)
-target_precompile_headers(tenonApi REUSE_FROM tenonCommonHeaders)
+tenon_use_common_headers(tenonApi g)
 target_include_directories(tenonApi INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
                            $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_compile_features(tenonApi INTERFACE cxx_std_17)
