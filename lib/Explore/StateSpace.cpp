@@ -579,11 +579,11 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states) {
 
 bool goesAsBadly(StateSpace &space, const BadRun &run) {
   // The search goes deep and puts silent steps off, since most orders of these end alike.
-  constexpr size_t StatesForEachStep = 500;
+  constexpr uint64_t MaxWork = 200'000;
+  uint64_t limit = space.work + MaxWork;
   using Position = std::pair<uint64_t, size_t>; // It has a state, and the number of steps that are done.
   DenseSet<Position> seen;
-  for (std::vector<Position> pending{{0, 0}};
-       !pending.empty() && seen.size() <= StatesForEachStep * (run.steps.size() + 1);) {
+  for (std::vector<Position> pending{{0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
     auto [state, done] = pending.back();
     pending.pop_back();
     if (!seen.insert({state, done}).second)
