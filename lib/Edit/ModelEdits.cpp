@@ -764,11 +764,16 @@ private:
             cat(quote(step.plain), " is done only if ", quote(condition)), probe);
         edits.back().condition = condition;
         edits.back().ownWeight = SmallWeight + 1;
-        // The likeliest test compares what is stored with what it replaces.
+        // The likeliest tests compare what is stored with what it replaces, or stand elsewhere in the definition.
         auto [target, value] = step.plain.split(" = ");
         std::vector<TextToken> names = tokenize(condition);
-        edits.back().familiarity = std::ranges::count(names, target, &TextToken::text) > 0 &&
-                                   std::ranges::count(names, value, &TextToken::text) > 0;
+        auto isAlike = [&](const Outline::Expression &other) {
+          StringRef text = spellingOf(unwrapped(*other.root).range);
+          return other.isCondition && (condition == text || condition == opposite(text));
+        };
+        edits.back().familiarity = (std::ranges::count(names, target, &TextToken::text) > 0 &&
+                                    std::ranges::count(names, value, &TextToken::text) > 0) ||
+                                   any_of(own.expressions, isAlike);
       }
     }
   }

@@ -73,13 +73,8 @@ void Regret::allowFor(const RepairQuestion &violated) {
     for (LabelId action : make_first_range(early.possible))
       names.insert(nameOf(action));
     for (LabelId action : make_first_range(watched->partners))
-      if (early.isComplete && !early.possible.contains(action)) {
-        if (names.contains(nameOf(action)))
-          allowed.late.insert(action);
-        // If the system can run for ever without the violation, then what only follows it is a symptom.
-        else if (!early.recurring.empty())
-          allowed.limited.insert(action);
-      }
+      if (early.isComplete && !early.possible.contains(action) && names.contains(nameOf(action)))
+        allowed.late.insert(action);
   }
   if (const AssertionModel *assertion = model.findAssertion(violated.property))
     addForbidden(*assertion->formula, true, model, allowed.forbidden);
@@ -168,10 +163,10 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
   return lone.size();
 }
 
-/// Whether a run has a step with which the space can do nothing but fail.
+/// Whether a run goes on after a step with which the space can do nothing but fail.
 static bool passesFailure(StateSpace &space, const BadRun &run) {
   std::vector<StateId> states{0};
-  for (LabelId step : run.steps) {
+  for (LabelId step : ArrayRef(run.steps).drop_back(!run.steps.empty())) {
     closeSilently(space, states);
     for (StateId state : std::exchange(states, {}))
       for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
