@@ -824,8 +824,14 @@ private:
               cat(quote(first), " and ", quote(second), " are left out"));
       }
       if (hasData && !row.alternative && !step.scope.isAtomic && end <= at + 3 && usesShared(step.text) &&
-          usesShared(row.steps[end - 1].text))
+          usesShared(row.steps[end - 1].text)) {
         add(EditKind::Reshape, {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
+        // People take `n++` for one step. A `when` would make it one too, but would not say so.
+        if (end == at + 1 && step.isSimple && assigns(step.plain)) {
+          edits.back().ownWeight = weightOf({});
+          edits.back().familiarity = 1;
+        }
+      }
     }
   }
 
@@ -1243,6 +1249,8 @@ private:
                   prefix, theirs.empty() ? "" : cat(theirs, colons), all);
     if (singledOut(operand, callee, callee).empty())
       return;
+    if (StringRef colon = prefix.rtrim().take_back(1); colon == ":" && !prefix.contains("::"))
+      replace(EditKind::Recast, colon, "::", all);
     for (const ast::Expr *argument : operand.instance->arguments)
       for (int by : {-1, 1})
         replace(EditKind::Number, all,

@@ -87,6 +87,29 @@ void Regret::allowFor(const RepairQuestion &violated) {
   }
 }
 
+bool Regret::findRace(const RepairQuestion &violated) {
+  std::unique_ptr<StateSpace> space = spaceFor(violated.system, violated.property, faulty.lowering());
+  if (!space || space->threads.size() < 2)
+    return false;
+  using Turn = std::pair<StateId, uint64_t>; // It has a state, and the thread that is in the middle of its work.
+  std::set<Turn> seen{{0, 0}};
+  for (std::vector<Turn> pending{{0, 0}}; !pending.empty();) {
+    Turn turn = pending.back();
+    pending.pop_back();
+    if (turn.first == ErrorState || space->isSampled || space->work > ThoroughWork / 20)
+      return false;
+    ArrayRef<StateSpace::Edge> edges = space->edges(turn.first);
+    bool goesOn = any_of(edges, [&](const StateSpace::Edge &edge) { return edge.movers & turn.second; });
+    for (const StateSpace::Edge &edge : edges)
+      if (Turn next{edge.target, edge.movers == 0 ? turn.second
+                                 : edge.isQuiet   ? edge.movers
+                                                  : 0};
+          (!goesOn || edge.movers == 0 || (edge.movers & turn.second)) && seen.insert(next).second)
+        pending.push_back(next);
+  }
+  return isRace = true;
+}
+
 StringSet<> Regret::forbiddenWords() const {
   StringSet<> words;
   for (const Allowed &allowed : make_second_range(allowances))
@@ -244,8 +267,10 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
         revision.harms, after.stuck,
         [&](const std::string &name) { return before.allowed.wantsNoneStuck || !all.stuck.contains(name); },
         "this can get stuck while others go on: ");
-    blame(revision.harms, after.displaced, std::not_fn(isNot(all.restored)),
-          "this is no longer back in its first state when its users are done: ");
+    // Atomic steps are other calls of the shared variables, so these cannot be compared.
+    if (!revision.has(EditKind::Reshape) || revision.kinds.size() > 1)
+      blame(revision.harms, after.displaced, std::not_fn(isNot(all.restored)),
+            "this is no longer back in its first state when its users are done: ");
   }
   if (isAsked && after.isComplete && !after.isSampled) {
     // What is to happen only once is not to happen less often than that.
@@ -271,8 +296,9 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     copy_if(after.unaided, std::back_inserter(early), [&](LabelId action) {
       return all.possible.contains(action) && !all.unaided.contains(action) && !isMeans(action);
     });
-    if (all.isComplete && !early.empty() && !old.empty() &&
-        revision.has({EditKind::Insert, EditKind::Invent, EditKind::Remove, EditKind::Replace})) {
+    if (all.isComplete && !early.empty() &&
+        (isRace ||
+         (!old.empty() && revision.has({EditKind::Insert, EditKind::Invent, EditKind::Remove, EditKind::Replace})))) {
       revision.loses = true;
       costs.push_back("this no longer waits for another thread: " + describeActions(early, *space->labels));
     }

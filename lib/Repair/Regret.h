@@ -23,6 +23,9 @@ public:
 
   /// What a violated goal never allows may stop, and what it allows only a few times may cease.
   void allowFor(const RepairQuestion &violated);
+  /// Finds out whether a violation of safety needs a thread to be interrupted between two of its actions. Then each
+  /// thread is right by itself, and a repair has to keep what it does.
+  bool findRace(const RepairQuestion &violated);
   /// The last words of the actions that such goals never allow, whatever their values.
   llvm::StringSet<> forbiddenWords() const;
   /// The last words of the actions that one does alone, although others with the same word are done together.
@@ -67,6 +70,7 @@ private:
   std::map<std::string, Allowed> allowances; ///< By the systems of the goals.
   std::map<std::string, Baseline> baselines;
   mutable llvm::StringMap<LtsRef> formulas;
+  bool isRace = false;
 };
 
 } // namespace tenon

@@ -8,6 +8,7 @@
 
 #include "tenon/Certify/Lasso.h"
 #include "tenon/Repair/ConditionGame.h"
+#include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -75,6 +76,7 @@ public:
     for (const Aim &aim : aims)
       if (aim.before == Verdict::Violated)
         regret.allowFor(aim.question);
+    isRace = isTraceAim(question) && question.kind != Goal::Kind::DeadlockFree && regret.findRace(question);
     return Error::success();
   }
 
@@ -182,6 +184,35 @@ private:
       }
   }
 
+  /// A race is mended by the order of steps. This removes the edits that would forge its result instead, because they
+  /// store something else in a variable that an `assert` or a goal reads.
+  static void spareResults(std::vector<ModelEdit> &edits, const EditWords &words) {
+    StringSet<> results;
+    for (const ast::Definition *definition : words.system) {
+      bool isCode = isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::SharedDefinition>(definition);
+      bool isInAssert = false;
+      for (const TextToken &token : tokenize(spellingOf(definition->range))) {
+        isInAssert = token.text == "assert" || (isInAssert && token.text != ";");
+        if (token.kind == TextToken::Kind::LowerName && (isInAssert || !isCode))
+          results.insert(token.text);
+      }
+    }
+    erase_if(edits, [&](const ModelEdit &edit) {
+      if (!edit.changesValues || edit.kind == EditKind::Exchange || edit.kind == EditKind::Move)
+        return false;
+      // The statement begins with the variable. An edit may put in a new one, or change the rest of an old one.
+      const SourceEdit &change = edit.changes.front();
+      StringRef head = words.text.take_front(change.offset);
+      head = head.substr(head.find_last_of(";{})") + 1);
+      auto storesResult = [&](const std::string &statement) {
+        return results.contains(
+            StringRef(statement).ltrim("{ \t\r\n").take_while([](char c) { return isAlnum(c) || c == '_'; }));
+      };
+      return storesResult(head.str() + change.text) ||
+             storesResult(head.str() + words.text.substr(change.offset, change.length).str());
+    });
+  }
+
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known) override {
     base = &loaded;
     mentions = &known;
@@ -216,6 +247,8 @@ private:
           }))))
         edit.ownWeight = weightOf({});
     spareTests(edits, *words, regret.forbiddenWords());
+    if (isRace)
+      spareResults(edits, *words);
     erase_if(edits, [&](const ModelEdit &edit) {
       return (edit.kind == EditKind::Recast && question.component.empty()) || (options.allows && !options.allows(edit));
     });
@@ -495,6 +528,7 @@ private:
   Answer asWritten;
   std::vector<Aim> aims; ///< The question comes first.
   std::vector<Rational> numbers;
+  bool isRace = false;
   Regret regret{original, settings, numbers, budget};
   std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
   StringMap<std::vector<std::string>> abduced;
