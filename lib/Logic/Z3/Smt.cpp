@@ -104,6 +104,23 @@ bool SmtSolver::Engine::isUnsatisfiableInNumbers(const Budget &budget) {
   return checkWatched(other, z3::expr_vector(bridge.context), budget) == SmtAnswer::Unsatisfiable;
 }
 
+/// Replaces the solver of bits by one that has the same conditions on the same levels, and has learned nothing.
+void SmtSolver::Engine::renewBitSolver() {
+  solver = bridge.bitSolver();
+  SmallVector<Term> named(make_first_range(names));
+  sort(named, [](Term a, Term b) { return a->id() < b->id(); });
+  for (unsigned current = 0; current <= levels; ++current) {
+    if (current > 0)
+      solver.push();
+    for (const auto &[condition, level] : conditions)
+      if (level == current)
+        solver.add(bridge.translate(condition));
+    for (Term assumption : named)
+      if (const Name &known = names.find(assumption)->second; known.level == current)
+        solver.add(z3::implies(known.name, bridge.translate(assumption)));
+  }
+}
+
 /// Most checks are short and need no watch. What the quick solver does not know, Z3's choice of tactics may.
 SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget &budget) {
   constexpr uint64_t ShortEffort = 100'000;
@@ -123,6 +140,14 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   if (answer == SmtAnswer::Unknown && isCut && !isNumeric && mayCount && isUnsatisfiableInNumbers(budget))
     return SmtAnswer::Unsatisfiable;
   if (answer == SmtAnswer::Unknown && effort > ShortEffort && isCut) {
+    bridge.setEffort(solver, effort, theory);
+    answer = checkWatched(solver, assumed, budget);
+  }
+  // Newer versions of Z3 keep the words that a cut has stopped them from turning into bits, and give up on them for
+  // good.
+  if (answer == SmtAnswer::Unknown && theory == SmtTheory::Bits && limit == Budget::Limit::None &&
+      StringRef(reason).contains("interpreted functions")) {
+    renewBitSolver();
     bridge.setEffort(solver, effort, theory);
     answer = checkWatched(solver, assumed, budget);
   }

@@ -50,6 +50,7 @@ private:
   SmtAnswer checkWatched(z3::solver &with, const z3::expr_vector &assumed, const Budget &budget);
   bool dividesWords(Term term);
   bool isUnsatisfiableInNumbers(const Budget &budget);
+  void renewBitSolver();
   SmtAnswer take(z3::solver &from, z3::check_result answer);
 };
 
