@@ -185,15 +185,19 @@ private:
   }
 
   /// A race is mended by the order of steps. This removes the edits that would forge its result instead, because they
-  /// store something else in a variable that an `assert` or a goal reads.
+  /// store something else in a counter, or in a variable that an `assert` or a goal reads.
   static void spareResults(std::vector<ModelEdit> &edits, const EditWords &words) {
     StringSet<> results;
     for (const ast::Definition *definition : words.system) {
       bool isCode = isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::SharedDefinition>(definition);
       bool isInAssert = false;
-      for (const TextToken &token : tokenize(spellingOf(definition->range))) {
+      std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
+      tokens.resize(tokens.size() + 2);
+      for (auto [token, next, third] : zip(tokens, drop_begin(tokens), drop_begin(tokens, 2))) {
         isInAssert = token.text == "assert" || (isInAssert && token.text != ";");
-        if (token.kind == TextToken::Kind::LowerName && (isInAssert || !isCode))
+        bool counts =
+            is_contained({"++", "--", "+=", "-="}, next.text) || (next.text == "=" && third.text == token.text);
+        if (token.kind == TextToken::Kind::LowerName && (isInAssert || counts || !isCode))
           results.insert(token.text);
       }
     }

@@ -118,10 +118,11 @@ cl::opt<uint64_t> maxStates("max-states",
                                      "data). In view, it limits the graphs instead (default: 100000)"),
                             cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
                             cl::cat(category));
-cl::opt<unsigned> jobs("jobs",
-                       cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test, "
-                                "as many as processors and memory allow)"),
-                       cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned>
+    jobs("jobs",
+         cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test and repair, "
+                  "as many as processors and memory allow)"),
+         cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
@@ -550,7 +551,10 @@ static void readCommonOptions(Options &options) {
   constexpr size_t BytesForJob = size_t(64) << 20;
   size_t mostJobs =
       std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
-  options.jobs = std::min<size_t>(jobs, mostJobs);
+  // A repair has thousands of edits to try, but few enough at a time that more jobs than these would wait.
+  constexpr size_t JobsOfRepair = 8;
+  bool takesAll = jobs.getNumOccurrences() == 0 && options.command == Command::Repair;
+  options.jobs = std::min<size_t>(takesAll ? std::min<size_t>(processorCount(), JobsOfRepair) : jobs, mostJobs);
   options.ltsa = compatibility == Compatibility::Ltsa;
 }
 
