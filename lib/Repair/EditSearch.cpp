@@ -126,7 +126,7 @@ private:
 
   /// Whether there is little to gain from edits of this weight. A heavier edit can only win by the first two keys.
   bool isSatisfied(unsigned weight) {
-    if (!leader)
+    if (!leader || options.alternatives == std::numeric_limits<unsigned>::max())
       return false;
     bool mayBeBeaten = weight <= leader->weight || leader->unmended > 0 || (leader->flaws > 0 && weight <= SmallWeight);
     if (mayBeBeaten)
