@@ -1,6 +1,7 @@
 //===- NameSearch.cpp - A name in all files that share it -----------------===//
 
 #include "NameSearch.h"
+
 #include "FileNames.h"
 
 #include "tenon/Syntax/Tokens.h"
