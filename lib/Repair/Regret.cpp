@@ -288,8 +288,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
       return words;
     };
     Behavior::Names old = operationsOf(owed, *before.space), called = operationsOf(after, *space);
-    if (!revision.has(EditKind::Sibling) &&
-        (called.size() < old.size() || !revision.has({EditKind::Replace, EditKind::Remove})))
+    bool mayReplace = revision.kinds.empty() || revision.has({EditKind::Replace, EditKind::Remove});
+    if (!revision.has(EditKind::Sibling) && (called.size() < old.size() || !mayReplace))
       blame(revision.loses, old, isNot(called), "this is no longer called: ");
     // The same goes for a wait that the thread now ends by itself.
     std::vector<LabelId> early;
