@@ -399,7 +399,8 @@ private:
   //===--------------------------------------------------------------------===//
 
   void prove(Revision &revision, bool isPatient) override {
-    double seconds = isPatient ? 4 * ProofSeconds : ProofSeconds;
+    // A clock also counts what else the machine does.
+    double seconds = (isPatient ? 4 : isUnbounded(question.system) ? 2 : 1) * ProofSeconds;
     proveWithin(revision, Allowance(budget, seconds, isUnbounded(question.system)));
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
