@@ -137,6 +137,11 @@ if(NOT TARGET tenon::utf8proc)
   tenon_lacks("utf8proc (UTF8PROC_INCLUDE_DIR, UTF8PROC_LIBRARY)" libutf8proc-dev libutf8proc)
 endif()
 
+find_program(ESBUILD esbuild DOC "esbuild, which turns the TypeScript of the page into JavaScript")
+if(NOT ESBUILD)
+  tenon_lacks("esbuild, for the scripts of the page (ESBUILD)" esbuild esbuild)
+endif()
+
 if(BUILD_TESTING)
   find_package(Python3 QUIET COMPONENTS Interpreter)
   if(NOT Python3_FOUND)
