@@ -76,6 +76,10 @@ static bool checkProgramRepair(const Options &options) {
                       " is for components; C programs have mutation");
   if (!options.emitSource.empty() && options.arguments.size() > 1)
     return usageError("--emit-source is for a program in one file; --diff has the changes of several");
+  if (!options.tests && (options.reference || options.exactOutput))
+    return usageError(Twine(options.reference ? "--reference" : "--exact-output") + " needs --tests with a folder");
+  if (options.reference && !isCFile(*options.reference))
+    return usageError("--reference takes a C program, a file that ends in .c");
   if (options.editIncludes)
     return usageError("--edit-includes is for models; the repair of a C program may always change its headers");
   if (!options.forComponents.empty())
@@ -135,6 +139,7 @@ static bool checkOutput(const Options &options) {
   for_each(options.arguments, noteInput);
   noteInput(options.assumptionFile);
   noteInput(options.given);
+  noteInput(options.reference.value_or(""));
   if (options.json) // The session refuses the call instead, so that the JSON tells why.
     return true;
   Error error = checkOutputsSpareInputs(options);

@@ -189,10 +189,10 @@ ChoiceListOption<EnginePart>
                                   "symmetry reduction, which treats identical processes as interchangeable"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(askingCommands), cl::cat(category));
-cl::opt<uint64_t>
-    seed("seed",
-         cl::desc("The seed of the random runs of the method walk; the same seed gives the same runs (default: 1)"),
-         cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
+cl::opt<uint64_t> seed("seed",
+                       cl::desc("The seed of the random runs of the method walk, and of the inputs for --reference; "
+                                "the same seed gives the same runs (default: 1)"),
+                       cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
 
 cl::opt<unsigned>
     unwind("unwind", cl::desc("C: follow each loop for at most N iterations, and recursion to depth N (default: 5)"),
@@ -218,6 +218,13 @@ cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for 
                                     cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
                                 cl::value_desc("folder"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string> reference(
+    "reference",
+    cl::desc("C: a correct program, with which repairs must also agree on inputs varied from those of --tests"),
+    cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> exactOutput("exact-output",
+                          cl::desc("C: with --tests, blanks at the ends of lines and final line breaks count, too"),
+                          cl::sub(repairCommand), cl::cat(category));
 cl::list<std::string> freeFunctions(
     "mutate",
     cl::desc(
@@ -521,8 +528,9 @@ static void noteRepairOptions(Options &options) {
   auto count = [](const auto &option) { return std::pair(StringRef(option.ArgStr), option.getNumOccurrences()); };
   options.forMutations = given({count(level), count(firstRepair), count(allRepairs), count(maxSize),
                                 count(explainRefutations), count(fixedFunctions)});
-  options.forPrograms = given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior),
-                               count(headerFolders), count(testFolder), count(freeFunctions)});
+  options.forPrograms =
+      given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior), count(headerFolders),
+             count(testFolder), count(reference), count(exactOutput), count(freeFunctions)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
                                  count(emitAssumption), count(allowTrivial)});
   options.hasPlace = place.getNumOccurrences();
@@ -578,6 +586,9 @@ static void readCheckOptions(Options &options) {
   options.headerFolders = headerFolders;
   if (testFolder.getNumOccurrences())
     options.tests = testFolder;
+  if (reference.getNumOccurrences())
+    options.reference = reference;
+  options.exactOutput = exactOutput;
 }
 
 static void readProofOptions(Options &options) {

@@ -71,7 +71,9 @@ struct Options {
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
   std::vector<std::string> headerFolders;
-  std::optional<std::string> tests; ///< The folder.
+  std::optional<std::string> tests;     ///< The folder.
+  std::optional<std::string> reference; ///< The file of a correct program.
+  bool exactOutput = false;
 
   seq::MutationRepairOptions mutation;
   /// Repair: those that were given of the options that only mutations, C programs or components have, as they are
