@@ -1,0 +1,10 @@
+// ESLint runs from the root of the repository, because it looks at no file above the folder in which it runs.
+
+import typescript from 'typescript-eslint';
+
+export default [
+  { ignores: ['lib/View/page/*.js'] },
+  ...typescript.configs.recommended,
+  // What a file of the page defines is used by the others.
+  { files: ['lib/View/page/*.ts'], rules: { '@typescript-eslint/no-unused-vars': ['error', { vars: 'local' }] } },
+];
