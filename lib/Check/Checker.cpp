@@ -318,7 +318,7 @@ void Checker::diagnose() {
       review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
 }
 
-std::vector<Answer> Checker::run(StringRef system) {
+std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   const Model &model = lowering.theModel();
   std::vector<Answer> all;
   bool useGoals = !model.goals.empty() && system.empty() && !options.each;
@@ -331,11 +331,20 @@ std::vector<Answer> Checker::run(StringRef system) {
     compileEverything();
   if (!useGoals && system.empty())
     requireInvariantsToFit(chosen);
+  auto keep = [&](const Question &question, std::vector<Answer> answers) {
+    if (listener)
+      listener(question, answers);
+    llvm::move(answers, std::back_inserter(all));
+  };
   for (upcoming = useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>(); !upcoming.empty();
-       upcoming = upcoming.drop_front())
-    llvm::move(ask({options, upcoming.front()}), std::back_inserter(all));
-  for (std::optional<DefinitionRef> target : chosen)
-    llvm::move(answer({options, nameOfTarget(model, target)}, target), std::back_inserter(all));
+       upcoming = upcoming.drop_front()) {
+    Question question(options, upcoming.front());
+    keep(question, ask(question));
+  }
+  for (std::optional<DefinitionRef> target : chosen) {
+    Question question(options, nameOfTarget(model, target));
+    keep(question, answer(question, target));
+  }
   if (options.review) {
     std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
     all.insert(all.begin(), controllers.begin(), controllers.end());

@@ -64,7 +64,9 @@ public:
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
   /// These three are Checker's.
   std::vector<Answer> ask(const Question &question) { return checker->ask(question); }
-  std::vector<Answer> check(llvm::StringRef system = "") { return checker->run(system); }
+  std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {}) {
+    return checker->run(system, listener);
+  }
   void diagnose() { checker->diagnose(); }
 
   /// Answers by assumptions that are components of the model, as verifyWithData() does.

@@ -24,12 +24,16 @@ public:
   Checker(const Checker &) = delete;
   ~Checker();
 
+  /// Hears the results of each question as soon as they are known. The verdicts on controllers that no goal asks for
+  /// are known last, and it does not hear them; they stand first among all results.
+  using Listener = llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)>;
+
   /// Answers one question. The default checks and a family of progress tests have several results.
   std::vector<Answer> ask(const Question &question);
   /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
   /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
   /// composite. If `system` names a definition, that one gets the default checks instead.
-  std::vector<Answer> run(llvm::StringRef system = "");
+  std::vector<Answer> run(llvm::StringRef system = "", Listener listener = {});
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Review &reviewer() { return *review; }

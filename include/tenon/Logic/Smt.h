@@ -25,7 +25,7 @@ namespace tenon {
 bool hasSolver();
 /// The reason to give when `what` is not answered because hasSolver() is false.
 inline std::string needsSolver(const std::string &what = "the question") {
-  return what + " needs the solver Z3, which this build lacks";
+  return what + " needs the solver Z3; the installed program tenon has it and can answer";
 }
 
 class Watch;

@@ -5,10 +5,13 @@
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
+#include "llvm/ADT/StringRef.h"
 
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace tenon {
 
@@ -33,17 +36,23 @@ public:
   /// something to read, and is -1 once the worker has ended.
   int pollDescriptor() const { return descriptor; }
 
+  /// Called by the function of a worker, this sends a text ahead of its answer.
+  static void report(llvm::StringRef text);
+  /// Returns the reports that waitForAny() has read since the last call.
+  std::vector<std::string> takeReports() { return std::exchange(reports, {}); }
+
   /// Returns the answer of a worker that has ended, or nullopt if it crashed.
   const std::optional<std::string> &answer() const { return result; }
 
 private:
   Worker(int process, int end) : child(process), descriptor(end) {}
-  /// Reads the available part of the answer, and returns true if it has reached the end.
+  /// Reads what has come of the reports and the answer, and returns true if it has reached the end.
   bool receive();
 
   int child;
   int descriptor; ///< -1 once it has ended.
   std::string received;
+  std::vector<std::string> reports;
   std::optional<std::string> result;
 };
 

@@ -6,6 +6,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstring>
 #include <vector>
 
 #include <poll.h>
@@ -15,8 +16,32 @@
 
 namespace tenon {
 
-/// The last byte of what a worker that has come to its end sends.
-static constexpr char EndMark = '\n';
+namespace {
+
+/// It stands before each text in the pipe.
+struct PartHeader {
+  uint64_t isAnswer, length;
+};
+
+} // namespace
+
+/// In a worker, this is its end of the pipe.
+static int pipeToParent = -1;
+
+static void sendPart(llvm::StringRef text, bool isAnswer) {
+  PartHeader header{isAnswer, text.size()};
+  std::string part = std::string(reinterpret_cast<const char *>(&header), sizeof header).append(text);
+  for (size_t sent = 0; sent < part.size();) {
+    ssize_t count = write(pipeToParent, part.data() + sent, part.size() - sent);
+    if (count < 0 && errno != EINTR)
+      _exit(1);
+    sent += count < 0 ? 0 : static_cast<size_t>(count);
+  }
+}
+
+void Worker::report(llvm::StringRef text) {
+  sendPart(text, /*isAnswer=*/false);
+}
 
 [[noreturn]] static void runWorker(pid_t parent, int end, llvm::function_ref<std::string()> work) {
   // An interruption is the parent's concern, which ends its workers.
@@ -27,13 +52,8 @@ static constexpr char EndMark = '\n';
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent)
     _exit(1);
-  std::string text = work() + EndMark;
-  for (size_t sent = 0; sent < text.size();) {
-    ssize_t count = write(end, text.data() + sent, text.size() - sent);
-    if (count < 0 && errno != EINTR)
-      _exit(1);
-    sent += count < 0 ? 0 : static_cast<size_t>(count);
-  }
+  pipeToParent = end;
+  sendPart(work(), /*isAnswer=*/true);
   _exit(0);
 }
 
@@ -69,18 +89,19 @@ Worker::~Worker() {
 }
 
 bool Worker::receive() {
-  char buffer[4096];
+  char buffer[65536];
   ssize_t count = read(descriptor, buffer, sizeof buffer);
   if (count < 0)
     return errno != EINTR && errno != EAGAIN;
   received.append(buffer, static_cast<size_t>(count));
-  if (count > 0)
-    return false;
-  if (!received.empty() && received.back() == EndMark) {
-    received.pop_back();
-    result = std::move(received);
+  for (PartHeader header; received.size() >= sizeof header;) {
+    std::memcpy(&header, received.data(), sizeof header);
+    if (received.size() - sizeof header < header.length)
+      break;
+    (header.isAnswer ? result.emplace() : reports.emplace_back()).assign(received, sizeof header, header.length);
+    received.erase(0, sizeof header + header.length);
   }
-  return true;
+  return count == 0;
 }
 
 std::optional<size_t> Worker::waitForAny(llvm::ArrayRef<Worker *> workers, int milliseconds) {
