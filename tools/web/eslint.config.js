@@ -6,5 +6,6 @@ export default [
   { ignores: ['lib/View/page/*.js'] },
   ...typescript.configs.recommended,
   // What a file of the page defines is used by the others.
-  { files: ['lib/View/page/*.ts'], rules: { '@typescript-eslint/no-unused-vars': ['error', { vars: 'local' }] } },
+  { files: ['lib/View/page/*.ts', 'tools/web/src/page/*.ts'], languageOptions: { sourceType: 'script' },
+    rules: { '@typescript-eslint/no-unused-vars': ['error', { vars: 'local' }] } },
 ];

@@ -1,7 +1,12 @@
 // Elements, numbers and text: what all parts of the page use.
 "use strict";
 
-/** An element with attributes (functions are listeners) and children (text or elements; null is left out). */
+/**
+ * An element with attributes (functions are listeners) and children (text or elements; null is left out).
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @returns {HTMLElementTagNameMap[Tag]}
+ */
 function make(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
   setAttributes(element, attributes);

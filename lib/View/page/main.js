@@ -1,4 +1,4 @@
-// The page: contents, routes, keys.
+// The page: contents, routes, keys. It stands alone here; tools/web/src/page puts it beside an editor.
 
 const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progress", ltl: "temporal", refinement: "refinement",
   simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility",
@@ -13,7 +13,13 @@ function numbered(texts, more) {
 
 class Page {
   constructor(data) {
+    this.hash = "#overview";
+    this.load(data);
+  }
+
+  load(data) {
     this.data = data;
+    this.shortTitles = null;
     this.unpacked = new Map();
     for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources"])
       data[list] = data[list] || [];
@@ -146,11 +152,16 @@ class Page {
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : make("span", { class: "unwanted" }, " not as wanted"),
           result.vacuous ? make("p", { class: "cost" }, sentence(result.reason)) : null),
-        make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : ""));
+        make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : "", this.offersFor(i)));
     });
     return make("div", {}, make("h2", { id: "verdicts" }, "Verdicts"), make("table", { class: "verdicts", "aria-labelledby": "verdicts" },
       make("thead", { class: "visually-hidden" }, make("tr", {}, make("th", { scope: "col" }, "Verdict"), make("th", { scope: "col" }, "Question"), make("th", { scope: "col" }, "Counterexample"))),
       make("tbody", {}, rows)));
+  }
+
+  /** @returns {HTMLElement[]} buttons for what can be done about a result. A page that stands alone can change nothing. */
+  offersFor(number) {
+    return [];
   }
 
   warnings() {
@@ -236,14 +247,14 @@ class Page {
 
   markContents() {
     for (const link of document.querySelectorAll("#links a"))
-      if (link.getAttribute("href") === (location.hash || "#overview")) link.setAttribute("aria-current", "page");
+      if (link.getAttribute("href") === this.hash) link.setAttribute("aria-current", "page");
       else link.removeAttribute("aria-current");
   }
 
   // Routes
 
   route() {
-    const [name, first, second] = location.hash.slice(1).split("/");
+    const [name, first, second] = this.hash.slice(1).split("/");
     const number = Number(first), { data } = this;
     this.active = null;
     if (name === "result" && data.results[number]) return this.resultView(number);
@@ -263,24 +274,31 @@ class Page {
 
   navigate(isFirst = false) {
     const main = document.getElementById("main");
-    this.shown = location.hash;
     main.replaceChildren(this.route());
     this.markContents();
     if (isFirst) return;
     main.focus({ preventScroll: true });
-    window.scrollTo(0, 0);
+    for (const scrolled of [window, main]) scrolled.scrollTo(0, 0);
     const title = main.querySelector("h2");
     if (title) announce(title.textContent);
   }
 
-  followHash() {
-    if (location.hash !== this.shown) this.navigate();
+  /** The address of the browser mirrors the route, so that its history and bookmarks work. */
+  go(hash) {
+    location.hash = hash;
+    this.followHash();
+  }
+
+  followHash(isFirst = false) {
+    const hash = location.hash || "#overview";
+    if (hash === this.hash && !isFirst) return;
+    this.hash = hash;
+    this.navigate(isFirst);
   }
 
   // Keys
 
   key(event) {
-    this.followHash(); // A key may come before the browser tells of a new address.
     const target = event.target;
     const isTyping = target.matches("input:not([type=range]):not([type=checkbox]), select, textarea");
     if (event.ctrlKey || event.metaKey || event.altKey || document.getElementById("help").open) return;
@@ -292,8 +310,8 @@ class Page {
       return;
     }
     if (this.active && this.active.key(event)) return event.preventDefault();
-    const first = (list, name) => () => list.length && (location.hash = `#${name}/0`);
-    const acts = { "?": () => this.help(), g: () => document.getElementById("filter").focus(), o: () => (location.hash = "#overview"),
+    const first = (list, name) => () => list.length && this.go(`#${name}/0`);
+    const acts = { "?": () => this.help(), g: () => document.querySelector("#filter, .tabs [aria-current]").focus(), o: () => this.go("#overview"),
       h: () => document.querySelector('main .button:is([href^="#hand/"], [href^="#branch/"])')?.click(),
       f: () => this.showAll(), F: () => this.showAll(), r: first(this.data.runs, "run"), n: () => this.nextRun(1), p: () => this.nextRun(-1) };
     if (!acts[event.key]) return;
@@ -310,13 +328,13 @@ class Page {
   }
 
   nextRun(step) {
-    const at = /^#run\/(\d+)$/.exec(location.hash), number = at ? Number(at[1]) + step : 0;
-    if (this.data.runs[number]) location.hash = `#run/${number}`;
+    const at = /^#run\/(\d+)$/.exec(this.hash), number = at ? Number(at[1]) + step : 0;
+    if (this.data.runs[number]) this.go(`#run/${number}`);
   }
 
   help() {
     const dialog = document.getElementById("help");
-    const rows = [["Anywhere"], ["?", "this help"], ["f", "all of each drawing; again: what can be read"], ["o", "overview"], ["g", "filter the contents"], ["r", "first counterexample"], ["n, p", "next, previous counterexample"],
+    const rows = [["Anywhere"], ["?", "this help"], ["f", "all of each drawing; again: what can be read"], ["o", "overview"], ["g", "to the contents"], ["r", "first counterexample"], ["n, p", "next, previous counterexample"],
       ["Stepping through a run"], ["← →", "one step back, one step on"], ["Home, End", "to the beginning, to the end"],
       ["h", "go on by hand, from this step or from the beginning of the system shown"], ["1 … 9, ↑ ↓ Enter", "by hand: do that action"],
       ["In an automaton"], ["/", "find a state: its number or name, an action, deadlock, ERROR"], ["1 … 9", "do that transition"], ["Backspace", "back to where you were"],
@@ -328,26 +346,30 @@ class Page {
     dialog.showModal();
   }
 
-  start() {
+  /** How many goals have each verdict, as badges. */
+  tally() {
     const { results } = this.data;
     const kindOf = (result) => result.vacuous && result.as_wanted ? "vacuous as expected" : ["unknown", "vacuous"].includes(wordOf(result)) ? wordOf(result) : !result.as_wanted ? `${result.verdict}, not as wanted` : result.verdict === "violated" ? "violated as expected" : "holds";
     const kinds = ["holds", "violated as expected", "vacuous as expected", "vacuous", "holds, not as wanted", "violated, not as wanted", "unknown"];
     const tally = kinds.map((kind) => [kind, results.filter((result) => kindOf(result) === kind).length]).filter(([, number]) => number);
     const look = (kind) => kind === "unknown" || kind.endsWith("as expected") ? "unknown" : kind === "holds" ? "holds" : "violated";
-    document.getElementById("tally").replaceChildren(...tally.map(([kind, number]) =>
-      make("span", { class: `badge ${look(kind)}` }, `${verdictSigns[kind.split(/[ ,]/)[0]]} ${number} ${kind === "violated, not as wanted" ? "violated" : number > 1 ? kind.replace("holds", "hold") : kind}`)));
+    return tally.map(([kind, number]) =>
+      make("span", { class: `badge ${look(kind)}` }, `${verdictSigns[kind.split(/[ ,]/)[0]]} ${number} ${kind === "violated, not as wanted" ? "violated" : number > 1 ? kind.replace("holds", "hold") : kind}`));
+  }
+
+  /** Takes over the frame of page.html. */
+  start() {
+    const key = (event) => (this.followHash(), this.key(event)); // A key may come before the browser tells of a new address.
+    document.getElementById("tally").replaceChildren(...this.tally());
     for (const change of ["input", "search"]) // Its own button empties it without the former.
       document.getElementById("filter").addEventListener(change, (event) => this.showContents(event.target.value));
     document.getElementById("help-button").addEventListener("click", () => this.help());
-    document.addEventListener("keydown", (event) => this.key(event));
+    document.addEventListener("keydown", key);
     document.getElementById("skip").addEventListener("click", (event) => (event.preventDefault(), document.getElementById("main").focus()));
     window.addEventListener("hashchange", () => this.followHash());
     this.showContents();
-    this.navigate(true);
+    this.followHash(true);
     window.removeEventListener("keydown", keepEarlyKey, true);
-    for (const event of earlyKeys.splice(0)) this.key(event);
+    for (const event of earlyKeys.splice(0)) key(event);
   }
 }
-
-// The frame is painted before the data is read.
-requestAnimationFrame(() => setTimeout(() => new Page(JSON.parse(document.getElementById("data").textContent)).start()));

@@ -89,10 +89,14 @@ function repairSection(repair, number) {
     (repaired?.diagnosis || []).map((line) => make("p", {}, withCode(sentence(line)))),
     repaired && repaired.steps.length ? make("details", {}, make("summary", {}, `How it was found: ${count(repaired.steps.length, "step")}`),
       make("ol", {}, repaired.steps.map((step) => make("li", {}, make("code", {}, step.trace), step.constraint ? [": inserted ", make("code", {}, step.constraint)] : ": this run was removed", ` ${step.location}`)))) : null,
-    make("div", { class: isChoice ? "alternatives" : "" }, diffs.map(({ diff, title, changes = [], costs = [], difference }) => make("div", {},
-      title ? make("h3", {}, title) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
-      difference ? make("p", {}, withCode(sentence(difference))) : null,
-      costs.length ? costsBlock(costs) : null, diffTable(diff)))));
+    make("div", { class: isChoice ? "alternatives" : "" }, diffs.map((one) => alternativeBlock(one, one.title))));
+}
+
+/** One way to repair: what changes, what that costs, and the lines. */
+function alternativeBlock(alternative, heading) {
+  const { diff, changes = [], costs = [], difference } = alternative;
+  return make("div", {}, heading ? make("h3", {}, heading) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
+    difference ? make("p", {}, withCode(sentence(difference))) : null, costs.length ? costsBlock(costs) : null, diffTable(diff));
 }
 
 function sentence(text) {

@@ -1,0 +1,86 @@
+// The page of `tenon view` beside an editor: it has tabs in place of the contents, and its data follows the text.
+
+interface PageEntry {
+  href: string;
+  text: string;
+}
+
+/**
+ * A document can hold one such page. It needs the style and the layout library of src/build/page.ts. It never touches the
+ * address of the browser, and takes keys only while the focus is in it or nowhere.
+ */
+class EmbeddedPage extends Page {
+  private readonly tabs = make('nav', { class: 'tabs', 'aria-label': 'Contents' });
+  private readonly entries = make('nav', { class: 'entries', 'aria-label': 'Contents of this tab' });
+  private readonly main = make('main', { id: 'main', tabindex: -1 });
+
+  /** `offers` makes the buttons that stand beside the result with this number. */
+  constructor(element: HTMLElement, private readonly offers: (result: number) => HTMLElement[] = () => []) {
+    super({ diagnostics: [] });
+    element.classList.add('embedded');
+    element.append(this.tabs, this.entries, this.main, make('dialog', { id: 'help', 'aria-labelledby': 'help-title' }),
+      make('div', { id: 'announcer', class: 'visually-hidden', 'aria-live': 'polite' }));
+    element.addEventListener('click', (event) => {
+      const hash = (event.target as Element).closest('a[href^="#"]')?.getAttribute('href');
+      if (!hash) return;
+      event.preventDefault();
+      event.stopPropagation(); // VS Code follows the links of a webview by itself.
+      this.go(hash);
+    });
+    document.addEventListener('keydown', (event) => {
+      const isForPage = event.target === document.body || element.contains(event.target as Node);
+      if (isForPage && element.offsetParent) this.key(event);
+    });
+  }
+
+  /** Shows what `tenon view --format=json` has written. The reader stays at what has the same name as before. */
+  show(data: object): void {
+    const [kind, number, ...rest] = this.hash.split('/'), listed = kind === '#branch' ? '#run' : kind;
+    const all = () => this.allGroups().flatMap(([, entries]) => entries).filter(({ href }) => href.startsWith(`${listed}/`));
+    const name = all().find(({ href }) => href === `${listed}/${number}`)?.text;
+    const step = kind === '#run' && this.active instanceof RunView ? this.active.at : 0;
+    const { scrollTop } = this.main, before = this.hash;
+    this.load(data);
+    let now = all().find(({ text }) => text === name)?.href.split('/')[1];
+    if (kind === '#automaton') now = [...this.data.systems, ...this.data.definitions].find((one) => encodeURIComponent(one.name) === rest[0])?.automaton;
+    this.hash = now === undefined ? '#overview' : kind === '#branch' ? `#run/${now}` : [kind, now, ...rest].join('/');
+    const hadFocus = this.main.parentElement?.contains(document.activeElement);
+    this.navigate(true);
+    if (step && this.active instanceof RunView) this.active.goTo(step);
+    this.main.scrollTop = this.hash === before ? scrollTop : 0;
+    if (hadFocus) this.main.focus({ preventScroll: true });
+  }
+
+  override go(hash: string): void {
+    this.hash = hash;
+    this.navigate();
+  }
+
+  override offersFor(number: number): HTMLElement[] {
+    return this.offers(number);
+  }
+
+  /** The editor shows the warnings, at their places. */
+  override warnings(): null {
+    return null;
+  }
+
+  private allGroups(): [string, PageEntry[]][] {
+    return this.groups() as [string, PageEntry[]][];
+  }
+
+  override markContents(): void {
+    // The overview lists the verdicts, and the editor has the source.
+    const groups = this.allGroups().filter(([title, entries]) => entries.length && !['Verdicts', 'Files'].includes(title));
+    const [kind, number] = this.hash.split('/'), here = `${kind}/${number}`;
+    const related = { '#branch': '#hand', '#automaton': '#definition' }[kind] ?? kind;
+    const current = groups.find(([, entries]) => entries.some(({ href }) => href === here)) ??
+      groups.find(([, entries]) => entries[0].href.startsWith(`${related}/`)) ?? groups[0];
+    const link = (href: string, text: string, isCurrent: boolean) => make('a', { href, 'aria-current': isCurrent && 'page' }, shorten(text, 70));
+    this.tabs.replaceChildren(...groups.map((group) => link(group[1][0].href, group[0] || 'Overview', group === current)),
+      make('button', { type: 'button', 'aria-haspopup': 'dialog', click: () => this.help() }, 'Keys ', make('kbd', {}, '?')));
+    this.entries.replaceChildren(...(current[1].length > 1 ? current[1].map(({ href, text }) => link(href, text, href === here)) : []));
+    const result = kind === '#run' ? this.data.runs[number]?.result : kind === '#result' ? Number(number) : undefined;
+    if (result !== undefined) this.main.querySelector('h2')?.append(...this.offers(result));
+  }
+}
