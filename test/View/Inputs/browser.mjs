@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const keyCodes = { ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40, Home: 36, End: 35, Enter: 13, Escape: 27, Backspace: 8, Tab: 9 };
+const keyCodes = { ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40, Home: 36, End: 35, Enter: 13, Escape: 27, Backspace: 8, Tab: 9, F8: 119, " ": 32 };
 
 /** Messages end with a zero byte, in both directions. */
 class Pipe {
@@ -56,12 +56,13 @@ export class Browser {
   }
 
   /** A new tab with a file; with everything that it says on its console that is an error, and what it asked the network for. */
-  async open(file, { dark = false, fragment = "", early = [] } = {}) {
+  async open(file, { dark = false, fragment = "", early = [], script = "" } = {}) {
     const { targetId } = await this.pipe.send("Target.createTarget", { url: "about:blank" });
     const { sessionId } = await this.pipe.send("Target.attachToTarget", { targetId, flatten: true });
     const page = new Tab(this.pipe, sessionId, targetId);
     await page.prepare(this.size, dark);
     if (early.length) await page.pressWhileReading(early);
+    if (script) await page.send("Page.addScriptToEvaluateOnNewDocument", { source: script });
     await page.navigate(pathToFileURL(resolve(file)).href + fragment);
     return page;
   }
@@ -91,6 +92,7 @@ class Tab {
       this.errors.push(params.args.map((arg) => arg.value ?? arg.description).join(" "));
     if (method === "Log.entryAdded" && params.entry.level === "error") this.errors.push(params.entry.text);
     if (method === "Network.requestWillBeSent") this.requests.push(params.request.url);
+    if (method === "Page.javascriptDialogOpening") this.send("Page.handleJavaScriptDialog", { accept: true, promptText: this.answer });
     if (method === "Page.loadEventFired") this.loaded?.();
   }
 
@@ -133,9 +135,10 @@ class Tab {
     }
   }
 
-  async press(key, { shift = false } = {}) {
-    const text = key.length === 1 ? key : key === "Enter" ? "\r" : undefined;
-    const event = { key, code: key.length === 1 ? undefined : key, windowsVirtualKeyCode: keyCodes[key] ?? key.toUpperCase().charCodeAt(0), modifiers: shift ? 8 : 0 };
+  async press(key, { shift = false, ctrl = false, alt = false } = {}) {
+    const text = ctrl || alt ? undefined : key.length === 1 ? key : key === "Enter" ? "\r" : undefined;
+    const event = { key, code: key.length > 1 ? key : /[a-z]/i.test(key) ? `Key${key.toUpperCase()}` : undefined, modifiers: 8 * shift + 2 * ctrl + alt,
+      windowsVirtualKeyCode: keyCodes[key] ?? (/[a-z0-9]/i.test(key) ? key.toUpperCase().charCodeAt(0) : 0) };
     await this.send("Input.dispatchKeyEvent", { type: text ? "keyDown" : "rawKeyDown", text, ...event });
     await this.send("Input.dispatchKeyEvent", { type: "keyUp", ...event });
   }
@@ -147,7 +150,13 @@ class Tab {
   }
 
   async type(text) {
-    for (const letter of text) await this.press(letter);
+    for (const letter of text) await this.press(letter === "\n" ? "Enter" : letter);
+  }
+
+  async reload() {
+    const loaded = new Promise((resolve) => (this.loaded = resolve));
+    await this.send("Page.reload");
+    await loaded;
   }
 
   /** Milliseconds from the start of the navigation to the first content on the screen. */

@@ -11,6 +11,8 @@ export interface Server {
   writeFile(path: string, text: string): void;
   /** The server has broken down, and answers no more. */
   onCrash: (reason: string) => void;
+  /** Ends the server and its workers at once. */
+  stop(): void;
 }
 
 /** Most abandoned workers end within this many milliseconds, which is cheaper than to start another thread. */
@@ -64,10 +66,14 @@ export class Broker implements Server {
     return { post, terminate: () => thread.terminate() };
   }
 
-  private crash(reason: string): void {
+  stop(): void {
     this.isOver = true;
     this.server.terminate();
     this.helpers.forEach((helper) => this.remove(helper));
+  }
+
+  private crash(reason: string): void {
+    this.stop();
     this.onCrash(reason);
   }
 

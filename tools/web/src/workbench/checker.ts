@@ -1,0 +1,127 @@
+// Checks that follow the text: each edit ends the running one, and a pause in typing starts the next.
+
+import type { EditorView } from '@codemirror/view';
+import { applyEdits } from './assist';
+import { reveal, showProblems } from './editor';
+import { button, byId, reasonOf } from './frame';
+import type { TextFile } from './models';
+import { RequestError, contentModified, spanOf, type Fix, type Result, type View } from './protocol';
+import { canRepair, repairSheet } from './repairs';
+import { Results } from './results';
+import type { Session } from './session';
+import { setVerdicts, type VerdictActions } from './verdicts';
+
+/** The pause in typing that starts a check, and the time after which a check shows its progress, in milliseconds. */
+const pause = 80, tick = 500;
+
+export class Checker implements VerdictActions {
+  readonly results = new Results((result) => this.offers(result));
+  private known: Result[] = [];
+  /** The present check, until it has ended or the text has changed. */
+  private running?: AbortController;
+  private repairSearch?: AbortController;
+  private timer = 0;
+  private progress = '';
+  /** The version of the text whose check has ended. It has then reported more warnings than the analysis does. */
+  private checkedVersion = 0;
+
+  constructor(private readonly session: Session, private readonly view: EditorView, private readonly files: () => TextFile[]) {
+    session.on['textDocument/publishDiagnostics'] = ({ version, diagnostics }) => {
+      if (version === session.version && version !== this.checkedVersion) showProblems(view, diagnostics);
+    };
+    session.on['tenon/result'] = ({ version, result }) => {
+      if (version !== session.version || !this.running) return;
+      this.known.push(result);
+      view.dispatch({ effects: setVerdicts.of({ results: this.known, isComplete: false }) });
+    };
+    session.on['$/progress'] = ({ value }) => (this.progress = value.message ?? '');
+    session.onCrash = (reason) => this.giveUp(`${sentence(`the checker has broken down: ${reason}`)} Your text is safe, and the next edit starts it again.`);
+  }
+
+  /** Hears that the text has changed, and checks it after `delay`. */
+  restart(delay = pause): void {
+    this.stopWaiting();
+    this.known = [];
+    this.session.sync(this.files());
+    this.results.markAsOlder();
+    this.results.setStatus('Checking …');
+    this.timer = window.setTimeout(() => this.check(), delay);
+  }
+
+  /** Checks the text, unless that is done or under way. */
+  resume(): void {
+    if (!this.running && this.checkedVersion !== this.session.version) this.restart(0);
+  }
+
+  show(result: Result): void {
+    this.results.showResult(this.known.indexOf(result));
+  }
+
+  offers(result: Result): HTMLElement[] {
+    const repair = () => {
+      this.repairSearch?.abort();
+      const search = (this.repairSearch = new AbortController());
+      this.results.showRepairs(repairSheet(this.session, result, search, (fix) => this.apply(fix)), () => search.abort());
+    };
+    return canRepair(result) ? [button('Repair', repair, { class: 'offer', title: 'Look for small edits that make this goal hold' })] : [];
+  }
+
+  /** An edit closes the repairs, so a fix is always for the present text. */
+  private apply({ edits }: Fix): void {
+    const first = Math.min(...edits.map(({ range }) => spanOf(this.view.state.doc, range).from));
+    applyEdits(this.view, edits);
+    reveal(this.view, first);
+  }
+
+  private async check(): Promise<void> {
+    const running = (this.running = new AbortController()), start = Date.now();
+    this.timer = window.setInterval(() => {
+      const seconds = (Date.now() - start) / 1000;
+      if (this.known.length) this.results.showList(this.known);
+      if (byId('run').hidden || this.known.length) this.results.setStatus('Checking …', { text: 'Stop', act: () => this.giveUp('The check was stopped.') });
+      byId('progress').textContent = [`${Math.floor(seconds)} s`, this.progress].filter(Boolean).join(', ');
+    }, tick);
+    try {
+      const answer = await this.session.command<View>('tenon.view', [], running.signal);
+      if (running === this.running) this.finish(answer, Date.now() - start >= this.session.seconds * 1000);
+    } catch (error) {
+      if (running !== this.running) return;
+      // The server notices by itself that an included file has changed.
+      if (error instanceof RequestError && error.code === contentModified) this.restart();
+      else this.giveUp(`${sentence(`the check has failed: ${reasonOf(error).replaceAll('file:///work/', '')}`)} Your text is safe.`);
+    }
+  }
+
+  private finish({ results, diagnostics, page }: View, isTimeOver: boolean): void {
+    this.stopWaiting();
+    this.checkedVersion = this.session.version;
+    const isEmpty = !this.view.state.doc.toString().trim();
+    showProblems(this.view, isEmpty ? [] : diagnostics);
+    if (isEmpty) {
+      this.results.clear();
+      return this.results.setStatus('Write a model, open a file, or choose one of the examples.');
+    }
+    if (page === null) return this.results.setStatus('The text has an error, which is named below the editor.');
+    this.known = results;
+    this.view.dispatch({ effects: setVerdicts.of({ results, isComplete: true }) });
+    const tally = this.results.showPage(results, JSON.parse(page));
+    if (!isTimeOver) return this.results.setStatus(tally);
+    this.results.setStatus([...tally, make('span', {}, `The check has used up its ${count(this.session.seconds / 60, 'minute')}.`)], { text: 'Allow ten times as long', act: () => {
+      this.session.seconds *= 10;
+      this.session.end();
+      this.restart(0);
+    } });
+  }
+
+  private giveUp(message: string): void {
+    this.stopWaiting();
+    if (this.known.length && this.checkedVersion !== this.session.version) this.results.showList(this.known);
+    this.results.setStatus(message, { text: 'Check again', act: () => this.restart(0) });
+  }
+
+  private stopWaiting(): void {
+    clearTimeout(this.timer);
+    this.running?.abort();
+    this.running = undefined;
+  }
+}

@@ -1,0 +1,31 @@
+// The search for repairs of one goal, and the choice among them.
+
+import { button, reasonOf } from './frame';
+import type { Fix, Repairs, Result } from './protocol';
+import type { Session } from './session';
+import { questionOf } from './verdicts';
+
+export function canRepair({ goal, kind, verdict, wanted }: Result): boolean {
+  return goal !== null && verdict === 'violated' && !wanted && !['interface', 'controller', 'compatibility'].includes(kind);
+}
+
+function choice({ title, text, fixes }: Repairs, apply: (fix: Fix) => void): HTMLElement[] {
+  if (!fixes.length) return [make('p', {}, sentence(title.replace(/^\W+/, ''))), make('pre', { tabindex: 0 }, text)];
+  const heading = (fix: Fix, i: number) => [fixes.length > 1 ? `Repair ${i + 1} of ${fixes.length}${i ? '' : ', the best'}` : 'One repair was found',
+    button('Apply', () => apply(fix), { class: i ? 'apply' : 'apply primary' })];
+  return [make('p', { class: 'quiet' }, 'A repair meets the goals that you wrote, which may not be all that you meant. Ctrl+Z takes it back.'),
+    make('div', { class: 'alternatives' }, fixes.map((fix, i) => alternativeBlock(fix, heading(fix, i))))];
+}
+
+/** Returns an element that shows the search, and then what it has found. `search` stops it. */
+export function repairSheet(session: Session, result: Result, search: AbortController, apply: (fix: Fix) => void): HTMLElement {
+  const body = make('div', {}, make('p', { role: 'status' }, 'Looking for repairs … ', button('Stop', () => search.abort())));
+  const show = (content: HTMLElement[]) => {
+    const hadFocus = body.contains(document.activeElement);
+    body.replaceChildren(...content);
+    if (hadFocus) body.closest<HTMLElement>('.sheet')?.focus();
+  };
+  session.command<Repairs>('tenon.repair', [result.goal], search.signal).then((repairs) => show(choice(repairs, apply)),
+    (error) => show([make('p', { role: 'status' }, search.signal.aborted ? 'The search was stopped.' : sentence(`no repair was found: ${reasonOf(error)}`))]));
+  return make('section', {}, make('h2', {}, `Repairs for ${questionOf(result)}`), body);
+}
