@@ -118,8 +118,7 @@ std::string Recorder::nameOf(uint32_t program) const {
   return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
 }
 
-/// What a step reads of the shared variables, such as ` (reads turn = 1)`. It is empty if it reads none.
-static std::string describeReads(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
   constexpr size_t FewReads = 4;
   std::vector<Term> used{step.guard};
   for (const SystemStep::Update &update : step.updates)
@@ -141,9 +140,7 @@ static std::string describeReads(const ProgramSystem &system, const SystemStep &
       }
       reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.enumeration.get()));
     }
-  return reads.empty() ? ""
-                       : " (reads " + join(reads.getArrayRef().take_front(FewReads), ", ") +
-                             (reads.size() > FewReads ? ", ...)" : ")");
+  return join(reads.getArrayRef().take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
 }
 
 /// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
@@ -152,8 +149,10 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
   described.text = describeMessage(system, step, messageOf(now, step, inputs));
-  if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; }))
-    described.text = describeStep(system, step) + describeReads(system, step, now);
+  if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
+    std::string reads = sharedReadsOf(system, step, now);
+    described.text = describeStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
+  }
   if (transitionAt(system, step.movers.front()).action.isAccess())
     described.hiddenAction.clear();
   std::set<VariableId> set;

@@ -21,6 +21,8 @@ std::optional<ConcreteState> successorOf(const ConcreteState &state, const Syste
 ConcreteState leastInitialState(const ProgramSystem &system);
 /// The names of those who take part in a step from this place.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
+/// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);
 
 /// Takes steps and writes down what they do. Searches and people make their runs with it, so both read alike.
 class Recorder {

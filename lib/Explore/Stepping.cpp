@@ -4,6 +4,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Explore/Exchange.h"
 #include "tenon/Program/FiniteStates.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -91,15 +92,16 @@ public:
     size_t beginnings = nodes.size();
     for (uint32_t node = 0; node < nodes.size(); ++node) {
       uint32_t state = nodes[node]->first;
-      addColumns(state);
+      ConcreteState concrete = concreteOf(state);
+      addColumns(concrete, state);
       for (auto [watcher, standing, where] : zip(watchers, nodes[node]->second, broken))
-        if (watcher.isViolated(standing, concreteOf(state)))
+        if (watcher.isViolated(standing, concrete))
           where.push_back(node);
       size_t before = actions.size();
       bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && budget.exceeded() == Budget::Limit::None;
       if (isViolation(system, states.place(state))) {
         violations.push_back(node);
-      } else if (!hasRoom || !addSteps(*nodes[node])) {
+      } else if (!hasRoom || !addSteps(*nodes[node], concrete)) {
         if (node == 0)
           return nullptr;
         open.push_back(node);
@@ -110,11 +112,9 @@ public:
       }
       rows.push_back(static_cast<uint32_t>(actions.size() - before));
     }
-    json::Array labels, variables, breaches;
+    json::Array variables, breaches;
     for (auto [watcher, where] : zip(watchers, broken))
       breaches.push_back(json::Object{{"name", utf8(watcher.name)}, {"states", packed(where)}});
-    for (const auto &[action, movers] : steps)
-      labels.push_back(json::Object{{"action", action}, {"movers", movers}});
     for (const ProgramVariable &variable : system.variables)
       variables.push_back(variable.name);
     return json::Object{{"table", json::Object{{"states", rows.size()},
@@ -137,6 +137,19 @@ private:
 
   /// A state of the table is one of the system, and where each watcher is.
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
+
+  struct LabelKey {
+    SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
+    Delivery delivery;
+    bool breaksMonitor;
+    std::vector<Rational> values;
+    std::string reads;
+
+    bool operator<(const LabelKey &other) const {
+      return std::tie(movers, delivery, breaksMonitor, values, reads) <
+             std::tie(other.movers, other.delivery, other.breaksMonitor, other.values, other.reads);
+    }
+  };
 
   /// Adds a monitor that never moves but has the terms of all watchers, so that states keep the values that they read.
   static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
@@ -172,21 +185,47 @@ private:
     return concrete;
   }
 
-  void addColumns(uint32_t state) {
+  void addColumns(const ConcreteState &concrete, uint32_t state) {
     Place place = states.place(state);
-    std::vector<int64_t> row = states.row(state);
     columns.resize(width + system.variables.size());
     auto column = columns.begin();
     auto add = [&](const std::string &text) { column++->push_back(texts.insert(text) - 1); };
-    for (auto [i, location] : enumerate(ArrayRef(place).take_front(width)))
+    for (auto [i, location] : enumerate(concrete.place))
       add(location == ErrorLocation ? "ERROR" : programAt(system, i).locations[location].name);
     for (VariableId id = 0; id < system.variables.size(); ++id)
       add(states.isLive(place, id) && !system.variables[id].isScratch
-              ? printValue(layout.valueOf(id, row), system.variables[id].enumeration.get())
+              ? printValue(concrete.values[id], system.variables[id].enumeration.get())
               : "");
   }
 
-  bool addSteps(const Node &node) {
+  /// Steps read alike if the same transitions pass the same values. Their numbers are those of their labels.
+  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, uint32_t state,
+                   const ConcreteState &before) {
+    std::vector<DataValue> message;
+    for (Term value : successor.message)
+      message.push_back(states.evaluator().evaluate(value, states.row(state)));
+    LabelKey key{step.movers, step.delivery, step.target.back() == ErrorLocation, {}, {}};
+    for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
+      append_range(key.values, value.elements);
+    if (successor.action.isAccess())
+      key.reads = sharedReadsOf(system, step, before);
+    auto [known, isNew] = labelNumbers.try_emplace(std::move(key), labels.size());
+    if (!isNew)
+      return known->second;
+    std::string text = describeMessage(system, step, message);
+    if (text.empty()) {
+      text = describeStep(system, step);
+      for (const DataValue &input : successor.inputs)
+        text += " " + printValue(input, nullptr);
+    }
+    ConcreteState whole{states.place(state), before.values};
+    labels.push_back(json::Object{{"action", utf8(text)},
+                                  {"movers", moversOf(system, step, whole.place)},
+                                  {"exchange", exchangeOf(system, step, whole, message)}});
+    return known->second;
+  }
+
+  bool addSteps(const Node &node, const ConcreteState &before) {
     uint32_t state = node.first;
     Place place = states.place(state);
     auto [known, isNew] = stepsAt.try_emplace(place);
@@ -196,22 +235,16 @@ private:
     uint64_t most = MaxChoices;
     bool isWhole = states.successors(state, most, [&](const FiniteStates::Successor &successor) {
       const SystemStep &step = possible[successor.position];
-      std::vector<DataValue> message;
-      for (Term value : successor.message)
-        message.push_back(states.evaluator().evaluate(value, states.row(state)));
-      std::string text = describeMessage(system, step, message);
-      if (text.empty()) {
-        text = describeStep(system, step);
-        for (const DataValue &input : successor.inputs)
-          text += " " + printValue(input, nullptr);
-      }
-      actions.push_back(steps.insert({utf8(text), moversOf(system, step, place)}) - 1);
+      actions.push_back(labelOf(step, successor, state, before));
       Node next{successor.state, {}};
       Run::Step taken;
-      if (!watchers.empty())
+      ConcreteState after;
+      if (!watchers.empty()) {
         taken.inPrograms = moveOf(system, step, successor.inputs);
+        after = concreteOf(successor.state);
+      }
       for (auto [watcher, standing] : zip(watchers, node.second))
-        next.second.push_back(watcher.follow(standing, concreteOf(state), taken, concreteOf(successor.state)));
+        next.second.push_back(watcher.follow(standing, before, taken, after));
       targets.push_back(numberOf(std::move(next)));
     });
     return isWhole && !states.hasOverflowed();
@@ -224,7 +257,8 @@ private:
   FiniteStates states;
   RowLayout layout;
   std::map<Place, std::vector<SystemStep>> stepsAt;
-  UniqueVector<std::pair<std::string, std::vector<std::string>>> steps;
+  std::map<LabelKey, uint32_t> labelNumbers;
+  json::Array labels;
   UniqueVector<std::string> texts;
   std::vector<uint32_t> rows, actions, targets, open, ends, violations;
   std::vector<std::vector<uint32_t>> columns, broken;

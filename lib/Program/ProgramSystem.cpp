@@ -5,6 +5,7 @@
 #include "StepParts.h"
 
 #include "tenon/Program/Clean.h"
+#include "tenon/Program/MessageText.h"
 #include "tenon/Support/LabelMaps.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -483,6 +484,16 @@ static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &re
   return "{" + llvm::join(parts, ", ") + "}";
 }
 
+MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message) {
+  if (!action.message)
+    return {message.empty() ? "" : printValue(message.front()), {}};
+  std::vector<std::string> values;
+  for (const DataType &type : action.message->parameters)
+    values.push_back(takeValue(type, message));
+  return {llvm::join(values, ", "),
+          action.isOperation() && !message.empty() ? takeValue(*action.message->result, message) : ""};
+}
+
 std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep &step,
                                    llvm::ArrayRef<DataValue> message) {
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;
@@ -496,17 +507,11 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
   }
   if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
-  std::vector<std::string> values;
-  if (action.message)
-    for (const DataType &type : action.message->parameters)
-      values.push_back(takeValue(type, message));
-  else if (!message.empty())
-    values.push_back(printValue(message.front()));
+  auto [values, result] = messageTextOf(action, message);
   std::string text = nameOfRule(system.labels->text(action.label));
   if (action.isOperation())
-    text += "(" + llvm::join(values, ", ") + ")" +
-            (message.empty() ? "" : " = " + takeValue(*action.message->result, message));
+    text += "(" + values + ")" + (result.empty() ? "" : " = " + result);
   else if (!values.empty())
-    text += (action.kind == ActionKind::Read ? "?" : "!") + values.front();
+    text += (action.kind == ActionKind::Read ? "?" : "!") + values;
   return (has(system.hidden, action.label) ? "tau (" + text + ")" : text) + remarks;
 }

@@ -9,7 +9,7 @@ extern "C" {
 /// The page, with marks `{{…}}` where the rest goes.
 extern const char TenonAssetPage[];
 extern const char TenonAssetStyle[];
-/// All of page/*.js, in the order in which they use each other.
+/// All scripts of the folder page, without their types.
 extern const char TenonAssetScript[];
 /// Graphviz for the browser, a module.
 extern const char TenonAssetLayout[];

@@ -2,9 +2,12 @@
 
 #include "Automata.h"
 
+#include "Lanes.h"
+
 #include "tenon/Emit/Drawing.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Lts/Minimize.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
@@ -32,6 +35,24 @@ static std::string object(function_ref<void(json::OStream &)> write) {
   json::OStream json(os);
   json.object([&] { write(json); });
   return text;
+}
+
+void writeLabels(json::OStream &json, StringRef key, ArrayRef<LabelId> labels, const LabelTable &table) {
+  json.attributeArray(key, [&] {
+    for (LabelId label : labels)
+      json.value(utf8(table.text(label)));
+  });
+}
+
+std::vector<LabelId> alphabetOf(const Program &program) {
+  DenseSet<LabelId> accesses;
+  for (const ProgramTransition &transition : program.transitions)
+    if (transition.action.isAccess())
+      accesses.insert(transition.action.label);
+  std::vector<LabelId> all = program.channels;
+  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
+  append_range(all, program.events);
+  return all;
 }
 
 static void writeNumbers(json::OStream &json, StringRef key, ArrayRef<uint32_t> numbers) {
@@ -94,17 +115,45 @@ static void writeDrawing(const Drawing &drawing, json::OStream &json) {
   });
 }
 
+void Automata::addMember(size_t number, StringRef key, StringRef value) {
+  texts[number].insert(texts[number].size() - 1, (",\"" + key + "\":" + value).str());
+}
+
+/// A page is made after each edit, so large automata share a fixed amount of work, and none gets all of it.
+std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
+  constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
+  constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
+  if (lts.transitionCount() > (minimizing < MaxPageWork ? MaxTransitions : FewTransitions))
+    return std::nullopt;
+  Budget budget;
+  budget.inherit(lowering.theBudget());
+  budget.onWork = [&, end = minimizing + MaxWork](Work work) { return (minimizing += work) <= end; };
+  std::optional<Lts> minimal = expectedToStdOptional(minimized(lts, Equivalence::Weak, budget));
+  if (!minimal)
+    return std::nullopt;
+  if (minimal->stateCount() == lts.stateCount() && minimal->transitionCount() == lts.transitionCount())
+    return number;
+  size_t next = texts.size();
+  std::optional<size_t> own =
+      addText(object([&](json::OStream &json) { writeLts(*minimal, json); }), minimal->transitionCount());
+  if (own == next)
+    addMember(next, "minimal", std::to_string(next));
+  return own;
+}
+
 /// What gets no drawing here is laid out in the browser, when somebody looks at it.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
   constexpr size_t MaxStates = 400, MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
   std::optional<size_t> number = addText(std::move(text), lts.transitionCount());
-  if (number == next && lts.stateCount() <= MaxStates &&
-      drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
+  if (number != next)
+    return number;
+  if (lts.stateCount() <= MaxStates && drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
     drawnTransitions += lts.transitionCount();
-    std::string drawing = object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); });
-    texts.back().insert(texts.back().size() - 1, ",\"drawing\":" + drawing);
+    addMember(next, "drawing", object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); }));
   }
+  if (std::optional<size_t> minimal = addMinimal(lts, next))
+    addMember(next, "minimal", std::to_string(*minimal));
   return number;
 }
 
@@ -148,7 +197,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
 }
 
 std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
-                                    ArrayRef<std::string> locals) {
+                                    ArrayRef<std::string> locals, const ComponentModel *component) {
   auto nameOf = [&](VariableId id) {
     StringRef name = system.variables[id].name;
     name.consume_front(prefix);
@@ -200,6 +249,9 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     writeNumbers(json, "ends", ends);
     writeNumbers(json, "rejecting", rejecting);
     writeNumbers(json, "idle", idle);
+    writeLabels(json, "alphabet", alphabetOf(program), *system.labels);
+    if (json::Value source = sourceOf(program, component, lowering.theDiagnostics().sourceManager()); source != nullptr)
+      json.attribute("source", source);
   });
   return addText(std::move(text), program.transitions.size());
 }

@@ -13,6 +13,11 @@
 
 namespace tenon {
 
+void writeLabels(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<LabelId> labels,
+                 const LabelTable &table);
+/// The channels and actions of a program, without those that only stand for its uses of shared variables.
+std::vector<LabelId> alphabetOf(const Program &program);
+
 /// The automata of a page, each once, by number. An automaton is an object:
 ///
 ///   states, transitions   how many; ERROR is no state
@@ -23,6 +28,9 @@ namespace tenon {
 ///   names                 of the states, where the source has some
 ///   components, vectors   of a composition: the names, and for each the states that it is in, packed
 ///   locals, part_locals   what the text calls the states of a process, and those of each component
+///   alphabet              of a program, whose labels are statements: its channels and actions
+///   source                of a C-like component: see sourceOf()
+///   minimal               of an LTS: the number of its quotient by weak bisimilarity, unless that takes too long
 ///   drawing               of a small LTS: see Emit/Drawing.h
 class Automata {
 public:
@@ -35,7 +43,7 @@ public:
   std::optional<size_t> add(const ComposedStates &composed, const Network &network);
   /// A program of a system, or its monitor; `prefix` is left out in front of names of variables.
   std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix,
-                            llvm::ArrayRef<std::string> locals = {});
+                            llvm::ArrayRef<std::string> locals = {}, const ComponentModel *component = nullptr);
 
   void write(llvm::json::OStream &json) const;
   size_t size() const { return texts.size(); }
@@ -43,9 +51,12 @@ public:
 private:
   std::optional<size_t> addText(std::string text, size_t transitions);
   std::optional<size_t> addDrawn(std::string text, const Lts &lts, llvm::ArrayRef<std::string> locals);
+  std::optional<size_t> addMinimal(const Lts &lts, size_t number);
+  void addMember(size_t number, llvm::StringRef key, llvm::StringRef value);
 
   Lowering &lowering;
   uint64_t maxTransitions, transitionCount = 0, drawnTransitions = 0;
+  Work minimizing = 0; ///< What that has cost so far.
   std::vector<std::string> texts;
   llvm::StringMap<size_t> numbers;
 };

@@ -22,6 +22,7 @@ std::string pageData(StringRef file, const SourceMgr &sources, ArrayRef<unsigned
     json.attribute("file", utf8(file));
     writeObjects(json, "sources", buffers, [&](unsigned id) {
       const MemoryBuffer *buffer = sources.getMemoryBuffer(id);
+      json.attribute("id", id);
       json.attribute("name", utf8(buffer->getBufferIdentifier()));
       json.attribute("text", utf8(buffer->getBuffer()));
     });

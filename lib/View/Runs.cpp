@@ -2,9 +2,13 @@
 
 #include "Runs.h"
 
-#include "tenon/Explore/Stepping.h"
+#include "Lanes.h"
 
 #include "tenon/Emit/Report.h"
+#include "tenon/Explore/Exchange.h"
+#include "tenon/Explore/Stepping.h"
+#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -67,46 +71,128 @@ static void writeSteps(const Run &run, json::OStream &json) {
   json.attributeEnd();
 }
 
-static json::Object componentOf(StringRef name, std::optional<size_t> automaton, bool isMonitor) {
+namespace {
+
+/// The components of a run, each with its state after each step, and what happens between them.
+struct RunLanes {
+  struct Lane {
+    json::Object component;
+    std::string name;
+    std::vector<std::string> states = {};
+  };
+  std::vector<Lane> all;
+  std::vector<std::optional<Exchange>> exchanges;
+
+  Lane &add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty);
+  void addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems);
+  void write(const Run &run, json::OStream &json);
+};
+
+} // namespace
+
+RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty) {
   json::Object component{{"name", utf8(name)}};
   if (automaton)
     component["automaton"] = *automaton;
   if (isMonitor)
     component["monitor"] = true;
-  return component;
+  if (isProperty)
+    component["property"] = true;
+  return all.emplace_back(Lane{std::move(component), name.str()});
 }
 
+/// Adds a component of the run's network.
+void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems) {
+  const Component &component = run.network->components[number];
+  const Lts &lts = *component.lts;
+  bool isSmall = lts.stateCount() <= systems.theOptions().maxStates;
+  Lane &lane = add(component.name, isSmall ? systems.add(lts) : std::nullopt, isMonitor,
+                   isDeclaredProperty(lts, systems.model()));
+  auto nameOf = [&](StateId s) { return s == ErrorState ? "ERROR" : lts.end() == s ? "END" : std::to_string(s); };
+  lane.states.push_back(nameOf(Lts::initial()));
+  for (auto [step, exchange] : zip(concat<const Run::Step>(run.trace, run.cycle), exchanges)) {
+    const auto *mover = find(step.inNetwork.movers, number);
+    if (mover == step.inNetwork.movers.end()) {
+      lane.states.push_back(lane.states.back());
+      continue;
+    }
+    lane.states.push_back(nameOf(step.inNetwork.targets[static_cast<size_t>(mover - step.inNetwork.movers.begin())]));
+    if (!exchange) {
+      exchange.emplace().isHidden = !step.hiddenAction.empty();
+      exchange->text = exchange->isHidden ? step.hiddenAction : step.shown();
+      exchange->kind = step.inNetwork.visibleLabel == LabelTable::Tau ? Exchange::Kind::Local : Exchange::Kind::Action;
+    }
+    exchange->lanes.push_back(static_cast<uint32_t>(all.size() - 1));
+  }
+}
+
+void RunLanes::write(const Run &run, json::OStream &json) {
+  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
+  json.attributeArray("components", [&] {
+    for (Lane &lane : all)
+      json.value(std::move(lane.component));
+  });
+  json.attributeArray("states", [&] {
+    for (size_t step = 0; step <= exchanges.size(); ++step)
+      json.array([&] {
+        for (const Lane &lane : all)
+          json.value(lane.states[step]);
+      });
+  });
+  json.attribute("exchanges", json::Array(exchanges));
+  // Leaves are in the order of the components, whose names need not differ.
+  json.attributeArray("leaves", [&] {
+    auto next = all.begin();
+    for (const Run::Leaf &leaf : run.leaves) {
+      auto isNamed = [&](const Lane &lane) { return lane.name == leaf.name; };
+      auto lane = std::find_if(next, all.end(), isNamed);
+      if (lane == all.end() && (lane = find_if(all, isNamed)) == all.end())
+        continue;
+      next = std::next(lane);
+      json.object([&] {
+        json.attribute("lane", lane - all.begin());
+        json.attribute("standing", Standings[static_cast<size_t>(leaf.standing)]);
+        json.attribute("statement", utf8(leaf.statement));
+        writeTexts(json, "for", leaf.obstacle.empty() ? ArrayRef(leaf.offers) : ArrayRef(leaf.obstacle));
+      });
+    }
+  });
+}
+
+static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
+  const Program &program = programAt(*run.programs, number);
+  auto nameOf = [&](Location at) {
+    return at == ErrorLocation ? "ERROR" : program.locations[at].end ? "END" : utf8(program.locations[at].name);
+  };
+  lane.component["lane"] = laneOf(*run.programs, number);
+  lane.states.push_back(nameOf(program.initial));
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    const auto *arrival = find_if(step.arrivals, [&](auto one) { return one.first == number; });
+    lane.states.push_back(arrival == step.arrivals.end() ? lane.states.back() : nameOf(arrival->second));
+  }
+}
+
+/// A run that was found on transition systems has the names of these, and the property that stood in front of them.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
-  Place place = initialPlace(system);
-  json::Array components, states;
-  for (size_t i = 0; i < place.size(); ++i)
-    components.push_back(
-        componentOf(programAt(system, i).name, systems.add(system, i, result.system), i == system.components.size()));
-  auto addState = [&] {
-    json::Array names;
-    for (auto [i, location] : enumerate(place))
-      if (location == ErrorLocation)
-        names.push_back("ERROR");
-      else
-        names.push_back(
-            programAt(system, i).locations[location].end ? "END" : utf8(programAt(system, i).locations[location].name));
-    states.push_back(std::move(names));
-  };
-  addState();
-  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-    for (auto [program, location] : step.arrivals)
-      place[program] = location;
-    addState();
+  ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
+  ArrayRef<SystemLeaf> leaves = systems.model().findSystem(result.system)->leaves;
+  RunLanes lanes{{}, exchangesOf(run)};
+  for (uint32_t i = 0, count = static_cast<uint32_t>(initialPlace(system).size()); i < count; ++i) {
+    const auto *own = find_if(searched, [&](const Component &one) { return one.origin && one.origin->leaf == i; });
+    bool isMonitor = i == system.components.size();
+    addProgram(run, i,
+               lanes.add(own == searched.end() ? programAt(system, i).name : own->name,
+                         systems.add(system, i, result.system), isMonitor,
+                         !isMonitor && i < leaves.size() && leaves[i].isProperty));
   }
-  json.attribute("components", std::move(components));
-  // The page finds the state of a run by its locations and values, which say nothing of where a property is.
-  std::vector<Watcher> invariants;
+  for (uint32_t i = 0; i < searched.size() && !searched[i].origin; ++i)
+    lanes.addProcess(run, i, /*isMonitor=*/true, systems);
+  lanes.write(run, json);
+  std::vector<Watcher> watchers;
   if (!system.monitor)
-    invariants = watchersOf(result.system, systems.theLowering(), system.reading);
-  erase_if(invariants, [](const Watcher &one) { return one.programs->monitor->role != Monitor::Role::Invariant; });
-  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget(), invariants));
-  json.attribute("states", std::move(states));
+    watchers = watchersOf(result.system, systems.theLowering(), system.reading);
+  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget(), watchers));
 }
 
 /// A property stands in front of the system. What stands behind it never moves, and is left out.
@@ -114,48 +200,41 @@ void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &
   Network own = *run.network;
   ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
   own.components = part;
-  json::Array components, states;
-  for (const Component &component : shown) {
-    bool isSmall = component.lts->stateCount() <= systems.theOptions().maxStates;
-    components.push_back(
-        componentOf(component.name, isSmall ? systems.add(*component.lts) : std::nullopt, &component < part.begin()));
-  }
-  std::vector<StateId> now(run.network->components.size(), Lts::initial());
-  auto addState = [&] {
-    json::Array names;
-    for (auto [component, state] : zip(shown, now))
-      names.push_back(state == ErrorState ? "ERROR" : component.lts->end() == state ? "END" : std::to_string(state));
-    states.push_back(std::move(names));
-  };
-  addState();
-  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-    for (auto [mover, target] : zip(step.inNetwork.movers, step.inNetwork.targets))
-      now[mover] = target;
-    addState();
-  }
-  json.attribute("components", std::move(components));
+  RunLanes lanes;
+  lanes.exchanges.resize(run.trace.size() + run.cycle.size());
+  for (uint32_t i = 0; i < shown.size(); ++i)
+    lanes.addProcess(run, i, &shown[i] < part.begin(), systems);
+  lanes.write(run, json);
   json.attribute("stepping", steppingOf(own));
-  json.attribute("states", std::move(states));
+}
+
+void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> missing, json::OStream &json) {
+  json.attribute("system", utf8(result.system));
+  writeSteps(run, json);
+  writeNames(json, "missing", missing);
+  if (run.programs && systems.model().findSystem(result.system))
+    writeOnPrograms(result, run, json);
+  else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
+    writeOnNetwork(run, *system, json);
+  else
+    return;
+  if (!missing.empty())
+    json.attribute("starved", starvedIn(run, missing, result.system, systems.theLowering()));
 }
 
 void Runs::write(const Answer &result, size_t number, json::OStream &json) {
   constexpr size_t MaxSets = 10;
-  std::vector<const Run *> runs;
-  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
-    runs.push_back(&set.run);
-  if (runs.empty() && result.counterexample)
-    runs.push_back(&*result.counterexample);
-  for (const Run *run : runs)
+  auto add = [&](const Run &run, ArrayRef<std::string> missing) {
     json.object([&] {
       json.attribute("result", static_cast<int64_t>(number));
-      json.attribute("system", utf8(result.system));
-      writeSteps(*run, json);
-      if (std::optional<Network> system = run->network ? systems.network(result.system) : std::nullopt)
-        writeOnNetwork(*run, *system, json);
-      else if (run->programs && systems.model().findSystem(result.system))
-        writeOnPrograms(result, *run, json);
-      systems.theLowering().setLimit(Budget::Limit::None);
+      writeOne(result, run, missing, json);
     });
+    systems.theLowering().setLimit(Budget::Limit::None);
+  };
+  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
+    add(set.run, set.missing);
+  if (result.terminalSets().empty() && result.counterexample)
+    add(*result.counterexample, result.counterexample->starving);
 }
 
 void Runs::writePlain(const Run &run, size_t number, json::OStream &json) {

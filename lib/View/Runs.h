@@ -22,6 +22,7 @@ public:
 private:
   void writeOnPrograms(const Answer &result, const Run &run, llvm::json::OStream &json);
   void writeOnNetwork(const Run &run, const Network &system, llvm::json::OStream &json);
+  void writeOne(const Answer &result, const Run &run, llvm::ArrayRef<std::string> missing, llvm::json::OStream &json);
 
   Systems &systems;
 };

@@ -2,8 +2,9 @@
 
 #include "Systems.h"
 
-#include "tenon/Explore/Stepping.h"
+#include "Lanes.h"
 
+#include "tenon/Explore/Stepping.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Program/Printer.h"
@@ -65,8 +66,11 @@ std::optional<size_t> Systems::add(const Lts &lts) {
 
 std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, StringRef name) {
   const Program &program = programAt(system, number);
-  return automata.add(program, system, number < system.components.size() ? program.name + "." : "",
-                      namesOfLocations(system, number, *model().findSystem(name), lowering));
+  const SystemModel &source = *model().findSystem(name);
+  bool isLeaf = number < system.components.size();
+  return automata.add(program, system, isLeaf ? program.name + "." : "",
+                      namesOfLocations(system, number, source, lowering),
+                      isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
 }
 
 std::string Systems::limitReason() {
@@ -87,7 +91,7 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
     std::optional<ProgramSystem> alone = program(name);
     if (!alone || alone->components.empty())
       return {std::nullopt, limitReason()};
-    return place(automata.add(alone->components.front(), *alone, alone->components.front().name + "."));
+    return place(add(*alone, 0, name));
   }
   LtsRef lts = lowering.lts(definition);
   if (!lts)
@@ -131,13 +135,6 @@ void Systems::writePlace(const Place &place, json::OStream &json) {
     json.attribute("reason", utf8(place.reason));
 }
 
-static void writeLabels(json::OStream &json, StringRef key, ArrayRef<LabelId> labels, const LabelTable &table) {
-  json.attributeArray(key, [&] {
-    for (LabelId label : labels)
-      json.value(utf8(table.text(label)));
-  });
-}
-
 void Systems::writeDefinition(const DefinitionRef &definition, json::OStream &json) {
   StringRef name = model().definitionName(definition);
   const ProcessModel *process =
@@ -175,19 +172,11 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
 
 /// Channels by their directions: who writes, who reads.
 static void writeAlphabet(const Program &program, const LabelTable &labels, json::OStream &json) {
-  std::set<LabelId> reads, writes, accesses;
-  for (const ProgramTransition &transition : program.transitions) {
-    if (transition.action.isAccess())
-      accesses.insert(transition.action.label);
-    else if (transition.action.kind == ActionKind::Read)
-      reads.insert(transition.action.label);
-    else if (transition.action.kind == ActionKind::Write)
-      writes.insert(transition.action.label);
-  }
-  std::vector<LabelId> all = program.channels;
-  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
-  append_range(all, program.events);
-  writeLabels(json, "alphabet", all, labels);
+  std::set<LabelId> reads, writes;
+  for (const ProgramTransition &transition : program.transitions)
+    if (transition.action.communicates() && !transition.action.isAccess())
+      (transition.action.kind == ActionKind::Read ? reads : writes).insert(transition.action.label);
+  writeLabels(json, "alphabet", alphabetOf(program), labels);
   if (!reads.empty())
     writeLabels(json, "reads", std::vector<LabelId>(reads.begin(), reads.end()), labels);
   if (!writes.empty())
@@ -203,6 +192,7 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
           json.attribute("property", true);
         writePlace(place(add(system, number, source.name)), json);
         writeAlphabet(component, *system.labels, json);
+        json.attribute("lane", laneOf(system, number));
         json.attributeArray("variables", [&] {
           for (const ProgramVariable &variable : system.variables)
             if (variable.component == number && !variable.isScratch)

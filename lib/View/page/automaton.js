@@ -7,6 +7,15 @@ function unpack(text) {
   return new type(bytes.buffer);
 }
 
+/** The source of a C-like component has no names for its states, so they are called by the lines at which they stand. */
+function namesByLines({ definition, spans, next }, ends) {
+  return next.map((here, state) => {
+    if (!here.length) return ends.includes(state) ? "END" : "idle";
+    const lines = [...new Set(here.map((span) => spans[span]).filter(([file]) => file === definition[0]).map(([, line]) => line))];
+    return lines.length ? `line ${lines.join(", ")}` : "a function";
+  });
+}
+
 /** So many of the states that lead to one are in its neighborhood. */
 const incomingLimit = 12;
 
@@ -17,7 +26,12 @@ class Automaton {
     this.transitions = json.transitions;
     this.rules = json.labels;
     this.labels = json.labels.map((label) => (typeof label === "string" ? nameOfRule(label) : label));
-    this.names = json.locals || json.names || null;
+    /** @type {SourceData | undefined} */
+    this.source = json.source;
+    this.hasLocals = Boolean(json.locals);
+    this.names = json.source ? namesByLines(json.source, json.ends || []) : json.locals || json.names || null;
+    this.alphabet = namesOfRules(json.alphabet || json.labels.slice(1).filter((label) => typeof label === "string"));
+    this.minimal = json.minimal;
     this.runNames = json.names;
     this.partNames = json.part_locals;
     this.drawing = json.drawing;

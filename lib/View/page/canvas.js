@@ -162,6 +162,24 @@ class GraphView {
     this.apply();
   }
 
+  /** Moves the drawing only if the state would not be seen. */
+  showIfOutside(id) {
+    const place = this.places && this.places.nodes.find(({ node }) => node.id === id);
+    if (!place || this.cut.hidden) return;
+    const x = place.x * this.scale + this.x, y = place.y * this.scale + this.y, { width, height } = this.size();
+    if (x < 30 || y < 30 || x > width - 30 || y > height - 30) this.showNode(id);
+  }
+
+  get isDrawn() {
+    return Boolean(this.places);
+  }
+
+  /** For a file or for paper, all labels are shown, until the function that it returns is called. */
+  whole() {
+    this.svg.classList.add("whole");
+    return () => this.svg.classList.remove("whole");
+  }
+
   within(start, length, space) {
     const { margin } = this;
     if (length < space - 2 * margin) return (space - length) / 2;
@@ -173,7 +191,7 @@ class GraphView {
   }
 
   /** Draws a graph; a later call makes an earlier one void. Whether it was drawn. */
-  async show(graph, center = null) {
+  async show(graph, /** @type {number | null} */ center = null) {
     const turn = (this.turn = (this.turn || 0) + 1);
     if (!this.places) this.say("Drawing …");
     let places;

@@ -3,11 +3,10 @@
 const wholeLimit = 2000, neighborhoodLimit = 60;
 
 class ExplorerView {
-  constructor(automaton, title, page, isAuxiliary = false) {
+  constructor(automaton, title, page) {
     this.automaton = automaton;
     this.title = title;
     this.page = page;
-    this.isAuxiliary = isAuxiliary;
     this.state = automaton.initial;
     this.history = [];
     this.folded = new Set();
@@ -20,11 +19,13 @@ class ExplorerView {
     const { automaton } = this;
     this.view = new GraphView(`Automaton ${this.title}`, (id) => this.go(Number(id)));
     this.side = make("div", { class: "side" });
+    this.code = automaton.source ? new CodeView(automaton.source, this.title, this.page) : null;
+    this.alphabet = this.alphabetPanel();
     const facts = [count(automaton.states, "state"), count(automaton.transitions, "transition"),
-      count(automaton.labels.length - 1, "action")].join(", ");
+      count(automaton.alphabet.length, "action")].join(", ");
     const element = make("section", { class: "explorer" },
       make("h2", {}, shorten(this.title, 120), make("span", { class: "sub" }, facts)),
-      this.toolbar(), make("div", { class: "split" }, this.view.element, this.side), automatonLegend(automaton));
+      this.toolbar(), this.alphabet, make("div", { class: "split" }, this.view.element, this.side), automatonLegend(automaton));
     this.update();
     return element;
   }
@@ -36,7 +37,7 @@ class ExplorerView {
       placeholder: "State, action, deadlock (press /)", "aria-controls": "state-results",
       input: () => this.showResults(), keydown: (event) => this.searchKey(event) });
     const option = (value, text, isOn) => make("option", { value, selected: isOn }, text);
-    const choose = make("select", { id: "extent", "aria-label": "What is drawn", change: (event) => this.setExtent(event.target.value) },
+    this.extent = make("select", { id: "extent", "aria-label": "What is drawn", change: (event) => this.setExtent(event.target.value) },
       isLarge ? null : option("whole", "all states", this.isWhole),
       [1, 2, 3, 5].map((n) => option(n, `up to ${count(n, "step")} around`, !this.isWhole && n === this.radius)));
     this.turnButton = make("button", { type: "button", click: () => this.turn() }, "Other layout ", make("kbd", {}, "d"));
@@ -44,8 +45,25 @@ class ExplorerView {
     this.unfoldButton = make("button", { type: "button", click: () => this.unfoldAll() }, "Expand all");
     return make("div", { class: "toolbar" },
       make("label", { for: "state-search", class: "visually-hidden" }, "Find a state"),
-      make("div", { class: "searchbox" }, this.search, this.results), choose,
-      this.turnButton, this.foldButton, this.unfoldButton);
+      make("div", { class: "searchbox" }, this.search, this.results), this.extent,
+      this.turnButton, this.foldButton, this.unfoldButton, this.minimizer());
+  }
+
+  /** An action without a transition is never done, and so blocks it for all who share it. */
+  alphabetPanel() {
+    const { alphabet, actions, labels, runNames } = this.automaton, done = new Set([...new Set(actions)].map((action) => labels[action]));
+    const blocked = runNames ? [] : alphabet.filter((label) => !done.has(label));
+    return make("details", { class: "alphabet" }, make("summary", {}, `Alphabet: ${count(alphabet.length, "action")} `, make("kbd", {}, "a")),
+      make("p", {}, nameList(alphabet, 200)), blocked.length ? make("p", {}, "It never does these, and so blocks them for all who share them: ", nameList(blocked, 200)) : null);
+  }
+
+  minimizer() {
+    const { automaton, page } = this, minimal = page.automaton(automaton.minimal);
+    if (automaton.runNames) return null; // Its steps have data.
+    if (minimal === automaton) return make("p", { class: "quiet" }, "It is minimal.");
+    if (!minimal) return make("p", { class: "quiet" }, "It is too large to minimize here; ", make("code", {}, "tenon lts --minimize=weak"), " does it.");
+    return (this.minimizeLink = make("a", { class: "button", href: page.automatonLink(automaton.minimal, `${this.title}, minimized`),
+      title: "The smallest automaton that is weakly bisimilar, as with the word minimal" }, `Minimize to ${count(minimal.states, "state")} `, make("kbd", {}, "m")));
   }
 
   setExtent(value) {
@@ -132,6 +150,8 @@ class ExplorerView {
     const moves = this.automaton.outgoing(this.state);
     if (event.key === "/") this.search.focus();
     else if (event.key === "c") this.fold();
+    else if (event.key === "a") this.alphabet.open = !this.alphabet.open;
+    else if (event.key === "m") this.minimizeLink?.click();
     else if (event.key === "d") this.turn();
     else if (event.key === "Backspace") this.back();
     else if (event.key === "i") this.go(this.automaton.initial);
@@ -163,7 +183,7 @@ class ExplorerView {
     const isDrawn = await this.view.show(graph, this.state);
     if (!isDrawn && this.isWhole && this.view.note.textContent.includes("too long")) {
       this.isWhole = false;
-      document.getElementById("extent").value = String(this.radius);
+      this.extent.value = String(this.radius);
       return this.draw();
     }
     if (!isDrawn) return;
@@ -189,6 +209,7 @@ class ExplorerView {
     this.foldButton.setAttribute("aria-pressed", String(this.folded.has(this.state)));
     this.unfoldButton.disabled = !this.folded.size;
     this.side.replaceChildren(...this.sidePanel());
+    this.code?.show(this.state === this.automaton.error ? null : this.state);
     this.draw();
   }
 
@@ -199,6 +220,7 @@ class ExplorerView {
     return [
       make("h3", {}, "State ", make("code", { id: "current-state" }, shorten(automaton.nameOf(state), 60))),
       remarks.length ? make("p", { class: "remarks" }, remarks.join(" · ")) : null,
+      this.code?.element,
       parts.length ? make("details", { open: parts.length <= 12 }, make("summary", {}, "Components here"),
         make("table", { class: "plain" }, parts.map((part) => make("tr", {}, make("th", { scope: "row" }, breakable(part.name)), make("td", {}, part.state))))) : null,
       make("h4", {}, outgoing.length ? `Possible: ${count(outgoing.length, "transition")}` : "Nothing is possible"),
@@ -232,11 +254,3 @@ class ExplorerView {
     return panel;
   }
 }
-
-/** Moves a drawing only if the state would not be seen. */
-GraphView.prototype.showIfOutside = function (id) {
-  const place = this.places && this.places.nodes.find(({ node }) => node.id === id);
-  if (!place || this.cut.hidden) return;
-  const x = place.x * this.scale + this.x, y = place.y * this.scale + this.y, { width, height } = this.size();
-  if (x < 30 || y < 30 || x > width - 30 || y > height - 30) this.showNode(id);
-};

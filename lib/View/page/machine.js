@@ -1,5 +1,5 @@
 // What a system can do next. A machine has a `start`, and for each of its states the moves, the states of the components
-// as a run calls them, the values of the variables, and what to say if there is no move.
+// as a run calls them, the values of the variables, and what to say if there is no move. It can `follow` the steps of a run.
 
 const endedText = "The system has come to rest as it should: this is no deadlock.";
 const deadlockText = "Nothing is possible any more: a deadlock.";
@@ -30,8 +30,9 @@ class NetworkMachine {
     const together = (label, parts) => {
       if (!parts.every(({ i }) => offers[i].has(label))) return [];
       const targets = parts.reduce((some, { i }) => some.flatMap((one) => offers[i].get(label).map((to) => one.with(i, to))), [state]);
-      const shown = this.hidden.has(label) ? { action: "tau", hidden: nameOfRule(label) } : { action: nameOfRule(label) };
-      return targets.map((target) => ({ label, ...shown, movers: parts.map(({ name }) => name), target }));
+      const hidden = this.hidden.has(label), text = nameOfRule(label);
+      const exchange = { kind: label === "tau" ? "local" : "action", text, hidden, lanes: parts.map(({ i }) => i) };
+      return targets.map((target) => ({ label, action: hidden ? "tau" : text, exchange, target }));
     };
     const moves = [...this.parts.flatMap((part) => together("tau", [part])), ...[...this.owners].flatMap(([label, parts]) => together(label, parts))];
     const high = moves.filter(({ label }) => !this.low.has(label));
@@ -46,8 +47,8 @@ class NetworkMachine {
     return new Map();
   }
 
-  find(names) {
-    return this.parts.map(({ automaton, i }) => automaton.numberOf(names[i]));
+  follow(state, { states }) {
+    return this.parts.map(({ automaton, i }) => automaton.numberOf(states[i]));
   }
 
   /** Properties are among the components here, and go to ERROR. */
@@ -80,7 +81,8 @@ class TableMachine {
 
   moves(state) {
     if (state === null) return [];
-    if (state < 0) return Array.from({ length: this.stepping.beginnings }, (_, target) => ({ action: "begin with", movers: [], target }));
+    const action = "begin with", exchange = { kind: "local", text: action, lanes: [] };
+    if (state < 0) return Array.from({ length: this.stepping.beginnings }, (_, target) => ({ action, exchange, target }));
     return this.table.outgoing(state).map(({ action, to }) => ({ ...this.table.labels[action], target: to }));
   }
 
@@ -94,13 +96,12 @@ class TableMachine {
     return new Map(variables.map((name, i) => [name, texts[this.columns[this.automata.length + i][state]]]).filter(([, text]) => text));
   }
 
-  find(names, values) {
-    const wanted = this.automata.map((automaton, i) => this.stepping.texts.indexOf(automaton.runNames[automaton.numberOf(names[i])] ?? "ERROR"));
-    const known = new Map([...this.valuesOf(0), ...values]);
-    for (let state = 0; state < this.table.states; ++state)
-      if (wanted.every((text, i) => this.columns[i][state] === text) &&
-        [...this.valuesOf(state)].every(([name, text]) => printValue(known.get(name)) === text)) return state;
-    return null;
+  /** Values alone would not say where the properties are. */
+  follow(state, { exchange, values }) {
+    if (!exchange) return [...Array(this.stepping.beginnings).keys()].find((first) => [...this.valuesOf(first)].every(([name, text]) => printValue(values.get(name)) === text)) ?? null;
+    if (!exchange.transitions) return state;
+    const keyOf = ({ text, result, lanes, transitions }) => JSON.stringify([text, result, lanes, transitions]);
+    return this.moves(state).find((move) => keyOf(move.exchange) === keyOf(exchange))?.target ?? null;
   }
 
   whyStuck(state) {
@@ -115,6 +116,7 @@ function canStep(subject) {
   return Boolean(subject?.stepping && subject.components.length) && subject.components.every(({ automaton }) => automaton !== undefined);
 }
 
+/** @returns {any} */
 function machineOf(components, stepping, page) {
   return new (stepping.table ? TableMachine : NetworkMachine)(components, stepping, page);
 }

@@ -335,11 +335,12 @@ class Page {
   help() {
     const dialog = document.getElementById("help");
     const rows = [["Anywhere"], ["?", "this help"], ["f", "all of each drawing; again: what can be read"], ["o", "overview"], ["g", "to the contents"], ["r", "first counterexample"], ["n, p", "next, previous counterexample"],
-      ["Stepping through a run"], ["← →", "one step back, one step on"], ["Home, End", "to the beginning, to the end"],
+      ["Stepping through a run"], ["← →, ↑ ↓", "one step back, one step on; ten with Page Up, Page Down"], ["Home, End", "to the beginning, to the end"],
+      ["c", "only the components, only the chart, or both"], ["s", "save the chart as SVG"],
       ["h", "go on by hand, from this step or from the beginning of the system shown"], ["1 … 9, ↑ ↓ Enter", "by hand: do that action"],
       ["In an automaton"], ["/", "find a state: its number or name, an action, deadlock, ERROR"], ["1 … 9", "do that transition"], ["Backspace", "back to where you were"],
-      ["i", "to the initial state"], ["c", "collapse what follows the state, or expand it"], ["d", "another layout"],
-      ["In a drawing that has the focus"], ["+ − 0", "zoom in, zoom out, show all (or the wheel)"], ["Shift + arrows", "move it (or drag)"]];
+      ["i", "to the initial state"], ["c", "collapse what follows the state, or expand it"], ["d", "another layout"], ["a, m", "its alphabet; minimize it"],
+      ["In a drawing that has the focus"], ["+ − 0", "zoom in, zoom out, show all (or the wheel)"], ["Shift + arrows", "move it (or drag); this also scrolls a chart"]];
     dialog.replaceChildren(make("h2", { id: "help-title" }, "Keys"), make("table", {}, rows.map(([keys, text]) => text
       ? make("tr", {}, make("td", {}, make("kbd", {}, keys)), make("td", {}, text)) : make("tr", {}, make("th", { colspan: 2, scope: "rowgroup" }, keys)))),
       make("form", { method: "dialog" }, make("button", { autofocus: true }, "Close")));

@@ -1,6 +1,6 @@
 // Drawings that leave the screen: as files and on paper. They are whole there, whatever part is in sight.
 
-const pictureStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "font-family", "font-size", "font-weight", "text-anchor", "vector-effect"];
+const pictureStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "font-family", "font-size", "font-weight", "font-style", "text-anchor", "vector-effect"];
 
 function wholeFrame(view) {
   const { x, y, width, height } = view.content.getBBox(), margin = 8;
@@ -9,8 +9,7 @@ function wholeFrame(view) {
 
 /** Programs for slides know neither the style sheet nor the order of painting, so styles become attributes and labels lose their halo. */
 function pictureOf(view) {
-  view.svg.classList.add("whole");
-  const frame = wholeFrame(view), [x, y, width, height] = frame;
+  const restore = view.whole(), frame = wholeFrame(view), [x, y, width, height] = frame;
   const copy = view.content.cloneNode(true), originals = view.content.querySelectorAll("*");
   copy.querySelectorAll("*").forEach((element, i) => {
     if (element.matches("g, title")) return;
@@ -19,7 +18,7 @@ function pictureOf(view) {
     if (element.matches("circle")) element.setAttribute("r", style.r);
     if (element.matches("text, tspan")) element.setAttribute("stroke", "none");
   });
-  view.svg.classList.remove("whole");
+  restore();
   const scale = view.isMap ? view.scale : 1; // The dots and lines of a map are made for its size on the screen.
   const svg = draw("svg", { width: width * scale, height: height * scale, viewBox: frame.join(" ") },
     draw("rect", { x, y, width, height, fill: getComputedStyle(view.element).backgroundColor }), [...copy.children]);
@@ -37,27 +36,25 @@ async function rasterOf(picture) {
 }
 
 async function savePicture(view, format) {
-  if (!view.places) return;
+  if (!view.isDrawn) return;
   const picture = pictureOf(view), href = URL.createObjectURL(format === "png" ? await rasterOf(picture) : picture);
   make("a", { href, download: `${view.name.match(/\w+/g).join("-").slice(0, 100)}.${format}` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }
 
 window.addEventListener("beforeprint", () => {
-  const views = [...document.querySelectorAll(".graph")].map(({ view }) => view).filter((view) => view.places);
+  const views = [...document.querySelectorAll(".graph, .chart")].map(({ view }) => view).filter((view) => view.isDrawn);
   const closed = [...document.querySelectorAll("details:is(.card, .names, .statement):not([open])")];
   for (const details of closed) details.open = true;
+  const restores = views.map((view) => view.whole());
   for (const view of views) {
-    view.svg.classList.add("whole");
     const frame = wholeFrame(view);
     view.svg.setAttribute("viewBox", frame.join(" "));
     view.svg.style.setProperty("--whole", `${frame[2]}px`);
   }
   window.addEventListener("afterprint", () => {
     for (const details of closed) details.open = false;
-    for (const view of views) {
-      view.svg.removeAttribute("viewBox");
-      view.svg.classList.remove("whole");
-    }
+    for (const view of views) view.svg.removeAttribute("viewBox");
+    for (const restore of restores) restore();
   }, { once: true });
 });

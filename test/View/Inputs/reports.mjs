@@ -70,7 +70,7 @@ async function stepThrough(page, steps) {
   expect((await page.evaluate(text("#position-text"))) === `0 / ${steps}`, `it has ${steps} steps`);
   for (let i = 0; i < steps; ++i) await page.press("ArrowRight");
   expect((await page.evaluate(text("#position-text"))) === `${steps} / ${steps}`, "the arrows lead to the end");
-  expect((await page.evaluate(`document.querySelector(".step[aria-current]").dataset.step`)) === String(steps), "the list is there, too");
+  expect((await page.evaluate(`document.querySelector(".step[aria-current]").dataset.step`)) === String(steps), "the chart is there, too");
   await page.until(drawn, "the components");
 }
 
@@ -102,9 +102,9 @@ try {
     await stepThrough(page, 6);
     expect((await page.evaluate(stateOf("Encrypts"))) === "moved to ERROR", "the property is in ERROR");
     await page.until(`${currentNode("Encrypts")} === "ERROR"`, "ERROR in the drawing");
-    await page.until(`${currentNode("Client")} === "Read"`, "the client in the drawing");
-    const values = await page.evaluate(`[...document.querySelectorAll(".part .values tr")].map((row) => row.textContent).join(" ")`);
-    expect(values.includes("key18446744073709551616"), `the values are shown: ${values}`);
+    expect((await page.evaluate(text('.part[aria-label="Client"] mark.next'))) === "read?pw", "the client is at its first statement again");
+    const values = await page.evaluate(`[...document.querySelectorAll(".part .values li")].map((row) => row.textContent).join(" ")`);
+    expect(values.includes("key = 18446744073709551616"), `the values are shown: ${values}`);
     expect((await page.evaluate(text("main h2"))).startsWith("Does Protocol satisfy Encrypts, as it stands?"), "the question is one that 'holds' answers");
     await page.press("Home");
     expect((await page.evaluate(text("#position-text"))) === "0 / 6", "Home leads to the beginning");
@@ -119,8 +119,7 @@ try {
   await visit("philosophers", async (page) => {
     await stepThrough(page, 8);
     expect((await page.evaluate(text(".outcome"))).includes("deadlock"), "the run says how it ends");
-    const tops = await page.evaluate(`[...document.querySelectorAll(".part")].map((part) => Math.round(part.getBoundingClientRect().top))`);
-    expect(tops.filter((top) => top === tops[0]).length >= 3, `three components are side by side: ${tops}`);
+    expect((await page.evaluate(`document.querySelectorAll(".remark.open").length`)) === 8, "each component says what it waits for");
     const hints = await page.evaluate(`[...document.querySelectorAll(".graph-cut")].filter((hint) => !hint.hidden).length`);
     expect(hints === 0, "small components are seen as a whole");
     await page.evaluate(`[...document.querySelectorAll("#links a")].find((link) => link.title === "TABLE").click()`);

@@ -1,0 +1,85 @@
+// What the page reads of a run and of a system; docs/view.md describes it.
+
+type Value = string | number | boolean | Value[];
+
+/** Who does what to whom in a step (Explore/Exchange.h). Numbers of components are lanes. */
+interface Exchange {
+  kind: "local" | "action" | "message" | "call" | "read" | "write" | "crash";
+  text: string;
+  lanes: number[];
+  transitions?: number[];
+  result?: string;
+  from?: number;
+  to?: number;
+  fate?: "lost" | "duplicated";
+  position?: number;
+  hidden?: boolean;
+}
+
+interface StepData {
+  action: string;
+  hidden?: string;
+  movers?: string[];
+  alone?: boolean;
+  fluents?: string[];
+  lines?: string;
+  values?: Record<string, Value>;
+}
+
+interface ComponentData {
+  name: string;
+  automaton?: number;
+  monitor?: boolean;
+  property?: boolean;
+  alphabet?: string[];
+  lane?: { role?: "buffer" | "shared"; partners?: number[]; variables: string[]; prefix: string };
+}
+
+interface SteppingData {
+  table?: object;
+  columns?: string[];
+  variables?: string[];
+}
+
+interface SystemData {
+  name: string;
+  components: ComponentData[];
+  properties?: ComponentData[];
+  stepping: SteppingData;
+}
+
+interface RunData {
+  system?: string;
+  steps: StepData[];
+  components?: ComponentData[];
+  states?: string[][];
+  exchanges?: (Exchange | null)[];
+  initial?: Record<string, Value>;
+  short_names?: Record<string, string>;
+  stepping?: SteppingData;
+  cycle?: number;
+  culprit?: string;
+  ending?: string[];
+  leaves?: { lane: number; standing: "waits" | "stopped" | "ended" | "idle" | "spins"; statement: string; for: string[] }[];
+  missing?: string[];
+  starved?: string[][];
+}
+
+interface ResultData {
+  system: string;
+  kind?: string;
+  property?: string;
+  verdict?: string;
+  reason?: string;
+}
+
+/** The id of a source, a line, and the bytes of that line from where and up to where. */
+type Span = [number, number, number, number];
+
+/** Where a C-like component is written (View/Lanes.h). */
+interface SourceData {
+  definition: [number, number, number];
+  spans: Span[];
+  next: number[][];
+  done: (number | null)[];
+}

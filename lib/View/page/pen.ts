@@ -1,0 +1,166 @@
+// The rows of a sequence chart: how high they are, and their arrows, signs and labels.
+
+type ChartShape = Pick<ChartRow, "height" | "marks">;
+
+/** What a lane needs beside it for an arrow that leads out of the system. */
+const outsideLength = 26;
+
+class ChartPen {
+  private readonly story: Story;
+
+  constructor(private readonly chart: SequenceChart) {
+    this.story = chart.story;
+  }
+
+  private xOf(lane: number): number {
+    return this.chart.columns.get(lane)?.x ?? chartSize.gutter;
+  }
+
+  /** The messages of a buffer lie on both sides of its lifeline. Very many share tracks. */
+  private trackOf(lane: number, { track }: Parcel): number {
+    const place = track % 7;
+    return this.xOf(lane) + (place % 2 ? (place + 1) / 2 : -place / 2) * chartSize.track;
+  }
+
+  // Signs
+
+  /** A text around a middle, but within the chart, and in front of the lines. */
+  private label(whole: string, middle: number, y: number, kind: string): SVGElement {
+    const { gutter } = chartSize, text = fitted(whole, this.chart.sight - gutter - 8), width = textWidth(text);
+    const x = Math.max(gutter + 2, Math.min(middle - width / 2, this.chart.width - width - 4));
+    return draw("g", { class: kind }, draw("rect", { class: "back", x: x - 2, y: y - 11, width: width + 4, height: 14, rx: 3 }), draw("text", { x, y }, text));
+  }
+
+  private arrow(from: number, to: number, y: number, kind: string): SVGElement {
+    const back = from < to ? -8 : 8;
+    return draw("g", { class: `arrow ${kind}` }, draw("path", { class: "line", d: `M${from} ${y}H${to + back}` }),
+      draw("path", { class: "tip", d: `M${to} ${y}l${back} -4v8z` }));
+  }
+
+  private cross(x: number, y: number): SVGElement {
+    return draw("path", { class: "cross", d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10` });
+  }
+
+  private bar(lane: number, parcel: Parcel, top: number, bottom: number): SVGElement {
+    return draw("path", { class: `parcel ${parcel.copies > 1 ? "twice" : ""}`, d: `M${this.trackOf(lane, parcel)} ${top}V${bottom}` });
+  }
+
+  /** The messages that are under way, down to `y` as they are before a step and from there on as they are after it. */
+  private bars(before: number, after: number, y: number, height: number): SVGElement[] {
+    const of = (position: number, top: number, bottom: number) =>
+      [...this.story.moments[position].parcels].flatMap(([lane, parcels]) => parcels.map((parcel) => this.bar(lane, parcel, top, bottom)));
+    return [...of(before, 0, y), ...of(after, y, height)];
+  }
+
+  // Rows
+
+  caption(text: string, kind: "begin" | "cycle"): ChartShape {
+    const height = 20, after = kind === "cycle" ? this.story.run.cycle ?? 0 : 0;
+    return { height, marks: () => [...this.bars(after, after, 0, height), this.label(text, 0, 14, kind)] };
+  }
+
+  remark({ text, tone, lane }: Remark): ChartShape {
+    const { gutter, line } = chartSize, { last } = this.story;
+    const lines = wrapped(text, this.chart.sight - gutter - 24, /(?<= )/), height = lines.length * line + 16;
+    return { height, marks: () => {
+      const width = Math.max(...lines.map((one) => textWidth(one))) + 14, middle = lane === undefined ? 0 : this.xOf(lane);
+      const x = Math.max(gutter, Math.min(middle - width / 2, this.chart.width - width - 4));
+      return [...this.bars(last, last, 0, lane !== undefined && this.story.lanes[lane].role === "buffer" ? 8 : 0),
+        draw("g", { class: `remark ${tone}` }, draw("rect", { x, y: 7.5, width, height: height - 9, rx: 4 }),
+          lane === undefined ? null : draw("path", { d: `M${middle} 1l5 6.5h-10z` }),
+          lines.map((one, i) => draw("text", { x: x + 7, y: 22 + i * line }, one)))];
+    } };
+  }
+
+  /** Where the arrow of a step begins and ends. Without one, these are the outermost lanes that take part. */
+  private endsOf(position: number, exchange: Exchange): [number, number] {
+    const { lanes, from, to } = exchange, { moments } = this.story;
+    if (from === undefined && to === undefined) {
+      const own = lanes.filter((lane) => this.story.lanes[lane].role !== "property"), xs = (own.length ? own : lanes).map((lane) => this.xOf(lane));
+      return xs.length ? [Math.min(...xs), Math.max(...xs)] : [chartSize.gutter, chartSize.gutter];
+    }
+    const at = (lane: number, parcel?: Parcel) => (parcel ? this.trackOf(lane, parcel) : this.xOf(lane));
+    const start = from === undefined ? null : at(from, moments[position - 1].parcels.get(from)?.[exchange.position ?? 0]);
+    const end = to === undefined ? null : at(to, moments[position].parcels.get(to)?.find(({ sent }) => sent === position));
+    return [start ?? end! - outsideLength, end ?? start! + outsideLength];
+  }
+
+  /** The lines below the arrow. */
+  private notesOf(position: number, exchange: Exchange): [string, string][] {
+    const { story } = this, { step, breaks } = story.moments[position], before = story.moments[position - 1], { kind, result, fate } = exchange;
+    const emptied = kind === "action" || kind === "crash" ? exchange.lanes.flatMap((lane) => before.parcels.get(lane) ?? []) : [];
+    const fluents = step?.fluents ?? [], earlier = before.step?.fluents ?? [];
+    const flipped = [...fluents.filter((name) => !earlier.includes(name)).map((name) => `${name} is true`),
+      ...earlier.filter((name) => !fluents.includes(name)).map((name) => `${name} is false`)];
+    const notes: [string, string][] = [[kind === "read" && result ? `reads ${result}` : "", "result"], [fate ?? "", "fate"],
+      [emptied.length ? `lost: ${fewOf(emptied.map(({ text }) => text))}` : "", "fate"], [step?.alone ? "alone: it has no partner" : "", "fate"],
+      [kind === "message" ? "" : story.changesAt(position).filter((change) => change !== exchange.text.replace(":=", "=")).join(", "), "changes"],
+      [flipped.join(", "), "fluents"], [breaks.length ? `breaks ${breaks.join(", ")}` : "", "fate"]];
+    return notes.filter(([text]) => text);
+  }
+
+  /** The lanes that a step takes to ERROR, or to a state that the source names. */
+  private arrivalsOf(position: number, exchange: Exchange): [Lane, string][] {
+    const { story } = this, { states } = story.moments[position], before = story.moments[position - 1].states;
+    return exchange.lanes.filter((lane) => states[lane] !== before[lane]).flatMap((index): [Lane, string][] => {
+      const lane = story.lanes[index], name = story.stateName(lane, states[index]);
+      return name === "ERROR" || (lane.automaton?.hasLocals && !/^state \d/.test(name)) ? [[lane, name]] : [];
+    });
+  }
+
+  /** The arrows of a step, and the signs of those who take part in another way. */
+  private signsOf(position: number, exchange: Exchange, [start, end]: [number, number], y: number): SVGElement[] {
+    const { story } = this, { kind, from, to, fate, lanes } = exchange, signs: SVGElement[] = [];
+    const own = lanes.filter((lane) => story.lanes[lane].role !== "property"), watching = lanes.filter((lane) => !own.includes(lane));
+    const low = Math.min(start, end), high = Math.max(start, end), xs = own.map((lane) => this.xOf(lane));
+    const joined = own.filter((lane) => lane !== from && lane !== to);
+    if (watching.length) signs.push(draw("path", { class: "watch", d: `M${high} ${y}H${Math.max(...watching.map((lane) => this.xOf(lane)))}` }));
+    if (joined.length) signs.push(draw("path", { class: "joint", d: `M${Math.min(low, ...xs)} ${y}H${Math.max(high, ...xs)}` }));
+    if (kind === "read") signs.push(this.arrow(end, start, y, "reply"));
+    else if (fate === "lost") signs.push(draw("path", { class: "joint", d: `M${start} ${y}H${end}` }), this.cross(end, y));
+    else if (from !== undefined || to !== undefined) signs.push(this.arrow(start, end, y, kind));
+    if ((from === undefined) !== (to === undefined)) signs.push(draw("circle", { class: "outside", cx: from === undefined ? start - 3 : end + 3, cy: y, r: 3 }));
+    for (const lane of joined) {
+      const x = this.xOf(lane), lost = story.moments[position - 1].parcels.get(lane) ?? [];
+      if (lost.length) signs.push(...lost.map((parcel) => this.cross(this.trackOf(lane, parcel), y)));
+      else if (kind === "crash" && story.isOver(story.lanes[lane], position)) signs.push(this.cross(x, y));
+      else signs.push(kind === "local" ? draw("rect", { class: "spot", x: x - 3, y: y - 3, width: 6, height: 6 }) : draw("circle", { class: "spot", cx: x, cy: y, r: 4 }));
+    }
+    return [...signs, ...watching.map((lane) => draw("path", { class: "eye", d: `M${this.xOf(lane) - 5} ${y}l5 -5l5 5l-5 5z` }))];
+  }
+
+  step(position: number): ChartShape {
+    const { line, gutter } = chartSize, exchange = this.story.moments[position].exchange!, { kind, result, text, hidden } = exchange;
+    const ends = this.endsOf(position, exchange), [start, end] = ends, notes = this.notesOf(position, exchange);
+    const arrivals = this.arrivalsOf(position, exchange);
+    // What one lane does alone is written beside it, if there is room.
+    const width = Math.max(...[text, ...notes.map(([note]) => note)].map((one) => textWidth(one)));
+    const side = start !== end ? 0 : width + 16 < Math.min(this.chart.width - start, this.chart.sight - 2 * gutter) ? 1 : width + 16 < Math.min(start, this.chart.sight) - gutter ? -1 : 0;
+    // A label keeps clear of the bar by which a message leaves its buffer, and of the one between a call and its result.
+    const isTaken = exchange.from !== undefined && this.story.lanes[exchange.from].role === "buffer";
+    const clearOf = (from: number, to: number, one: string) => from + Math.sign(to - from) * Math.max(Math.abs(to - from) / 2, textWidth(one) / 2 + 7);
+    const middleOf = (one: string) => (isTaken ? clearOf(start, end, one) : (start + end) / 2 + side * (textWidth(one) / 2 + 11));
+    const answer = kind === "call" ? result : `reads ${result}`;
+    const y = side ? 10.5 : 21.5, reply = result && kind !== "read" ? 22 : 0;
+    const below = y + reply + (side ? 4 : 2), height = Math.round(below + (notes.length + (arrivals.length ? 1 : 0)) * line + 5.5);
+    return { height, marks: () => [...this.bars(position - 1, position, y, height),
+      draw("g", { class: `exchange is-${kind} ${hidden ? "hidden" : ""}` }, this.signsOf(position, exchange, ends, y),
+        this.label(text, middleOf(text), side ? y + 4 : y - 8, "what"),
+        answer && reply ? [this.label(answer, clearOf(end, start, answer), y + reply - 6, "result"),
+          draw("rect", { class: "busy", x: end - 2, y, width: 4, height: reply }), this.arrow(end, start, y + reply, "reply")] : null),
+      ...notes.map(([note, look], i) => this.label(note, middleOf(note), below + (i + 1) * line, look)),
+      ...arrivals.map(([{ index }, name]) => this.label(fitted(name, this.chart.columns.get(index)?.width ?? 0), this.xOf(index),
+        below + (notes.length + 1) * line + 1, name === "ERROR" ? "failure" : "arrival"))] };
+  }
+}
+
+/** What the signs of this chart mean. */
+function chartLegend({ lanes, moments }: Story): string {
+  const has = (test: (exchange: Exchange) => unknown) => moments.some(({ exchange }) => exchange && test(exchange));
+  const isOwn = (lane: number) => lanes[lane].role !== "property";
+  return ["Time runs downwards", has(({ kind, lanes }) => kind === "action" && lanes.filter(isOwn).length > 1) && "●─● done together",
+    has(({ kind }) => kind === "local") && "▪ own step", has(({ from, to }) => (from === undefined) !== (to === undefined)) && "○ outside the system",
+    has(({ kind, result }) => kind === "read" || result) && "⇠ result or read", lanes.some(({ role }) => role === "buffer") && "┃ message in a buffer",
+    has(({ hidden }) => hidden) && "gray: hidden", has(({ lanes }) => !lanes.every(isOwn)) && "◇ a property watches"]
+    .flatMap((sign) => (sign ? [sign.replaceAll(" ", "\u00a0")] : [])).join("    ");
+}
