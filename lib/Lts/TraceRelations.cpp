@@ -3,12 +3,14 @@
 #include "TraceRelations.h"
 
 #include "SetStore.h"
+#include "tenon/Lts/Failures.h"
 #include "tenon/Lts/Refinement.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 
 #include <algorithm>
+#include <set>
 
 namespace tenon {
 
@@ -28,6 +30,9 @@ MergedLabels::MergedLabels(const Alphabet &left, const Alphabet &right)
 
 namespace {
 
+/// What a stable state offers: the places of its labels in ascending order, or `None` alone if it is END.
+using Offer = std::vector<uint32_t>;
+
 /// The subset automaton of an LTS, built as far as it is asked for. Subsets are closed under silent steps.
 class Subsets {
 public:
@@ -40,6 +45,21 @@ public:
   bool hasError(Id set) const { return !sets[set].empty() && sets[set].back() == ErrorState; }
   /// Whether it has a member besides ERROR.
   bool hasState(Id set) const { return !sets[set].empty() && sets[set].front() != ErrorState; }
+
+  /// The offers of its stable states. It must not have ERROR.
+  std::set<Offer> offers(Id set) {
+    std::set<Offer> all;
+    for (StateId s : sets[set]) {
+      Offer offer(lts.end() == s, None);
+      for (const Transition &t : lts.successors(s))
+        if (offer.empty() || offer.back() != places[t.action])
+          offer.push_back(places[t.action]);
+      watch.ranOut(offer.size() + 4);
+      if (offer.empty() || offer.front() != places[TauAction])
+        all.insert(std::move(offer));
+    }
+    return all;
+  }
 
   /// Successors by the place of the label, ascending.
   llvm::ArrayRef<std::pair<uint32_t, Id>> successors(Id set) {
@@ -124,13 +144,14 @@ std::vector<std::string> readTrace(const std::vector<Link> &links, uint32_t at, 
 }
 
 /// Breadth-first search of pairs of subsets for a label that only one of them has, or that only leads one to ERROR.
+/// With `seesRefusals`, it also compares what the stable states of each pair offer.
 class TraceComparison {
 public:
-  TraceComparison(const Lts &left, const Lts &right, const Budget &budget)
-      : labels(left.alphabet(), right.alphabet()), watch(budget), leftSets(left, labels.fromLeft, true, watch),
-        rightSets(right, labels.fromRight, true, watch) {}
+  TraceComparison(const Lts &left, const Lts &right, const Budget &budget, bool seesRefusals)
+      : seesRefusals(seesRefusals), labels(left.alphabet(), right.alphabet()), watch(budget),
+        leftSets(left, labels.fromLeft, true, watch), rightSets(right, labels.fromRight, true, watch) {}
 
-  llvm::Expected<ComparisonResult> run() {
+  llvm::Expected<FailuresComparison> run() {
     visit(leftSets.initial(), rightSets.initial(), {0, 0});
     for (uint32_t at = 0; at < pairs.size() && result.equivalent; ++at) {
       auto [l, r] = pairs[at];
@@ -159,6 +180,8 @@ private:
       if (!leftError && seen.insert({*left, *right}).second) {
         pairs.push_back({*left, *right});
         links.push_back(link);
+        if (seesRefusals)
+          compareOffers(leftSets.offers(*left), rightSets.offers(*right));
       }
       return;
     }
@@ -171,13 +194,41 @@ private:
     }
   }
 
+  /// A state's refusals are the other side's too if some state there offers no more than it does.
+  void compareOffers(const std::set<Offer> &left, const std::set<Offer> &right) {
+    for (auto [own, other] : {std::pair(&left, &right), std::pair(&right, &left)})
+      for (const Offer &offer : *own) {
+        if (other->contains(offer) || watch.ranOut(other->size()))
+          continue;
+        bool isMatched = llvm::any_of(*other, [&](const Offer &less) { return std::ranges::includes(offer, less); });
+        // A deadlock refuses all that END does, so END differs from it only by the step that it offers.
+        if (isMatched && offer != Offer{None})
+          continue;
+        result.equivalent = false;
+        result.leftHas = own == &left;
+        result.trace = readTrace(links, static_cast<uint32_t>(links.size() - 1), labels);
+        if (isMatched) {
+          result.trace.emplace_back("END");
+          return;
+        }
+        std::set<uint32_t> refused;
+        for (const Offer &more : *other)
+          std::ranges::set_difference(more, offer, std::inserter(refused, refused.end()));
+        result.refused.emplace();
+        for (uint32_t place : refused)
+          result.refused->push_back(place == None ? "END" : labels.texts[place]);
+        return;
+      }
+  }
+
+  const bool seesRefusals;
   MergedLabels labels;
   BudgetWatch watch;
   Subsets leftSets, rightSets;
   std::vector<std::pair<Subsets::Id, Subsets::Id>> pairs;
   std::vector<Link> links; ///< Of each pair.
   llvm::DenseSet<std::pair<uint32_t, uint32_t>> seen;
-  ComparisonResult result;
+  FailuresComparison result;
 };
 
 /// Breadth-first search of pairs of a left state and the subset of right states after the same trace. Pairs reached by
@@ -286,7 +337,11 @@ private:
 } // namespace
 
 llvm::Expected<ComparisonResult> compareTraces(const Lts &left, const Lts &right, const Budget &budget) {
-  return TraceComparison(left, right, budget).run();
+  return TraceComparison(left, right, budget, /*seesRefusals=*/false).run();
+}
+
+llvm::Expected<FailuresComparison> compareFailures(const Lts &left, const Lts &right, const Budget &budget) {
+  return TraceComparison(left, right, budget, /*seesRefusals=*/true).run();
 }
 
 llvm::Expected<ComparisonResult> refinesTraces(const Lts &left, const Lts &right, const Budget &budget) {
