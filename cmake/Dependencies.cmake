@@ -1,5 +1,6 @@
 # Finds everything that Tenon is built from, and names all that is missing in one message. It defines the targets
-# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat and tenon::utf8proc, and the command TENON_ANTLR.
+# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::minizip and tenon::libz, and the
+# command TENON_ANTLR.
 
 # Notes that `what` is missing, with its packages in Debian and in conda-forge.
 macro(tenon_lacks what debian conda)
@@ -125,11 +126,15 @@ elseif(NOT MINISAT_INCLUDE_DIR IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)
   set_target_properties(tenon::minisat PROPERTIES INTERFACE_INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/minisat)
 endif()
 
-include(CheckIncludeFileCXX)
-check_include_file_cxx(zlib.h TENON_HAS_ZLIB_HEADER)
-if(NOT TENON_HAS_ZLIB_HEADER)
-  unset(TENON_HAS_ZLIB_HEADER CACHE) # The next run looks again.
-  tenon_lacks("zlib.h, which MiniSat's headers include" zlib1g-dev zlib)
+# MiniSat's headers include zlib.h, too. LLVM has set ZLIB_LIBRARY to the shared library, hence the other name.
+tenon_find_library(libz zlib.h z STATIC)
+if(NOT TARGET tenon::libz)
+  tenon_lacks("zlib (LIBZ_INCLUDE_DIR, LIBZ_LIBRARY)" zlib1g-dev zlib)
+endif()
+
+tenon_find_library(minizip minizip/unzip.h minizip STATIC)
+if(NOT TARGET tenon::minizip)
+  tenon_lacks("MiniZip (MINIZIP_INCLUDE_DIR, MINIZIP_LIBRARY)" libminizip-dev minizip)
 endif()
 
 tenon_find_library(utf8proc utf8proc.h utf8proc STATIC)
