@@ -7,7 +7,7 @@
 
 #include "tenon/Lower/SafetyMonitor.h"
 #include "tenon/Lower/StateNames.h"
-#include "tenon/Lts/Relations.h"
+#include "tenon/Lts/Failures.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Syntax/Tokens.h"
 
@@ -19,10 +19,14 @@ using namespace llvm;
 
 namespace tenon {
 
+bool isIndex(StringRef part) {
+  return all_of(part.ltrim('-'), isDigit);
+}
+
 static SmallVector<StringRef> wordsOfLabel(StringRef label) {
   SmallVector<StringRef> parts;
   label.split(parts, '.');
-  erase_if(parts, [](StringRef part) { return all_of(part.ltrim('-'), isDigit); });
+  erase_if(parts, isIndex);
   return parts;
 }
 
@@ -59,8 +63,10 @@ void Exercise::readDirective(StringRef text, SMRange place) {
   } else if (word == "actions" && !rest.empty() && actions.empty()) {
     actions = rest;
     actionsPlace = place;
-  } else if (word == "relation" && (rest == "weak" || rest == "trace")) {
-    isWeak = rest == "weak";
+  } else if (word == "relation" && (rest == "weak" || rest == "failures" || rest == "trace")) {
+    relation = rest == "weak" ? Relation::Weak : rest == "failures" ? Relation::Failures : Relation::Trace;
+  } else if (rest.empty() && (word == "lenient" || word == "partial-credit" || word == "by-student")) {
+    (word == "lenient" ? modes.lenient : word == "by-student" ? modes.byStudent : modes.partialCredit) = true;
   } else if (word == "handout" && !rest.empty()) {
     SmallString<128> file = sys::path::parent_path(path);
     sys::path::append(file, rest.trim('"'));
@@ -76,8 +82,8 @@ void Exercise::readDirective(StringRef text, SMRange place) {
     goalPoints[goal - all.begin()] = points;
   } else if (word != "behavior" || !readPoints(rest, behaviorPoints)) {
     diagnostics.error(place, "this is not understood, or was said before")
-        .note("after 'grade:' comes 'system NAME', 'actions {a, b}', 'N points', 'behavior N points', 'relation weak' "
-              "or 'handout FILE'");
+        .note("after 'grade:' comes 'system NAME', 'actions {a, b}', 'N points', 'behavior N points', 'relation weak', "
+              "'relation failures', 'handout FILE', 'lenient', 'partial-credit' or 'by-student'");
   }
 }
 
@@ -86,8 +92,7 @@ Error Exercise::refuse(SMRange place, const Twine &message) {
   return written->failure();
 }
 
-/// Returns what a check examines, and what that is measured against.
-static std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
+std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
   if (goal.kind == Goal::Kind::Simulates)
     return {goal.property.text, goal.subject.text};
   return {goal.subject.text, goal.property.text};
@@ -128,6 +133,7 @@ void Exercise::chooseSystems() {
   for (GradedSystem &system : systems) {
     system.isProperty = isDeclaredProperty(system.name, model);
     system.labels = model.labels;
+    system.called = system.own = system.name;
   }
 }
 
@@ -208,7 +214,7 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
     takeReference(system, *version, named);
-    findVisible(system, system.reference, isWeak, lowering);
+    findVisible(system, system.reference, seesChoices(), lowering);
   }
   for (LabelId name : named)
     if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
@@ -332,13 +338,13 @@ SystemVersions Exercise::lowerSystems(Lowering &lowering, const GradedSystem &sy
   SystemVersions versions;
   for (const GradedSystem &one : systems) {
     std::optional<SystemVersion> &version = versions.emplace_back();
-    if (!lowering.theModel().findDefinition(one.name))
+    if (!lowering.theModel().findDefinition(one.own))
       continue;
     if (one.isProperty == system.isProperty) {
-      version = SystemVersion::lower(*options.check.engines, one.name, lowering);
+      version = SystemVersion::lower(*options.check.engines, one.own, lowering);
     } else {
       Lowering other = unwatched(lowering, one);
-      version = SystemVersion::lower(*options.check.engines, one.name, other);
+      version = SystemVersion::lower(*options.check.engines, one.own, other);
       lowering.setLimit(other.limit());
     }
     if (!version)
@@ -352,12 +358,34 @@ bool GradedSystem::counts(LabelId label) const {
   return listed.matches(label) || families.contains(familyOf(labels->text(label)));
 }
 
+double GradedSystem::shareOfActions(const SystemVersion &version) const {
+  Alphabet all = version.network.visibleAlphabet();
+  return reference.shown.empty()
+             ? 1
+             : double(count_if(reference.shown.labels(), [&](LabelId label) { return all.contains(label); })) /
+                   reference.shown.size();
+}
+
 Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
   std::vector<LabelId> counted = all.labels(), shown = counted;
   erase_if(counted, [&](LabelId label) { return !counts(label); });
   LabelMatcher matcher(labels, counted);
   erase_if(shown, [&](LabelId label) { return !matcher.matches(label); });
   return {labels, shown};
+}
+
+/// Both have the same runs and no silent cycles, so each has a stable state after each run.
+static Mark compareRefusals(const Lts &own, const Lts &reference) {
+  FailuresComparison found = cantFail(compareFailures(own, reference, Budget()));
+  if (found.equivalent)
+    return {"holds"};
+  if (!found.refused)
+    return {"violated", found.trace, {}, found.leftHas ? IsTooMuch : IsTooLittle};
+  std::string refused = "refuse {" + join(*found.refused, ", ") + "}";
+  return {"violated",
+          found.trace,
+          {},
+          found.leftHas ? "then it can " + refused + ", which it should not" : "then it should be able to " + refused};
 }
 
 Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
@@ -373,9 +401,15 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
     return stuck(visible);
   // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
   auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
-  if (Lts own = settled(visible); own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
-    return stuck(own);
-  if (isWeak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
+  Lts own = settled(visible);
+  if (own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
+    return {"violated",
+            stuck(own).trace,
+            {},
+            "then it can go on for ever with ungraded actions, and never do a graded one again"};
+  if (relation == Relation::Failures)
+    return compareRefusals(own, settled(reference));
+  if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
     return {.verdict = "violated", .reason = "the runs are right, but a choice is made too early or too late"};
   return {"holds"};
 }
@@ -388,9 +422,9 @@ Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering 
   SystemVersion reference = system.reference;
   if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
     return {"holds"};
-  findVisible(system, own, isWeak, lowering);
+  findVisible(system, own, seesChoices(), lowering);
   if (!own.visible || !reference.visible) {
-    Mark mark = compareParts(*options.check.engines, own, reference, isWeak, lowering.theBudget());
+    Mark mark = compareParts(*options.check.engines, own, reference, seesChoices(), lowering.theBudget());
     uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
     if (mark.verdict != "unknown" || !own.compose(maxStates, lowering) || !reference.compose(maxStates, lowering))
       return mark;
@@ -510,14 +544,11 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 
 Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
                            Budget &budget) const {
-  SmallVector<StringRef> graded;
-  for (auto [system, version] : zip(systems, versions)) {
+  for (auto [system, version] : zip(systems, versions))
     if (!version && isAbout(goal, system.users))
       return markOfMissing(system);
-    graded.push_back(system.name);
-  }
   const SourceMgr &sources = loaded.frontend().sourceManager();
-  LoadedModel joined(text.str() + textToAdd(goal, *written, graded, settings.sema),
+  LoadedModel joined(text.str() + textToAdd(goal, *written, systems, settings.sema),
                      sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings, budget,
                      loaded.frontend().overlay);
   if (!joined.isGood())

@@ -16,8 +16,12 @@ struct GradedSystem {
   bool counts(LabelId label) const;
   /// The labels that count, and those below them.
   Alphabet visiblePart(const Alphabet &all) const;
+  /// The share of the graded actions of the reference that a version has.
+  double shareOfActions(const SystemVersion &version) const;
 
   std::string name;
+  /// What the submission that is being graded calls it, and which definition has it with the actions of the exercise.
+  std::string called, own;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
@@ -55,8 +59,10 @@ public:
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
+  bool defines(llvm::StringRef name) const { return written->theModel().findDefinition(name).has_value(); }
 
   const GradeOptions &options;
+  GradeModes modes = options.modes;
   RepairSettings settings;
   std::vector<GradedSystem> systems;
   std::vector<Criterion> criteria;
@@ -91,11 +97,17 @@ private:
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
   std::map<size_t, double> goalPoints; ///< By the position among all goals of the file.
   double behaviorPoints = 1;
-  bool isWeak = false;
+  enum class Relation { Trace, Failures, Weak } relation = Relation::Trace;
+  bool seesChoices() const { return relation != Relation::Trace; }
   llvm::StringRef actions;
   llvm::SMRange systemPlace, actionsPlace;
 };
 
+/// Returns what a check examines, and what that is measured against.
+std::pair<llvm::StringRef, llvm::StringRef> sidesOf(const Goal &goal);
+
+/// Whether a part of a label is a number.
+bool isIndex(llvm::StringRef part);
 /// The last part of a label that is no number: `enter` for `car.enter.3`.
 llvm::StringRef lastWordOf(llvm::StringRef label);
 

@@ -8,6 +8,8 @@
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Host/Worker.h"
 
+#include "llvm/Support/FileSystem.h"
+
 #include <ctime>
 #include <future>
 
@@ -51,7 +53,7 @@ struct Parcel {
   }
   void carry(Submission &s) {
     all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,
-        s.inputs, s.lacksSystem);
+        s.inputs, s.lacksSystem, s.assumed, s.remarks);
   }
 };
 
@@ -96,7 +98,6 @@ static Expected<std::vector<Submission>> markHere(Exercise &exercise, ArrayRef<H
     limits.setTimeout(exercise.options.seconds);
     limits.setMaxMemory(exercise.options.memory);
     results.push_back(markFile(exercise, file, level, limits));
-    results.back().file = file.path;
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       return createStringError(make_error_code(std::errc::operation_canceled), budget.describe(limit));
   }
@@ -134,7 +135,6 @@ static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<
     }
   }
   for (auto [file, result] : zip(files, results)) {
-    result.file = file.path;
     // The report is written by this process, which must not replace what its workers have read.
     noteInput(file.path);
     for_each(std::exchange(result.inputs, {}), noteInput);
@@ -142,16 +142,61 @@ static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<
   return results;
 }
 
+/// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
+static Error addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector<Submission> &all,
+                      const Budget &budget) {
+  if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
+    return Error::success();
+  std::vector<HandedFile> failed;
+  std::vector<Submission *> places;
+  for (auto [file, submission] : zip(files, all))
+    if (submission.status == "failed" || (submission.status == "error" && submission.points > 0)) {
+      failed.push_back(file);
+      places.push_back(&submission);
+    }
+  std::vector<Submission> hinted;
+  if (Error error = markApart(exercise, failed, HintLevel::Edit, budget).moveInto(hinted))
+    return error;
+  for (auto [place, submission] : zip(places, hinted))
+    if (submission.status == place->status)
+      *place = std::move(submission);
+    else if (exercise.modes.partialCredit)
+      place->remarks.push_back("the search for edits did not end, so it may deserve more: " + submission.reason);
+  return Error::success();
+}
+
+/// Of a student's several models, the best counts.
+static std::vector<Submission> withOwners(ArrayRef<HandedFile> files, std::vector<Submission> all) {
+  std::vector<Submission> kept;
+  auto rank = [](const Submission &one) {
+    return std::tuple(one.status == "passed", one.status == "undecided", one.points);
+  };
+  for (auto [number, file, submission] : enumerate(files, all)) {
+    submission.file = file.path;
+    submission.student = file.student;
+    submission.id = file.id;
+    append_range(submission.remarks, file.remarks);
+    if (file.student.empty() || number == 0 || files[number - 1].own != file.own)
+      kept.push_back(std::move(submission));
+    else if (rank(submission) > rank(kept.back()))
+      kept.back() = std::move(submission);
+  }
+  return kept;
+}
+
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
+  auto identityOf = [](const Submission &one) { return sys::fs::exists(one.file) ? realPathOf(one.file) : one.file; };
   StringMap<std::string> includers;
-  for (const Submission &submission : all)
-    for (const std::string &part : submission.includes)
-      if (!submission.lacksSystem)
-        includers.try_emplace(part, submission.file);
+  // A system under another name counts only in a file that is itself included by none.
+  for (bool isNamed : {true, false})
+    for (const Submission &submission : all)
+      if (isNamed ? !submission.lacksSystem : !submission.marks.empty() && !includers.contains(identityOf(submission)))
+        for (const std::string &part : submission.includes)
+          includers.try_emplace(part, submission.file);
   StringMap<size_t> numbers;
   for (Submission &submission : all) {
-    if (std::string includer = includers.lookup(realPathOf(submission.file));
-        submission.lacksSystem && !includer.empty()) {
+    if (std::string includer = includers.lookup(identityOf(submission));
+        submission.lacksSystem && !book.modes.byStudent && !includer.empty()) {
       book.skipped[submission.file] = "it has no " + book.system + ", and is included by " + includer;
       continue;
     }
@@ -174,25 +219,21 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   Exercise exercise(options);
   if (Error error = exercise.load(exerciseFile, loading))
     return error;
-  Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {}, exercise.notes};
-  std::vector<HandedFile> files, failed;
-  if (Error error = findSubmissions(paths, exercise.files, book).moveInto(files))
+  Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {},
+                 exercise.notes,     exercise.modes};
+  std::vector<HandedFile> files;
+  if (Error error =
+          (book.modes.byStudent ? findStudents : findSubmissions)(paths, exercise.files, book).moveInto(files))
     return error;
   for (const HandedFile &file : files)
-    exercise.handedIn.push_back(realPathOf(file.path));
-  std::vector<Submission> all, hinted;
+    if (!file.saved)
+      exercise.handedIn.push_back(realPathOf(file.path));
+  std::vector<Submission> all;
   if (Error error = markApart(exercise, files, std::min(options.hints, HintLevel::Run), budget).moveInto(all))
     return error;
-  // Hints are a second round, so that a search that is too long costs no verdict.
-  for (auto [file, submission] : zip(files, all))
-    if (options.hints >= HintLevel::Place && submission.status == "failed")
-      failed.push_back(file);
-  if (Error error = markApart(exercise, failed, options.hints, budget).moveInto(hinted))
+  if (Error error = addHints(exercise, files, all, budget))
     return error;
-  for (const Submission &submission : hinted)
-    if (submission.status == "failed")
-      *std::ranges::find(all, submission.file, &Submission::file) = submission;
-  formGroups(std::move(all), book);
+  formGroups(withOwners(files, std::move(all)), book);
   return book;
 }
 

@@ -11,6 +11,7 @@
 #include "llvm/Support/Format.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
 #include "llvm/Support/ScopedPrinter.h"
 
 using namespace llvm;
@@ -40,7 +41,7 @@ static std::string groupTitle(const Gradebook &book, size_t number) {
   const Submission &first = book.groups[number].front();
   std::string title =
       formatv("group {0}: {1}, {2}", number + 1, countOf(book.groups[number].size(), "submission"), first.status);
-  return first.marks.empty()
+  return first.marks.empty() && first.points == 0
              ? title
              : title + ", " + pointsText(first.points) + " of " + pointsText(mostPoints(book)) + " points";
 }
@@ -48,13 +49,28 @@ static std::string groupTitle(const Gradebook &book, size_t number) {
 static std::string runText(const Mark &mark) {
   std::vector<std::string> parts{join(mark.trace, ", "),
                                  mark.cycle.empty() ? "" : "then for ever " + join(mark.cycle, ", "), mark.reason};
+  if (mark.trace.empty() && mark.cycle.empty() && mark.reason.starts_with("then "))
+    parts.back().replace(0, 4, "at the start");
   erase(parts, "");
   return join(parts, "; ");
 }
 
-/// What is said about the text of a submission.
+static std::string whose(const Submission &submission) {
+  return submission.student.empty() ? submission.file
+                                    : submission.student + (submission.id.empty() ? "" : " (" + submission.id + ")");
+}
+
+/// What the grade of a submission depends on.
+static std::vector<std::string> conditionsOf(const Submission &submission) {
+  std::vector<std::string> remarks = submission.remarks;
+  if (!submission.assumed.empty())
+    remarks.insert(remarks.begin(), "assumed: " + join(submission.assumed, "; "));
+  return remarks;
+}
+
+/// That, and what is said about its text.
 static std::vector<std::string> remarksOn(const Submission &submission, HintLevel level) {
-  std::vector<std::string> remarks;
+  std::vector<std::string> remarks = conditionsOf(submission);
   if (!submission.reason.empty())
     remarks.push_back(submission.reason);
   for (const PlacedDiagnostic &one : submission.diagnostics) {
@@ -74,7 +90,7 @@ static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
   std::vector<std::vector<std::string>> rows{{"group", "points"}};
   for (const Criterion &criterion : book.criteria)
     rows.back().push_back(criterion.name);
-  rows.back().emplace_back("submission");
+  rows.back().emplace_back(book.modes.byStudent ? "student" : "submission");
   for (auto [number, group] : enumerate(book.groups))
     for (const Submission &submission : group) {
       if (quiet && submission.status == "passed")
@@ -83,7 +99,7 @@ static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
           {std::to_string(number + 1), submission.status == "undecided" ? "?" : pointsText(submission.points)});
       for (size_t i = 0; i < book.criteria.size(); ++i)
         rows.back().push_back(submission.marks.empty() ? submission.status : submission.marks[i].verdict);
-      rows.back().push_back(oneLine(submission.file));
+      rows.back().push_back(oneLine(whose(submission)));
     }
   std::vector<size_t> widths(rows.front().size() - 1);
   for (const auto &row : rows)
@@ -101,17 +117,17 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
   size_t count = 0, passed = 0;
   for (auto [number, group] : enumerate(book.groups)) {
     count += group.size();
-    if (group.front().status == "passed") {
-      passed += group.size();
+    bool passes = group.front().status == "passed";
+    passed += passes ? group.size() : 0;
+    if (passes && quiet)
       continue;
-    }
     std::vector<std::string> lines;
     for (auto [criterion, mark] : zip(book.criteria, group.front().marks))
-      if (std::string run = runText(mark); !run.empty())
+      if (std::string run = runText(mark); !run.empty() && !passes)
         lines.push_back(criterion.name + ": " + run);
     for (const Submission &submission : group)
-      for (const std::string &remark : remarksOn(submission, book.hints))
-        lines.push_back(remark.starts_with(submission.file + ":") ? remark : submission.file + ": " + remark);
+      for (const std::string &remark : passes ? conditionsOf(submission) : remarksOn(submission, book.hints))
+        lines.push_back(remark.starts_with(submission.file + ":") ? remark : whose(submission) + ": " + remark);
     if (!lines.empty())
       os << '\n' << groupTitle(book, number) << '\n';
     for (const std::string &line : lines)
@@ -137,12 +153,14 @@ static std::string csvCell(StringRef text) {
 }
 
 void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
-  os << "submission,group,status,points";
+  os << (book.modes.byStudent ? "name,id," : "") << "submission,group,status,points";
   for (const Criterion &criterion : book.criteria)
     os << ',' << csvCell(criterion.name);
   os << ",runs,remarks\r\n";
   for (auto [number, group] : enumerate(book.groups))
     for (const Submission &submission : group) {
+      if (book.modes.byStudent)
+        os << csvCell(submission.student) << ',' << csvCell(submission.id) << ',';
       os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.status << ','
          << (submission.status == "undecided" ? "" : pointsText(submission.points));
       std::vector<std::string> runs;
@@ -155,7 +173,8 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
          << csvCell(join(remarksOn(submission, book.hints), " | ")) << "\r\n";
     }
   for (const auto &[file, reason] : book.skipped)
-    os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(reason) << "\r\n";
+    if (!book.modes.byStudent)
+      os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(reason) << "\r\n";
 }
 
 static void writeSubmission(const Gradebook &book, const Submission &submission, size_t group, json::OStream &json) {
@@ -164,6 +183,8 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
       json.attribute(name, utf8(value));
   };
   text("file", submission.file);
+  text("name", submission.student);
+  text("id", submission.id);
   json.attribute("group", group);
   text("status", submission.status);
   text("reason", submission.reason);
@@ -187,6 +208,10 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
     text("edit", hint.edit);
   });
   text("diff", submission.diff);
+  if (!submission.assumed.empty())
+    writeTexts(json, "assumed", submission.assumed);
+  if (!submission.remarks.empty())
+    writeTexts(json, "remarks", submission.remarks);
   writeDiagnostics(submission.diagnostics, json);
 }
 
@@ -288,14 +313,51 @@ static Error writeGradePage(const std::string &path, const std::string &title, f
   });
 }
 
+/// A student's page has neither a link to another one nor the group, so that it can be sent as it is.
+static Error writeStudentPages(const Gradebook &book, StringRef folder) {
+  constexpr size_t MaxNameLength = 60;
+  std::string index;
+  StringSet<> names;
+  for (auto [number, group] : enumerate(book.groups)) {
+    index += "<h2>" + groupTitle(book, number) + "</h2>\n";
+    for (const Submission &submission : group) {
+      // The name comes from an archive, so only its plain letters and digits reach the disk.
+      SmallVector<StringRef> words;
+      std::string plain = (submission.id + " " + submission.student).substr(0, MaxNameLength);
+      std::ranges::replace_if(plain, std::not_fn(isAlnum), ' ');
+      SplitString(plain, words);
+      std::string stem = "student-" + join(words, "-"), name = stem + ".html";
+      for (unsigned count = 2; !names.insert(StringRef(name).lower()).second; ++count)
+        name = stem + "_" + std::to_string(count) + ".html";
+      std::string title = formatv("{0}, {1}: {2}", book.system, whose(submission), submission.status);
+      if (submission.status != "undecided")
+        title += ", " + pointsText(submission.points) + " of " + pointsText(mostPoints(book)) + " points";
+      if (Error error = writeGradePage((folder + "/" + name).str(), title,
+                                       [&](raw_ostream &os) { writeMember(book, submission, 0, os); }))
+        return error;
+      index += formatv("<p><a href=\"{0}\">{1}</a></p>\n", name, html(whose(submission)));
+    }
+  }
+  return writeGradePage((folder + "/index.html").str(), book.system, [&](raw_ostream &os) { os << index; });
+}
+
 Error writeGradePages(const Gradebook &book, StringRef folder) {
   if (std::error_code error = sys::fs::create_directories(folder))
     return problem("cannot write '" + folder + "': " + error.message());
   auto pathOf = [&](size_t number) { return formatv("{0}/group-{1}.html", folder, number + 1).str(); };
   // A page that is left over could hold hints of a higher level.
-  for (size_t number = book.groups.size(); isGradePage(pathOf(number)); ++number)
-    if (std::error_code error = sys::fs::remove(pathOf(number)))
-      return problem("cannot remove '" + pathOf(number) + "': " + error.message());
+  std::vector<std::string> old;
+  for (size_t number = book.modes.byStudent ? 0 : book.groups.size(); isGradePage(pathOf(number)); ++number)
+    old.push_back(pathOf(number));
+  std::error_code unread;
+  for (sys::fs::directory_iterator entry(folder, unread), end; !unread && entry != end; entry.increment(unread))
+    if (sys::path::filename(entry->path()).starts_with("student-") && isGradePage(entry->path()))
+      old.push_back(entry->path());
+  for (const std::string &path : old)
+    if (std::error_code error = sys::fs::remove(path))
+      return problem("cannot remove '" + path + "': " + error.message());
+  if (book.modes.byStudent)
+    return writeStudentPages(book, folder);
   for (size_t number = 0; number < book.groups.size(); ++number) {
     auto members = [&](raw_ostream &os) {
       for (auto [member, submission] : enumerate(book.groups[number]))

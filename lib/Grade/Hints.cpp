@@ -40,8 +40,16 @@ public:
   HintJudge(Exercise &exercise, const GradedSystem &system)
       : exercise(exercise), system(system), reference(*system.reference.visible) {}
 
+  StringMap<unsigned> weights; ///< Of the texts that pass.
+
 private:
   using Outcome = Assessment::Outcome;
+
+  /// Whether the student has another name for an action of the reference, so that a hint must not bring this one in.
+  bool isRenamed(StringRef word) const {
+    return system.own != system.called && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
+                                                 [&](const TextToken &token) { return token.text == word; });
+  }
 
   /// Slips that only a reference can show: another number than the task has, and another name for an action.
   std::vector<ModelEdit> editsTowardReference(const EditWords &words) const {
@@ -55,6 +63,7 @@ private:
     std::set<StringRef> wanted;
     for (LabelId label : reference.alphabet().labels())
       wanted.insert(lastWordOf(exercise.settings.sema.labels->text(label)));
+    std::erase_if(wanted, [&](StringRef word) { return isRenamed(word); });
     std::map<StringRef, std::vector<StringRef>> names, numbers;
     for (const ast::Definition *definition : words.system)
       if (StringRef text = spellingOf(definition->range);
@@ -68,7 +77,8 @@ private:
         }
     for (const auto &[name, places] : names)
       for (StringRef word : wanted)
-        if (!wanted.contains(name) && (!names.contains(word) || name.edit_distance_insensitive(word) <= 2))
+        if (!wanted.contains(name) && !isRenamed(name) &&
+            (!names.contains(word) || name.edit_distance_insensitive(word) <= 2))
           replace(places, word);
     for (const auto &[number, places] : numbers)
       for (StringRef other : exercise.numbers)
@@ -81,18 +91,22 @@ private:
     constexpr uint64_t MaxGrowth = 4;
     base = &loaded;
     before.emplace(exercise.unwatched(loaded.lowering(), system));
-    LtsRef original = before->ltsNamed(system.name);
+    LtsRef original = before->ltsNamed(system.own);
     if (!original)
       return {};
     known = exercise.compare(visiblePart(*original), reference);
     maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
     forget();
-    EditWords words = cantFail(wordsFor(loaded, mentions, {system.name, "", ""}, {}));
+    EditWords words = cantFail(wordsFor(loaded, mentions, {system.own, "", ""}, {}));
+    if (system.own != system.called) {
+      erase(words.system, loaded.definitionOf(system.own));
+      erase(words.editable, loaded.definitionOf(system.own));
+    }
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
       for (LabelId label : reference.alphabet().labels())
         if (StringRef word = lastWordOf(loaded.theModel().labels->text(label));
-            none_of(entry.second, [&](StringRef own) { return lastWordOf(own) == word; }))
+            none_of(entry.second, [&](StringRef own) { return lastWordOf(own) == word; }) && !isRenamed(word))
           entry.second.push_back(word.str());
     std::vector<ModelEdit> edits = editsOf(words), more = editsTowardReference(words);
     edits.insert(find_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Operator; }), more.begin(),
@@ -123,8 +137,8 @@ private:
   /// Most versions are ruled out without being composed. One that only differs later than the text before the edit may
   /// be good for a second edit, as long as there is work to spare.
   bool differsAsKnown(Lowering &lowering) {
-    bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.name);
-    std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.name, lowering, {}) : nullptr;
+    bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.own);
+    std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.own, lowering, {}) : nullptr;
     if (!space)
       return false;
     bool differs = any_of(differences, [&](const auto &difference) {
@@ -155,7 +169,7 @@ private:
   Assessment look(Lowering &version, const Revision &revision) override {
     Lowering lowering = exercise.unwatched(version, system);
     lowering.reuse(*before, revision.changed);
-    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.name);
+    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.own);
     if (!whole || version.theDiagnostics().hasErrors())
       return {};
     work += whole->transitionCount();
@@ -177,7 +191,10 @@ private:
   }
 
   /// A look has composed the version, and asked all goals.
-  void prove(Revision &revision, bool) override { revision.outcome = Outcome::Proved; }
+  void prove(Revision &revision, bool) override {
+    revision.outcome = Outcome::Proved;
+    weights[revision.repair.text] = revision.weight;
+  }
 
   Exercise &exercise;
   const GradedSystem &system;
@@ -203,6 +220,7 @@ std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &syst
   if (found.repairs.empty())
     return std::nullopt;
   MendedText mended{std::move(found.repairs.front().text), {}};
+  mended.isSmall = judge.weights.lookup(mended.text) <= SmallWeight;
   for (const FoundRepair::Change &change : found.repairs.front().changes)
     mended.hints.push_back({static_cast<int>(change.line), change.description});
   return mended;

@@ -10,6 +10,7 @@ namespace tenon {
 struct MendedText {
   std::string text;
   std::vector<GradeHint> hints;
+  bool isSmall = false; ///< One word or one step has changed.
 };
 
 /// Runs the search of a repair for up to two edits, with the reference as its judge. The limit counts work, not time.

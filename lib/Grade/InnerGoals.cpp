@@ -22,18 +22,21 @@ bool looksInside(const Goal &goal, const Model &model) {
          (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
 }
 
-std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<StringRef> graded,
+std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
                       const SemaOptions &options) {
   Mentions mentions(exercise);
   StringSet<> parts;
-  for (StringRef system : graded)
-    for (const auto &part : mentions.partsOf(system))
+  StringMap<const GradedSystem *> systems;
+  for (const GradedSystem &system : graded) {
+    systems[system.name] = &system;
+    for (const auto &part : mentions.partsOf(system.name))
       parts.insert(part.getKey());
+  }
   StringMap<SmallVector<const ast::Definition *, 1>> lent;
   std::vector<const ast::Definition *> all = exercise.definitions();
   for (const ast::Definition *definition : all)
     if (StringRef name = definition->name.name;
-        !is_contained(graded, name) && !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
+        !systems.contains(name) && !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
       lent[name].push_back(definition);
 
   SetVector<const ast::Definition *> needed;
@@ -44,6 +47,12 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<St
       if (auto found = lent.find(token.text); found != lent.end() && token.kind == TextToken::Kind::UpperName) {
         edits.push_back({size_t(token.text.end() - text.begin()), 0, "_"});
         needed.insert(found->second.begin(), found->second.end());
+      } else if (const GradedSystem *system = systems.lookup(token.text)) {
+        // A variable belongs to the student's component, and not to the composition that renames its actions.
+        StringRef rest = text.substr(token.text.end() - text.begin());
+        bool hasVariable = rest.size() > 1 && rest.front() == '.';
+        edits.push_back(
+            {size_t(token.text.begin() - text.begin()), token.text.size(), hasVariable ? system->called : system->own});
       }
     return "\n" + applyEdits(text, edits);
   };

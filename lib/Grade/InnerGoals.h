@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_GRADE_INNERGOALS_H
 #define TENON_LIB_GRADE_INNERGOALS_H
 
-#include "tenon/Repair/Versions.h"
+#include "Exercise.h"
 
 namespace tenon {
 
@@ -16,8 +16,8 @@ namespace tenon {
 bool looksInside(const Goal &goal, const Model &model);
 
 /// The goal and the definitions of `exercise` that it needs, with new names, so that those of a submission do not
-/// count. The `graded` systems and their components keep their names, and are left out.
-std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<llvm::StringRef> graded,
+/// count. The `graded` systems and their components are left out, and are called as the submission calls them.
+std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
                       const SemaOptions &options);
 
 } // namespace tenon

@@ -3,15 +3,19 @@
 #include "Marking.h"
 
 #include "Hints.h"
+#include "Readings.h"
+#include "Renaming.h"
 
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lts/Minimize.h"
+#include "tenon/Support/Problem.h"
 #include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/SHA256.h"
 
@@ -21,31 +25,67 @@ namespace tenon {
 
 namespace {
 
+/// Marks one reading of a file.
 class Marking {
 public:
   Marking(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget)
-      : exercise(exercise), file(file), level(level) {
+      : exercise(exercise), file(file), level(std::min(level, exercise.options.hints)) {
     limits.inherit(budget);
     limits.setMaxStates(exercise.options.searchStates);
   }
 
-  Submission run() {
-    if (Error error = readSavedText(file.path).moveInto(result.text))
-      result.diagnostics.push_back({"error", toString(std::move(error))});
-    else if (StringRef(result.text).trim().empty())
-      result.diagnostics.push_back({"error", "the file is empty"});
-    else if (load())
+  LoadedModel &compile(const Reading &chosen) {
+    reading = chosen;
+    auto overlay = [this](StringRef path) { return readIncluded(path); };
+    std::string text = reading.text + reading.renamings;
+    loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+    if (!loaded->isGood()) {
+      // The student's own goals do not count, so neither do mistakes in them.
+      for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
+        if (StringRef goal = spellingOf(definition->range); isa<ast::GoalDefinition>(definition))
+          blankOut(text, goal.begin() - loaded->text().begin(), goal.size());
+      if (text != loaded->text())
+        loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+    }
+    return *loaded;
+  }
+
+  /// `text` is as the student has written it.
+  void run(const std::string &text, const Reading &chosen) {
+    result.text = text;
+    result.assumed = chosen.assumed;
+    compile(chosen);
+    useNames();
+    if (isComplete())
       judge();
+  }
+
+  /// Adds the hints, the partial credit and the diagnostics. So many `slips` have been mended in the text already.
+  Submission finish(bool searchesEdits, unsigned slips) {
+    useNames();
+    if (result.status == "failed" && searchesEdits && !is_contained(versions, std::nullopt))
+      addHints();
+    if (exercise.modes.partialCredit && (result.status == "failed" || (result.status == "passed" && slips > 0)))
+      giveCredit(slips);
     // A warning often tells the edit.
-    if (loaded && (result.status == "error" || level == HintLevel::Edit))
+    if (result.status == "error" || level == HintLevel::Edit)
       result.diagnostics = placed(diagnostics());
-    for (const PlacedDiagnostic &diagnostic : result.diagnostics)
-      if (diagnostic.severity == "error" && result.likeness.empty())
-        result.likeness = diagnostic.message;
+    erase_if(result.diagnostics, [&](const PlacedDiagnostic &one) {
+      return !reading.renamings.empty() && one.file == file.path &&
+             one.begin.line > StringRef(result.text).count('\n') + 1;
+    });
     return result;
   }
 
+  Submission result;
+
 private:
+  void useNames() {
+    for (auto [number, system] : enumerate(exercise.systems))
+      std::tie(system.called, system.own) =
+          reading.names.empty() ? std::pair(system.name, system.name) : reading.names[number];
+  }
+
   DiagnosticEngine &diagnostics() { return loaded->frontend().diagnosticEngine(); }
 
   bool definesSystem(StringRef text) const {
@@ -69,15 +109,45 @@ private:
           if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
             return false;
           std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
-          return StringRef(text).contains(exercise.mainSystem()) && definesSystem(text);
+          // Where a system may have any name, each file that this one does not include may be a submission.
+          return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
+                 (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
         });
+  }
+
+  /// An export changes the names and folders of files, so the name alone is enough where the path is not there. A file
+  /// that is not found is left out, as a missing one on the disk is.
+  std::string readSaved(StringRef path) {
+    SmallString<128> plain = path;
+    sys::path::remove_dots(plain, /*remove_dot_dot=*/true);
+    const SavedFile *found = nullptr;
+    StringRef name = sys::path::filename(path, sys::path::Style::windows);
+    auto isAt = [&](const SavedFile *one) { return one && sys::path::remove_leading_dotslash(one->path) == plain; };
+    for (const SavedFile &one : *file.own)
+      if (isAt(&one) ||
+          (exercise.modes.byStudent && !isAt(found) && (name.equals_insensitive(one.name) || name == one.alias)))
+        found = &one;
+    // The front end reads a file once for each path, and many paths lead to it here.
+    if (found == file.saved || (found && paths.try_emplace(found, plain).first->second != plain))
+      return "//";
+    if (!found || found->text.empty() || file.isLoose || (!exercise.modes.byStudent && definesSystem(found->text))) {
+      leftOut.push_back(path.str());
+      return "//";
+    }
+    if (!is_contained(result.includes, found->path))
+      result.includes.push_back(found->path);
+    return found->text;
   }
 
   /// A file that may not be read is replaced by a comment, so that no message can quote it.
   std::optional<std::string> readIncluded(StringRef path) {
+    if (auto blanked = reading.included.find(path.str()); blanked != reading.included.end())
+      return blanked->second;
     if (auto handout = exercise.handouts.find(sys::path::filename(path, sys::path::Style::windows));
         handout != exercise.handouts.end())
       return handout->second;
+    if (file.saved)
+      return readSaved(path);
     std::string real = realPathOf(path);
     if (real.empty() && !sys::fs::exists(path))
       return std::nullopt;
@@ -102,22 +172,17 @@ private:
                                    exercise.mainSystem() + " in a folder that is its own alone");
   }
 
-  bool load() {
-    auto overlay = [this](StringRef path) { return readIncluded(path); };
-    loaded = std::make_unique<LoadedModel>(result.text, file.path, exercise.settings, limits, overlay);
-    if (!loaded->isGood()) {
-      // The student's own goals do not count, so neither do mistakes in them.
-      std::string text = result.text;
-      for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
-        for (const char &c : isa<ast::GoalDefinition>(definition) ? spellingOf(definition->range) : "")
-          text[&c - loaded->text().begin()] = c == '\n' ? c : ' ';
-      loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
-    }
+  bool isComplete() {
     result.lacksSystem = !(loaded->isGood() ? loaded->theModel().findDefinition(exercise.mainSystem()).has_value()
                                             : StringRef(result.text).contains(exercise.mainSystem()));
+    bool isMissing = loaded->isGood() && !loaded->theModel().findDefinition(exercise.systems.front().own);
+    if (!loaded->isGood() || isMissing)
+      for (const std::string &path : std::set(leftOut.begin(), leftOut.end()))
+        result.remarks.push_back("'" + sys::path::filename(path).str() +
+                                 "' is left out, because it is no handout and none of this student's files");
     if (!refused.empty())
       reportRefused();
-    else if (loaded->isGood() && result.lacksSystem)
+    else if (isMissing)
       diagnostics().error(loaded->definitions().back()->name.range,
                           Twine(loaded->theModel().definitions.empty() ? "the file has no process; " : "") +
                               "the system has to be called '" + exercise.mainSystem() + "'");
@@ -174,12 +239,12 @@ private:
   }
 
   void judge() {
-    Lowering lowering = exercise.unwatched(loaded->lowering(), exercise.systems.front());
-    SystemVersions versions = exercise.lowerSystems(lowering, exercise.systems.front());
+    Lowering &lowering = unwatched.emplace(exercise.unwatched(loaded->lowering(), exercise.systems.front()));
+    versions = exercise.lowerSystems(lowering, exercise.systems.front());
     std::vector<Participant> participants;
     for (auto [system, version] : zip(exercise.systems, versions))
       if (version) {
-        std::vector<Participant> own = participantsOf(system.name, lowering);
+        std::vector<Participant> own = participantsOf(system.own, lowering);
         refuseHiding(system, version->network.visibleAlphabet(), own);
         append_range(participants, own);
       }
@@ -209,39 +274,152 @@ private:
         if (!result.lines.contains(action))
           findLines(action, participants);
     }
-    if (!passes && level >= HintLevel::Place && !is_contained(versions, std::nullopt))
-      addHints(versions, lowering);
   }
 
-  void addHints(SystemVersions &versions, Lowering &lowering) {
+  void addHints() {
+    Lowering &lowering = *unwatched;
     // Where the behavior has to be the same and is not, only a system that differs is worth editing.
     bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
-    std::optional<MendedText> mended;
     for (auto [system, version] : zip(exercise.systems, versions))
       if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
           system.reference.compose(UINT64_MAX, lowering))
         mended = findHints(exercise, system, *loaded, file.path);
-    if (!mended)
+    if (!mended || level < HintLevel::Place)
       return;
     for (const GradeHint &hint : mended->hints)
       result.hints.push_back({hint.line, level == HintLevel::Edit ? hint.edit : ""});
+    // What was blanked or added for grading is no part of the diff.
+    auto own = [&](StringRef text) { return text.drop_back(reading.renamings.size()); };
     if (level == HintLevel::Edit)
-      result.diff = diffOfFiles(FileChange{file.path, loaded->text(), mended->text});
+      result.diff = diffOfFiles(FileChange{file.path, result.text,
+                                           applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
+  }
+
+  /// The mean over the systems. Where one is too large to compose, only the actions and the sizes are compared.
+  double closeness() {
+    double sum = 0;
+    for (auto [system, version] : zip(exercise.systems, versions)) {
+      SystemVersion reference = system.reference;
+      if (version && !version->compose(FewStates, *unwatched))
+        sum += system.shareOfActions(*version);
+      else if (version && !reference.compose(ManyStates, *unwatched))
+        sum += system.shareOfActions(*version) * version->visible->stateCount() / ManyStates;
+      else if (version)
+        sum += closenessOf(*version->visible, *reference.visible);
+    }
+    return sum / double(versions.size());
+  }
+
+  /// Each edit costs a fifth, and a large one counts twice. What two edits do not mend earns less than that.
+  void giveCredit(unsigned slips) {
+    constexpr double OneEdit = 0.8, TwoEdits = 0.6;
+    double most = 0;
+    for (const Criterion &criterion : exercise.criteria)
+      most += criterion.points;
+    unsigned edits = slips + (result.status == "passed" ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
+    if (edits <= 2) {
+      result.points = most * (edits == 1 ? OneEdit : TwoEdits);
+      result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit mends it"
+                                             : "partial credit: two small edits or a larger one mend it");
+    } else {
+      double share = closeness();
+      result.points = TwoEdits * share * (result.points + most) / 2;
+      result.remarks.push_back(formatv("partial credit: its closeness to the solution is {0:F0}%", 100 * share));
+    }
+    result.points = std::round(100 * result.points) / 100;
   }
 
   Exercise &exercise;
   const HandedFile &file;
   HintLevel level;
   Budget limits;
+  Reading reading;
   std::unique_ptr<LoadedModel> loaded;
-  std::vector<std::string> refused;
-  Submission result;
+  std::vector<std::string> refused, leftOut;
+  std::map<const SavedFile *, std::string> paths; ///< By which each was first included.
+  std::optional<Lowering> unwatched;
+  SystemVersions versions;
+  std::optional<MendedText> mended;
 };
 
 } // namespace
 
+/// A lenient reading never costs points, except with partial credit, where it is nearer to the solution.
+static Submission markText(Exercise &exercise, const HandedFile &file, const std::string &text, unsigned slips,
+                           HintLevel level, const Budget &budget) {
+  auto mark = [&](const Reading &reading) {
+    auto marking = std::make_unique<Marking>(exercise, file, level, budget);
+    marking->run(text, reading);
+    return marking;
+  };
+  std::unique_ptr<Marking> best = mark({text});
+  bool gaveUp = false;
+  if (exercise.modes.lenient && best->result.status != "passed") {
+    Marking scratch(exercise, file, level, budget);
+    auto load = [&](const Reading &reading) -> LoadedModel & { return scratch.compile(reading); };
+    for (std::vector<Reading> readings = lenientReadings(exercise, text, load, gaveUp);
+         const Reading &reading : readings) {
+      if (best->result.status == "passed" || reading.assumed.empty())
+        continue;
+      std::unique_ptr<Marking> next = mark(reading);
+      next->result.includes = best->result.includes;
+      bool isBetter = next->result.status == "error"
+                          ? best->result.status == "error" && reading.renamings.empty()
+                          : next->result.points >= best->result.points || exercise.modes.partialCredit;
+      if (next->result.status == "passed" || (&reading == &readings.front() && isBetter))
+        best = std::move(next);
+    }
+  }
+  if (gaveUp && best->result.status != "passed")
+    best->result.remarks.emplace_back(
+        "the search for other names of its actions gave up, so it may be right under some");
+  return best->finish(level >= HintLevel::Place, slips);
+}
+
+/// A text with errors stays one, but earns what it would with one of the first few corrections that compile.
+static void creditSlip(Submission &result, Exercise &exercise, const HandedFile &file, HintLevel level,
+                       const Budget &budget) {
+  constexpr unsigned MaxTexts = 4;
+  auto isError = [](const PlacedDiagnostic &one) { return one.severity == "error"; };
+  auto first = find_if(result.diagnostics, isError);
+  if (first == result.diagnostics.end() || first->file != file.path)
+    return;
+  Marking scratch(exercise, file, level, budget);
+  std::optional<Submission> best;
+  unsigned tried = 0;
+  for (const std::string &text : textsWithoutSlip(result.text, *first, exercise.mainSystem()))
+    if (tried < MaxTexts && !(best && best->status == "passed") && scratch.compile({text}).isGood()) {
+      Submission next = markText(exercise, file, text, 1, HintLevel::Goals, budget);
+      tried += unsigned(!next.marks.empty());
+      if (next.points > (best ? best->points : 0))
+        best = std::move(next);
+    }
+  if (best && best->status == "failed" && level >= HintLevel::Place)
+    best = markText(exercise, file, std::string(best->text), 1, level, budget);
+  if (best && best->points > 0) {
+    result.points = best->points;
+    result.remarks.push_back(best->remarks.back());
+  }
+}
+
 Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget) {
-  return Marking(exercise, file, level, budget).run();
+  Expected<std::string> text = !file.saved                   ? readSavedText(file.path)
+                               : file.saved->problem.empty() ? Expected<std::string>(file.saved->text)
+                                                             : problem(file.saved->problem);
+  Submission result;
+  if (!text)
+    result.diagnostics.push_back({"error", toString(text.takeError())});
+  else if (StringRef(*text).trim().empty())
+    result.diagnostics.push_back({"error", "the file is empty"});
+  else
+    result = markText(exercise, file, *text, 0, level, budget);
+  if (exercise.modes.partialCredit && result.status == "error")
+    creditSlip(result, exercise, file, level, budget);
+  for (const PlacedDiagnostic &diagnostic : result.diagnostics)
+    if (diagnostic.severity == "error" && result.likeness.empty())
+      result.likeness = diagnostic.message;
+  result.likeness += std::to_string(result.points);
+  return result;
 }
 
 } // namespace tenon

@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// The result holds nothing above `level`. Only lowering and composing ask the budget. This adds to the exercise's
-/// table of labels.
+/// Edits are searched for from the level Place on, and the result holds nothing above `level` or the level of the
+/// options. Only lowering and composing ask the budget. This adds to the exercise's table of labels.
 Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget);
 
 } // namespace tenon

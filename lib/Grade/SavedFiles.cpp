@@ -3,6 +3,7 @@
 #include "SavedFiles.h"
 
 #include "tenon/Support/Problem.h"
+#include "tenon/Syntax/Tokens.h"
 
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
@@ -32,15 +33,18 @@ static std::string asUtf8(std::string bytes) {
 }
 
 Expected<std::string> readSavedText(StringRef path) {
-  constexpr uint64_t MaxMegabytes = 4;
   if (sys::fs::file_status status;
-      !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxMegabytes << 20))
-    return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxMegabytes) + " MiB");
+      !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxSavedBytes))
+    return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxSavedBytes >> 20) + " MiB");
   noteInput(path); // readInput() would take bytes of UTF-16 for line ends.
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
-  std::string saved = asUtf8((*buffer)->getBuffer().str()), text;
+  return savedText((*buffer)->getBuffer().str());
+}
+
+Expected<std::string> savedText(std::string bytes) {
+  std::string saved = asUtf8(std::move(bytes)), text;
   if (saved.starts_with("{\\rtf") || saved.starts_with("%PDF") || StringRef(saved).contains('\0'))
     return problem("the file was not saved as plain text");
   for (size_t i = 0; i < saved.size(); ++i)
@@ -49,13 +53,37 @@ Expected<std::string> readSavedText(StringRef path) {
   return text;
 }
 
+bool isLitter(StringRef name) {
+  return name.starts_with(".") || name == "__MACOSX" || name.equals_insensitive("Thumbs.db") ||
+         name.equals_insensitive("desktop.ini");
+}
+
+static bool isModelName(StringRef path) {
+  return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
+}
+constexpr const char *IsNoModelName = "it does not end in .fsp, .lts or .txt";
+
+bool isWorthReading(StringRef path) {
+  return isModelName(path) || path.ends_with(".aut") || path.ends_with("text.html");
+}
+
+bool seemsToDefine(StringRef text, StringRef name) {
+  std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  auto is = [&](size_t i, StringRef word) { return i < tokens.size() && tokens[i].text == word; };
+  for (size_t i = 0; i < tokens.size(); ++i)
+    if (is(i, name) && (is(i + 1, "=") || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
+      return true;
+  return false;
+}
+
 /// Each folder right below the one that was named is the home of all that it holds.
 static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
                       Gradebook &book, std::vector<HandedFile> &found) {
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     const std::string &path = entry->path();
-    if (StringRef name = sys::path::filename(path); name.starts_with(".") || name == "__MACOSX")
+    if (isLitter(sys::path::filename(path)))
       continue;
     if (sys::fs::is_symlink_file(path))
       book.skipped[path] = "it is a link";
@@ -63,13 +91,39 @@ static void addFolder(const std::string &folder, const std::string &home, ArrayR
       addFolder(path, home.empty() ? realPathOf(path) : home, ofExercise, book, found);
     else if (is_contained(ofExercise, realPathOf(path)))
       book.skipped[path] = "it belongs to the exercise";
-    else if (!is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower()))
-      book.skipped[path] = "it does not end in .fsp, .lts or .txt";
+    else if (!isModelName(path))
+      book.skipped[path] = IsNoModelName;
     else
       found.push_back({path, home.empty() ? realPathOf(folder) : home, home.empty()});
   }
   if (error)
     book.skipped[folder] = error.message();
+}
+
+/// As on the disk, each folder right below the top is the home of all that it holds, and the top is a home only if one
+/// file there defines the system. An archive that cannot be read is a submission with an error, unless it `isAll`.
+static Error addArchive(const std::string &path, bool isAll, Gradebook &book, std::vector<HandedFile> &found) {
+  std::vector<SavedFile> files;
+  if (Error error = readArchive(path, /*isNamed=*/true).moveInto(files)) {
+    if (isAll)
+      return problem("cannot read '" + path + "': " + toString(std::move(error)));
+    files.emplace_back(SavedFile{path}).fail(std::move(error));
+  }
+  std::map<std::string, std::vector<SavedFile>> homes;
+  for (SavedFile &file : files)
+    if (size_t end = file.path.find('/', path.size() + 1); !file.isFolder)
+      homes[end == std::string::npos ? "" : file.path.substr(0, end)].push_back(std::move(file));
+  for (auto &[home, all] : homes) {
+    auto own = std::make_shared<const std::vector<SavedFile>>(std::move(all));
+    bool isLoose =
+        home.empty() && count_if(*own, [&](const SavedFile &one) { return seemsToDefine(one.text, book.system); }) != 1;
+    for (const SavedFile &file : *own)
+      if (isModelName(file.path) || file.path == path)
+        found.push_back({file.path, "", isLoose, &file, own});
+      else
+        book.skipped[file.path] = file.problem.empty() ? IsNoModelName : file.problem;
+  }
+  return Error::success();
 }
 
 std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
@@ -84,7 +138,7 @@ std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::st
 /// A shell expands `class/*` to whatever students have handed in, so a path of the command line is not trusted either.
 /// The teacher's own links to folders lie beside the exercise or on the way to it, or lead to some other place than
 /// that of the exercise or of the submissions.
-static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
+bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
   std::string solution = realPathOf(exercise);
   for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {
     if (!sys::fs::is_symlink_file(link) || isWithin(exercise, link))
@@ -118,12 +172,15 @@ Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, A
       return problem("cannot read '" + path + "': " + error.message());
     if (sys::fs::is_directory(path))
       addFolder(path, "", ofExercise, book, found);
-    else
+    else if (!isArchiveName(path) || !sys::fs::is_regular_file(path))
       found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*isLoose=*/true});
+    else if (Error error = addArchive(path, paths.size() == 1, book, found))
+      return error;
   }
   std::ranges::stable_sort(found, {}, &HandedFile::path);
   StringSet<> seen;
-  erase_if(found, [&](const HandedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
+  erase_if(found,
+           [&](const HandedFile &file) { return !seen.insert(file.saved ? file.path : realPathOf(file.path)).second; });
   if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
     return problem("there are no submissions: '" + paths.front() + "' is skipped: " + book.skipped[paths.front()]);
   if (found.empty())

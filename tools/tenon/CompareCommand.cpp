@@ -6,6 +6,7 @@
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lts/Failures.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -115,12 +116,12 @@ static bool printDiagnostics(const Session &session, std::deque<LoadedFile> &fil
   return isBad;
 }
 
-static Answer describe(const ComparisonResult &comparison, Equivalence relation, const Side &left, const Side &right) {
+static Answer describe(const FailuresComparison &comparison, StringRef relation, const Side &left, const Side &right) {
   Answer result;
   result.kind = CheckKind::Equivalence;
   result.system = left.title;
   result.property = right.title;
-  result.method = equivalenceName(relation).str();
+  result.method = relation.str();
   result.verdict = comparison.equivalent ? Verdict::Holds : Verdict::Violated;
   if (comparison.equivalent)
     return result;
@@ -130,6 +131,11 @@ static Answer describe(const ComparisonResult &comparison, Equivalence relation,
     return result;
   }
   result.reason = "only " + holder + " has this trace" + (comparison.endsInError ? " to ERROR" : "");
+  if (const std::optional<std::vector<std::string>> &refused = comparison.refused)
+    result.reason = "only " + holder +
+                    (refused->empty() ? " can be stable" : " can refuse {" + join(*refused, ", ") + "}") +
+                    (comparison.trace.empty() ? " at the start" : " after this trace") +
+                    (refused->empty() ? "; the other always has a silent step" : "");
   Run counterexample;
   for (const std::string &action : comparison.trace)
     counterexample.trace.emplace_back().action = action;
@@ -187,7 +193,8 @@ ExitCode runCompare(Session &session) {
     std::optional<Answer> result = simulate(session, files, left, right);
     return result ? conclude(session, {join(paths, " "), {std::move(*result)}}) : ExitCode::BadInput;
   }
-  session.outcome().ask(CheckKind::Equivalence, left.title, right.title, equivalenceName(options.relation));
+  StringRef relation = options.failures ? "failures" : equivalenceName(options.relation);
+  session.outcome().ask(CheckKind::Equivalence, left.title, right.title, relation);
   // There will be no verdict on unbounded data, but its runs can be compared.
   if (left.isInfinite() || right.isInfinite())
     for (const std::string &cost : costsOf(left, right, session.budget()))
@@ -200,12 +207,14 @@ ExitCode runCompare(Session &session) {
       return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);
   }
   printDiagnostics(session, files);
-  Expected<ComparisonResult> comparison = compareLts(*systems[0], *systems[1], options.relation, session.budget());
-  if (!comparison)
-    return session.fail(comparison.takeError(), ExitCode::Undecided);
-  Answer result = describe(*comparison, options.relation, left, right);
+  FailuresComparison comparison;
+  if (Error error = options.failures ? compareFailures(*systems[0], *systems[1], session.budget()).moveInto(comparison)
+                                     : compareLts(*systems[0], *systems[1], options.relation, session.budget())
+                                           .moveInto(static_cast<ComparisonResult &>(comparison)))
+    return session.fail(std::move(error), ExitCode::Undecided);
+  Answer result = describe(comparison, relation, left, right);
   // Systems with the same traces may still differ in their deadlocks.
-  if (!comparison->equivalent || options.relation == Equivalence::Trace)
+  if (!comparison.equivalent || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());
   return conclude(session, {join(paths, " "), {std::move(result)}});
 }

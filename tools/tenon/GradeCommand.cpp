@@ -12,10 +12,9 @@ static GradeOptions gradeOptions(const Session &session) {
   const Options &options = session.options();
   GradeOptions how;
   how.hints = static_cast<HintLevel>(options.hints);
-  if (options.secondsEach > 0)
-    how.seconds = options.secondsEach;
-  if (options.memoryEach > 0)
-    how.memory = options.memoryEach;
+  how.modes = {options.lenient, options.partialCredit, options.byStudent};
+  how.seconds = options.secondsEach;
+  how.memory = options.memoryEach;
   how.maxStates = options.maxStates;
   how.searchStates = options.searchStates;
   how.jobs = options.jobs;

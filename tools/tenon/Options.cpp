@@ -8,6 +8,7 @@
 #include "tenon/Config/Build.h"
 #include "tenon/Config/Revision.h"
 #include "tenon/Config/Version.h"
+#include "tenon/Grade/Grade.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Support/BracketSplit.h"
 #include "tenon/Support/Characters.h"
@@ -118,11 +119,11 @@ cl::opt<uint64_t> maxStates("max-states",
                                      "data). In view, it limits the graphs instead (default: 100000)"),
                             cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
                             cl::cat(category));
-cl::opt<unsigned>
-    jobs("jobs",
-         cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test and repair, "
-                  "as many as processors and memory allow)"),
-         cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned> jobs(
+    "jobs",
+    cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test, grade and repair, "
+             "as many as processors and memory allow)"),
+    cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
@@ -428,10 +429,11 @@ cl::opt<bool>
           cl::desc("Print only the numbers of states and transitions, of every definition or of the named one"),
           cl::sub(ltsCommand), cl::cat(category));
 
-enum class Relation { Trace, Strong, Weak, Branching, Simulation, WeakSimulation };
+enum class Relation { Trace, Failures, Strong, Weak, Branching, Simulation, WeakSimulation };
 ChoiceOption<Relation>
     relation("relation", cl::desc("The relation to check"), cl::init(Relation::Trace),
              cl::values(clEnumValN(Relation::Trace, "trace", "equality of traces (default)"),
+                        clEnumValN(Relation::Failures, "failures", "equality of traces and of stable failures"),
                         clEnumValN(Relation::Strong, "strong", "strong bisimilarity"),
                         clEnumValN(Relation::Weak, "weak", "weak bisimilarity"),
                         clEnumValN(Relation::Branching, "branching", "branching bisimilarity"),
@@ -451,10 +453,23 @@ cl::opt<unsigned> hints("hints",
                         cl::desc("How much a report gives away: 0 only verdicts, 1 also a failing run (default), 2 "
                                  "also the lines to change, 3 also the edits"),
                         cl::value_desc("0|1|2|3"), cl::init(1), cl::sub(gradeCommand), cl::cat(category));
-cl::opt<std::string> pages("pages",
-                           cl::desc("Write index.html and a web page for each group of similar submissions into this "
-                                    "folder, replacing earlier pages"),
-                           cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
+cl::opt<std::string> pages(
+    "pages",
+    cl::desc("Write index.html and a web page for each group of similar submissions, or for each student, into this "
+             "folder, replacing earlier pages"),
+    cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
+cl::opt<bool> lenient(
+    "lenient",
+    cl::desc(
+        "Accept other names for the system and its actions, and errors in definitions that the system does not use"),
+    cl::sub(gradeCommand), cl::cat(category));
+cl::opt<bool> partialCredit("partial-credit",
+                            cl::desc("Give a submission that fails points for how near it is to a solution"),
+                            cl::sub(gradeCommand), cl::cat(category));
+cl::opt<bool>
+    byStudent("by-student",
+              cl::desc("Read an export of Moodle or Canvas, or a folder for each student, and grade each student once"),
+              cl::sub(gradeCommand), cl::cat(category));
 
 cl::opt<bool> stdio("stdio", cl::desc("This option changes nothing, and is accepted because many editors pass it"),
                     cl::sub(lspCommand), cl::cat(category));
@@ -659,11 +674,15 @@ static void readOutputOptions(Options &options) {
                        : relation == Relation::Weak      ? Equivalence::Weak
                        : relation == Relation::Branching ? Equivalence::Branching
                                                          : Equivalence::Trace;
+  options.failures = relation == Relation::Failures;
   options.inPlace = inPlace;
   options.checkFormat = checkFormat;
   options.csv = format == OutputFormat::Csv;
   options.hints = hints;
   options.pages = pages;
+  options.lenient = lenient;
+  options.partialCredit = partialCredit;
+  options.byStudent = byStudent;
   options.markdown = format == OutputFormat::Markdown;
   options.junit = junit;
   options.excluded = excluded;
@@ -675,12 +694,11 @@ static void readLimitsOfFiles(Options &options) {
     return;
   options.secondsEach = std::exchange(options.timeout, 0);
   options.memoryEach = std::exchange(options.maxMemory, 0);
-  if (options.command != Command::Test)
-    return;
+  bool isTest = options.command == Command::Test;
   if (!(options.secondsEach > 0))
-    options.secondsEach = SecondsOfTest;
+    options.secondsEach = isTest ? SecondsOfTest : GradeOptions().seconds;
   if (!(options.memoryEach > 0))
-    options.memoryEach = std::min(MemoryOfTest, defaultMaxMemory());
+    options.memoryEach = isTest ? std::min(MemoryOfTest, defaultMaxMemory()) : GradeOptions().memory;
   if (jobs.getNumOccurrences() == 0) {
     double fitting = defaultMaxMemory(systemLimits().container) / options.memoryEach;
     options.jobs = static_cast<unsigned>(std::max(1.0, std::min<double>(fitting, processorCount())));

@@ -91,6 +91,7 @@ struct Options {
   bool stats = false;
 
   Equivalence relation = Equivalence::Trace;
+  bool failures = false;                       ///< Compare: refusals count as well as traces.
   std::optional<SimulationOptions> simulation; ///< Compare: instead of an equivalence.
   bool inPlace = false, checkFormat = false;
 
@@ -106,7 +107,7 @@ struct Options {
   std::string emitSource;
 
   unsigned hints = 1;
-  bool csv = false;
+  bool csv = false, lenient = false, partialCredit = false, byStudent = false;
   std::string pages;
   double secondsEach = 0, memoryEach = 0; ///< Grade and test: the limits are those of each file, not of the run.
 

@@ -15,7 +15,13 @@ namespace tenon {
 /// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
 enum class HintLevel { Goals, Run, Place, Edit };
 
+/// Other ways to grade (docs/grading.md). The command line or the exercise may ask for each.
+struct GradeModes {
+  bool lenient = false, partialCredit = false, byStudent = false;
+};
+
 struct GradeOptions {
+  GradeModes modes;
   HintLevel hints = HintLevel::Run;
   double seconds = 10;                  ///< The processor time for each submission. Its hint gets as much again.
   double memory = 1;                    ///< GiB for each submission.
@@ -49,6 +55,7 @@ struct GradeHint {
 
 struct Submission {
   std::string file;
+  std::string student, id;      ///< They are known only when grading by student, and the id only from an export.
   std::string status = "error"; ///< `passed`, `failed`, `error` or `undecided`.
   std::string reason;           ///< Why it is undecided.
   double points = 0;
@@ -56,11 +63,13 @@ struct Submission {
   std::vector<GradeHint> hints;
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
+  std::vector<std::string> assumed; ///< What lenient grading has taken for granted.
+  std::vector<std::string> remarks; ///< How partial credit came about, and what else the grade depends on.
 
   std::string text;                              ///< In UTF-8.
   std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
   std::string likeness;                          ///< The key by which submissions are grouped.
-  std::vector<std::string> includes;             ///< Real paths.
+  std::vector<std::string> includes;             ///< Real paths, or those within an archive.
   std::vector<std::string> inputs;               ///< All files that its process has read.
   bool lacksSystem = false;
 };
@@ -74,11 +83,12 @@ struct Gradebook {
   std::vector<std::vector<Submission>> groups;
   std::map<std::string, std::string> skipped; ///< Files that are not submissions, and why.
   std::vector<std::string> notes;             ///< They tell the teacher which goals are not graded, and why.
+  GradeModes modes;
 };
 
-/// Grades files, and the models below folders (docs/teaching.md). Each is a model of its own in a process of its own,
-/// whose systems take the place of the references. Fails if the exercise is wrong, if
-/// there are no submissions, or if the budget ends.
+/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is a model of its own in a process
+/// of its own, whose systems take the place of the references. Fails if the exercise is wrong, if there are no
+/// submissions, or if the budget ends.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 
@@ -88,7 +98,8 @@ void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
 void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
 /// Writes the object `grades` of docs/schema.json.
 void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
-/// Writes `index.html` and `group-N.html` in place of those of an earlier run. Fails rather than replace other files.
+/// Writes `index.html` and `group-N.html`, or a page for each student, in place of those of an earlier run. Fails
+/// rather than replace other files.
 llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);
 
 } // namespace tenon

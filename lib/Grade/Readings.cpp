@@ -1,0 +1,256 @@
+//===- Readings.cpp - What a student may have meant -----------------------===//
+
+#include "Readings.h"
+
+#include "Renaming.h"
+
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Syntax/Tokens.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void blankOut(std::string &text, size_t offset, size_t size) {
+  for (char &c : MutableArrayRef(text.data() + offset, size))
+    c = c == '\n' ? c : ' ';
+}
+
+//===----------------------------------------------------------------------===//
+// Errors elsewhere
+//===----------------------------------------------------------------------===//
+
+/// The definition around a place, or else the text between two definitions, and the name that it defines.
+static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast::SourceFile &file, StringRef text) {
+  const char *begin = text.begin(), *end = text.end();
+  for (const ast::Definition *definition : file.definitions) {
+    StringRef own = spellingOf(definition->range);
+    if (own.begin() <= place && place <= own.end())
+      return {own, definition->name.name};
+    begin = own.end() < place ? std::max(begin, own.end()) : begin;
+    end = own.begin() > place ? std::min(end, own.begin()) : end;
+  }
+  StringRef gap(begin, end - begin);
+  std::vector<TextToken> tokens = tokenize(gap);
+  for (auto [name, next] : zip(tokens, drop_begin(tokens, !tokens.empty())))
+    if (name.kind == TextToken::Kind::UpperName && (next.text == "=" || next.text == "("))
+      return {gap, name.text};
+  return {gap, ""};
+}
+
+/// Blanks what has errors, and adds its names to `broken`. Returns whether that has changed anything.
+static bool passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  bool isChanged = false;
+  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all())
+    for (const ast::SourceFile &file : loaded.frontend().files()) {
+      if (error.severity != Severity::Error || file.isLibrary ||
+          sources.FindBufferContainingLoc(error.range.Start) != file.bufferId)
+        continue;
+      const MemoryBuffer &buffer = *sources.getMemoryBuffer(file.bufferId);
+      bool isMain = file.bufferId == sources.getMainFileID();
+      std::string &text =
+          isMain ? reading.text
+                 : reading.included.try_emplace(buffer.getBufferIdentifier().str(), buffer.getBuffer()).first->second;
+      auto [piece, name] = pieceAround(error.range.Start.getPointer(), file, buffer.getBuffer());
+      size_t offset = piece.begin() - buffer.getBufferStart();
+      if (StringRef(text).substr(offset, piece.size()).trim().empty())
+        continue;
+      blankOut(text, offset, piece.size());
+      isChanged = true;
+      broken.insert(name);
+      reading.assumed.push_back(formatv(
+          "line {0}{1} does not matter, although it has an error: {2}", sources.FindLineNumber(error.range.Start),
+          isMain ? "" : " of " + sys::path::filename(buffer.getBufferIdentifier()).str(), error.message));
+    }
+  return isChanged;
+}
+
+//===----------------------------------------------------------------------===//
+// Other names
+//===----------------------------------------------------------------------===//
+
+/// The definitions that could be meant. A part or a specification may be right where the whole is wrong, so it is none
+/// of them, unless its name says so or the exercise asks for several systems.
+static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Exercise &exercise, LoadedModel &loaded) {
+  constexpr size_t MaxCandidates = 16;
+  const Model &model = loaded.theModel();
+  if (model.findDefinition(system.name))
+    return {system.name};
+  Mentions mentions(loaded);
+  StringSet<> means;
+  std::vector<StringRef> names;
+  for (const ast::Definition *definition : loaded.definitions()) {
+    StringRef name = definition->name.name;
+    if (loaded.definitionOf(name) != definition || isDeclaredProperty(name, model) != system.isProperty)
+      continue;
+    names.push_back(name);
+    // One process with a priority is the usual test of that process.
+    const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
+    if (exercise.systems.size() == 1 &&
+        !(composite && composite->priority && spellingOf(definition->range).count("||") == 1))
+      for (StringSet<> parts = mentions.partsOf(name); StringRef part : parts.keys())
+        if (part != name)
+          means.insert(part);
+  }
+  for (const Goal &goal : model.goals)
+    if (!system.isProperty)
+      means.insert(sidesOf(goal).second);
+  auto isAlike = [&](StringRef name) { return name.equals_insensitive(system.name); };
+  erase_if(names, [&](StringRef name) {
+    return !isAlike(name) &&
+           (means.contains(name) || std::ranges::count(exercise.systems, name, &GradedSystem::name) > 0);
+  });
+  if (auto isTeachers = [&](StringRef name) { return !isAlike(name) && exercise.defines(name); };
+      !all_of(names, isTeachers))
+    erase_if(names, isTeachers);
+  std::stable_partition(names.begin(), names.end(), isAlike);
+  names.resize(std::min(names.size(), MaxCandidates));
+  return names;
+}
+
+using NamedRenaming = std::pair<StringRef, Renaming>;
+
+/// The best comes first.
+static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRef<StringRef> names,
+                                             const Exercise &exercise, LoadedModel &loaded, bool &gaveUp) {
+  std::vector<NamedRenaming> all;
+  for (StringRef name : names) {
+    Lowering lowering = exercise.unwatched(loaded.lowering(), system);
+    std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
+    lowering.theDiagnostics().takeSince(0);
+    if (version && version->network.components.size() == 1 && system.reference.network.components.size() == 1) {
+      for (Renaming &renaming : findRenamings(exercise, system, *version->network.components[0].lts, gaveUp))
+        all.emplace_back(name, std::move(renaming));
+      continue;
+    }
+    // Without a search, the names of the actions have to be right. Grading tells what is wrong with any other.
+    double share = version ? system.shareOfActions(*version) : 0;
+    all.emplace_back(name, Renaming{.closeness = share, .fits = share == 1});
+    gaveUp |= version && share < 1;
+  }
+  std::ranges::stable_sort(all, std::greater(),
+                           [](const NamedRenaming &one) { return std::pair(one.second.fits, one.second.closeness); });
+  return all;
+}
+
+/// A label or a pattern as a model writes it.
+static std::string sourceOf(StringRef label) {
+  std::string text;
+  for (StringRef part : split(label, "."))
+    text += part == "#" ? "[i]" : isIndex(part) ? "[" + part.str() + "]" : (text.empty() ? "" : ".") + part.str();
+  return text;
+}
+
+static void assume(const GradedSystem &system, const NamedRenaming &meaning, const Model &model, Reading &reading) {
+  const auto &[name, renaming] = meaning;
+  reading.names.emplace_back(name, name);
+  if (name != system.name)
+    reading.assumed.push_back(formatv("{0} stands for {1}", name, system.name));
+  for (const auto &[from, to] : renaming.patterns)
+    reading.assumed.push_back(sourceOf(from) + " stands for " + sourceOf(to));
+  if (renaming.patterns.empty())
+    return;
+  std::set<std::string> pairs;
+  for (std::pair<StringRef, StringRef> pair : renaming.labels) {
+    auto &[from, to] = pair;
+    // A channel is renamed as a whole. Elsewhere each label is named, so that it does not follow a shorter one.
+    bool hasData = model.findSystem(name) != nullptr;
+    while (hasData && from.contains('.') && to.contains('.') && from.rsplit('.').second == to.rsplit('.').second)
+      pair = {from.rsplit('.').first, to.rsplit('.').first};
+    if (!hasData || from != to)
+      pairs.insert(sourceOf(to) + "/" + sourceOf(from));
+  }
+  reading.names.back().second = system.name + "_renamed";
+  reading.renamings += formatv("\n||{0} = ({1})/{{{2}}.", reading.names.back().second, name, join(pairs, ", "));
+}
+
+std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string &text,
+                                     function_ref<LoadedModel &(const Reading &)> load, bool &gaveUp) {
+  constexpr size_t MaxRounds = 20, MaxReadings = 24;
+  Reading plain{text};
+  StringSet<> broken;
+  LoadedModel *loaded = &load(plain);
+  for (size_t round = 0; !loaded->isGood(); ++round, loaded = &load(plain))
+    if (round == MaxRounds || !passOverErrors(*loaded, plain, broken))
+      return {};
+  Mentions mentions(*loaded);
+  auto isBroken = [&](StringRef name) { return broken.contains(name); };
+  std::vector<std::vector<NamedRenaming>> meanings;
+  for (const GradedSystem &system : exercise.systems) {
+    if (any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
+      return {};
+    std::vector<StringRef> names = candidatesFor(system, exercise, *loaded);
+    // Of two definitions with one name, it is not known which the system means.
+    erase_if(names, [&](StringRef name) {
+      StringSet<> parts = mentions.partsOf(name);
+      return any_of(parts.keys(), isBroken) ||
+             any_of(meanings, [&](const auto &earlier) { return !earlier.empty() && earlier.front().first == name; });
+    });
+    std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
+    // The system may be what has the errors, or be missing. Then a definition that is mostly different is not taken for
+    // it.
+    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && own.front().second.closeness < 0.5 &&
+        (!broken.empty() || meanings.size() > 1))
+      own.clear();
+    if (own.empty() && (meanings.size() == 1 || loaded->theModel().findDefinition(system.name)))
+      return {};
+  }
+  std::vector<Reading> readings;
+  for (size_t rank = 0; rank < MaxReadings; ++rank) {
+    Reading reading = plain;
+    bool isNew = false;
+    for (auto [system, own] : zip(exercise.systems, meanings)) {
+      bool mayPass = rank < own.size() && (own[rank].second.fits || !exercise.needsSameBehavior());
+      isNew |= mayPass;
+      assume(system, own.empty() ? NamedRenaming(system.name, {}) : own[mayPass ? rank : 0], loaded->theModel(),
+             reading);
+    }
+    if ((rank == 0 || isNew) && !reading.assumed.empty())
+      readings.push_back(std::move(reading));
+    else if (rank == 0)
+      readings.push_back(plain);
+  }
+  return readings;
+}
+
+//===----------------------------------------------------------------------===//
+// Slips of the pen
+//===----------------------------------------------------------------------===//
+
+std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic &error, StringRef system) {
+  size_t line = 0;
+  for (size_t number = 1; number < error.begin.line; ++number)
+    line = text.find('\n', line) + 1;
+  std::vector<TextToken> tokens = tokenize(text);
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  auto offsetOf = [&](const TextToken &token) { return size_t(token.text.begin() - text.begin()); };
+  size_t at =
+      partition_point(tokens, [&](const TextToken &token) { return offsetOf(token) + 1 < line + error.begin.column; }) -
+      tokens.begin();
+  std::vector<std::string> texts;
+  if (at < tokens.size()) {
+    StringRef wrong = tokens[at].text,
+              meant = StringRef(error.message).split("did you mean '").second.split('\'').first;
+    std::vector<SourceEdit> everywhere;
+    for (const TextToken &token : tokens)
+      if (token.text == wrong)
+        everywhere.push_back({offsetOf(token), wrong.size(), (meant.empty() ? system : meant).str()});
+    texts.push_back(applyEdits(text, everywhere));
+  }
+  for (size_t i = at - std::min<size_t>(at, 2); i < std::min(at + 1, tokens.size()); ++i)
+    for (StringRef sign : {"", ".", ",", "(", ")", "[", "]", "{", "}", "->", "|", "||", "=", "==", ";", ":", ".."}) {
+      size_t begin = offsetOf(tokens[i]), size = tokens[i].text.size();
+      texts.push_back(applyEdits(text, {{begin, size, sign.str() + " "}}));
+      if (!sign.empty())
+        texts.push_back(applyEdits(text, {{begin + size, 0, sign.str() + " "}}));
+    }
+  texts.push_back(applyEdits(text, {{line, 0, "//"}}));
+  return texts;
+}
+
+} // namespace tenon

@@ -1,0 +1,95 @@
+"""usage: renamed.py [SEED [COPIES]]
+
+Grades solutions to several exercises leniently, each under random names, and also with one seeded fault. Right ones
+must pass. One that fails under the exercise's names may pass only if what the report assumes is a renaming of words
+that mends it, which happens where a fault exchanges two actions that occur once, or an ungraded action can take the
+place of a graded one.
+"""
+import json
+import pathlib
+import random
+import re
+import subprocess
+import sys
+
+# The solution, the rest of the exercise, and the words of the actions. The system is always called Sys.
+EXERCISES = {
+    "sequence": (
+        "Sys = (wash -> rinse -> spin -> dry -> (fold -> Sys | wash -> spin -> iron -> Sys)).",
+        "check deadlockfree Sys;", "wash rinse spin dry fold iron"),
+    "counter": (
+        "Sys = R[0], R[n:0..3] = (when (n < 3) fill -> R[n+1] | when (n > 0) drain -> R[n-1] | when (n == 0) scrub -> seal -> R[0]).",
+        "progress Out = {drain}\ncheck Sys satisfies Out;", "fill drain scrub seal"),
+    "indexed": (
+        "Cell = (put[v:0..2] -> take[v] -> Cell).\n||Sys = (Cell/{mid/take} || Cell/{mid/put})\\{mid}.",
+        "check deadlockfree Sys;", "put take"),
+    "prefixed": (
+        "User = (ask -> grab -> use -> drop -> User).\nLock = (grab -> drop -> Lock).\n"
+        "||Sys = (desk[i:1..2]:User || boss:User || {desk[1..2], boss}::Lock).",
+        "progress Boss = {boss.use}\ncheck Sys satisfies Boss;\ncheck deadlockfree Sys;", "ask grab use drop desk boss"),
+    "ungraded": (
+        "Pump = (lift -> prime -> flow -> hang -> Pump).\nTill = (pay -> prime -> hang -> bill -> Till).\n||Sys = (Pump || Till).",
+        "// grade: actions {pay, flow, bill}\nproperty Primed = (prime -> flow -> Primed).\ncheck Sys satisfies Primed;",
+        "lift prime flow hang pay bill"),
+    "choices": (
+        "Sys = (dial -> ring -> Talk | dial -> busy -> Sys), Talk = (speak -> Talk | quit -> Sys).",
+        "// grade: relation failures\ncheck deadlockfree Sys;", "dial ring busy speak quit"),
+    "data": (
+        "channel feed : 0..2;\ncomponent Sys { 0..2 n = 0; while (true) { feed?n; if (n > 0) { cut; pack; } else { skip; } } }",
+        "property Even = (feed -> (cut -> Even | skip -> Even)).\ncheck Sys satisfies Even;", "feed cut pack skip"),
+}
+STEP = r"(?<![\w.\]])[a-z][\w\[\]:.]*? -> "
+FAULTS = [
+    (STEP, lambda m: ""), (STEP, lambda m: m[0] * 2), (f"({STEP})({STEP})", lambda m: m[2] + m[1]),
+    (r" [<>] ", lambda m: m[0].rstrip() + "= "), (r"\.\.(\d)", lambda m: f"..{int(m[1]) + 1}"),
+    (r"-> [A-Z]\w*(?![\w\[])", lambda m: "-> STOP"), (r"\[v\]", lambda m: "[(v+1)%3]"), (r"when \(.*?\)", lambda m: ""),
+    (r" [a-z]+;", lambda m: ""), (r" [a-z]+;", lambda m: m[0] * 2),
+]
+
+
+def renamed(text, names):
+    return re.sub(r"\w+", lambda m: names.get(m[0], m[0]), text)
+
+
+def grade(name, texts, *options):
+    folder = pathlib.Path(f"{name}{len(list(pathlib.Path().iterdir()))}")
+    folder.mkdir()
+    for number, text in enumerate(texts):
+        (folder / f"{number:04}.lts").write_text(text)
+    run = subprocess.run(["tenon", "grade", name + ".fsp", folder, "--format=json", *options], capture_output=True, text=True)
+    assert run.stdout, run.stderr
+    return sorted(json.loads(run.stdout)["submissions"], key=lambda row: row["file"])
+
+
+def disguised(text, words):
+    chosen = random.sample(words, random.choice([len(words), random.randint(1, len(words))]))
+    fresh = lambda: "".join(random.choices("qxzjkvw", k=6))
+    return renamed(text, {"Sys": random.choice(["Sys", "SYS", fresh().title()]), **{word: fresh() for word in chosen}})
+
+
+seed, copies = (list(map(int, sys.argv[1:])) + [1, 4][len(sys.argv) - 1:])
+random.seed(seed)
+right = faulty = mended = 0
+for name, (solution, rest, words) in EXERCISES.items():
+    words = words.split()
+    pathlib.Path(name + ".fsp").write_text(f"// grade: system Sys\n{solution}\n{rest}\n")
+    # Every other one has an action of its own, and another answer with an error.
+    own = re.sub(r"(?<=-> )(?=\w+ -> )", "note -> ", solution, 1) + "\nOther = (a -> Nowhere).\n"
+    texts = [disguised(text, words) for text in [solution, own] * copies]
+    for text, row in zip(texts, grade(name, texts, "--lenient")):
+        assert row["status"] == "passed", (text, row)
+        right += 1
+
+    found = [(m, change) for pattern, change in FAULTS for m in re.finditer(pattern, solution)]
+    faults = [solution[: m.start()] + change(m) + solution[m.end() :] for m, change in found]
+    faults = [text for text, row in zip(faults, grade(name, faults)) if row["status"] == "failed"]
+    texts = [disguised(text, words) for text in faults * (copies // 4)]
+    for text, row in zip(texts, grade(name, texts, "--lenient")):
+        faulty += 1
+        if row["status"] == "passed":
+            pairs = [[re.findall(r"\w+", side) for side in line.split(" stands for ")] for line in row["assumed"]]
+            names = {old: new for olds, news in pairs for old, new in zip(olds, news) if old != new}
+            assert not names.keys() & set(words), (text, row)
+            assert grade(name, [renamed(text, names)])[0]["status"] == "passed", (text, row)
+            mended += 1
+print(f"{right} right ones pass; of {faulty} with a fault, {mended} are right under other names")
