@@ -4,6 +4,27 @@ const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progre
   simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility",
   reachability: "reaches", stuck: "no stuck thread", invariant: "invariant" };
 
+/** A question to which `holds` is the good answer. */
+function questionOf(result) {
+  const { kind, system, property } = result;
+  const titles = {
+    deadlock: `Is ${system} free of deadlock${result.without ? ` without ${result.without.join(", ")}` : ""}?`,
+    safety: property ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
+    progress: property ? `Does ${property} go on happening in ${system}?` : `Does every action of ${system} go on happening?`,
+    ltl: `Is ${property} true of ${system}?`,
+    invariant: `Does ${property} hold in every state of ${system}?`,
+    reachability: `Can ${system} reach ${property}?`,
+    stuck: `Is ${system} free of stuck threads?`,
+    refinement: `Does ${system} do only what ${property} does?`,
+    simulation: `Does ${property} simulate ${system}?`,
+    interface: `Is there an environment in which ${system} ${property ? `satisfies ${property}` : "keeps out of ERROR"}?`,
+    controller: `Is there a controller ${system} for ${property}?`,
+    compatibility: `Are the assumptions of ${property} beyond the power of a controller?`,
+    repair: `Does ${system} satisfy ${property}, as it stands?`,
+  };
+  return titles[kind] || `${kind} ${system}`;
+}
+
 /** Texts that are there more than once get something that tells them apart: `more(i, position among the equal ones)`. */
 function numbered(texts, more) {
   const places = new Map();
@@ -38,25 +59,8 @@ class Page {
 
   // What is said of results
 
-  /** A question to which `holds` is the good answer. */
   titleOf(result) {
-    const { kind, system, property } = result;
-    const titles = {
-      deadlock: `Is ${system} free of deadlock${result.without ? ` without ${result.without.join(", ")}` : ""}?`,
-      safety: property ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
-      progress: property ? `Does ${property} go on happening in ${system}?` : `Does every action of ${system} go on happening?`,
-      ltl: `Is ${property} true of ${system}?`,
-      invariant: `Does ${property} hold in every state of ${system}?`,
-      reachability: `Can ${system} reach ${property}?`,
-      stuck: `Is ${system} free of stuck threads?`,
-      refinement: `Does ${system} do only what ${property} does?`,
-      simulation: `Does ${property} simulate ${system}?`,
-      interface: `Is there an environment in which ${system} ${property ? `satisfies ${property}` : "keeps out of ERROR"}?`,
-      controller: `Is there a controller ${system} for ${property}?`,
-      compatibility: `Are the assumptions of ${property} beyond the power of a controller?`,
-      repair: `Does ${system} satisfy ${property}, as it stands?`,
-    };
-    return this.isProgram ? `Is every run of ${system} free of failures?` : titles[kind] || `${kind} ${system}`;
+    return this.isProgram ? `Is every run of ${result.system} free of failures?` : questionOf(result);
   }
 
   /** Results that ask the same are told apart by their methods, or by their numbers. */
@@ -150,7 +154,7 @@ class Page {
     const rows = results.map((result, i) => {
       const runs = this.runsOf(i);
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
-        make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : make("span", { class: "unwanted" }, " not as wanted"),
+        make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
           result.vacuous ? make("p", { class: "cost" }, sentence(result.reason)) : null),
         make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : "", this.offersFor(i)));
     });

@@ -15,7 +15,7 @@ function askAt<Answer>(session: Session, method: string, text: Text, offset: num
 async function complete(session: Session, context: CompletionContext) {
   const word = context.matchBefore(/[A-Za-z_]\w*/);
   if (!word && !context.explicit) return null;
-  const items = await askAt<Completion[]>(session, 'completion', context.state.doc, context.pos);
+  const items = (await askAt<{ items: Completion[] }>(session, 'completion', context.state.doc, context.pos))?.items;
   if (!items?.length) return null;
   // A word that is complete needs no list, which would take the next Enter for itself.
   if (!context.explicit && items.some(({ label }) => label === word?.text)) return null;

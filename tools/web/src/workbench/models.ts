@@ -23,17 +23,22 @@ export function withIncluded(file: TextFile, folder: TextFile[]): TextFile[] {
 export const firstModel: TextFile = {
   name: 'welcome.fsp',
   text: `// Tenon checks this model while you type.
-// The door should let in one person at a time,
+// The door should let in one guest at a time,
 // but it has a mistake. Select "violated" below
 // to see what goes wrong, and then "Repair".
+
+GUEST = (enter -> leave -> GUEST).
 
 DOOR = IN[0],
 IN[n:0..2] = ( when (n <= 1) enter -> IN[n+1]
              | when (n > 0) leave -> IN[n-1] ).
 
-property ALONE = (enter -> leave -> ALONE).
+||ROOM = (a:GUEST || b:GUEST || {a, b}::DOOR).
 
-check DOOR satisfies ALONE;
-check deadlockfree DOOR;
+property ALONE = ( a.enter -> a.leave -> ALONE
+                 | b.enter -> b.leave -> ALONE ).
+
+check ROOM satisfies ALONE;
+check deadlockfree ROOM;
 `,
 };

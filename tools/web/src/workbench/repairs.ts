@@ -3,7 +3,6 @@
 import { button, reasonOf } from './frame';
 import type { Fix, Repairs, Result } from './protocol';
 import type { Session } from './session';
-import { questionOf } from './verdicts';
 
 export function canRepair({ goal, kind, verdict, wanted }: Result): boolean {
   return goal !== null && verdict === 'violated' && !wanted && !['interface', 'controller', 'compatibility'].includes(kind);
@@ -27,5 +26,5 @@ export function repairSheet(session: Session, result: Result, search: AbortContr
   };
   session.command<Repairs>('tenon.repair', [result.goal], search.signal).then((repairs) => show(choice(repairs, apply)),
     (error) => show([make('p', { role: 'status' }, search.signal.aborted ? 'The search was stopped.' : sentence(`no repair was found: ${reasonOf(error)}`))]));
-  return make('section', {}, make('h2', {}, `Repairs for ${questionOf(result)}`), body);
+  return make('section', {}, make('h2', {}, 'Repairs for the goal ', make('q', {}, questionOf(result))), body);
 }

@@ -2,7 +2,7 @@
 
 import { button, byId } from './frame';
 import type { Result } from './protocol';
-import { lookOf, questionOf } from './verdicts';
+import { lookOf } from './verdicts';
 
 export class Results {
   private readonly page = new EmbeddedPage(byId('page'), (number) => (this.isPageCurrent ? this.offers(this.results[number]) : []));

@@ -30,12 +30,13 @@ const placed = StateField.define<Placed[]>({
   },
 });
 
-export function questionOf({ kind, system, property }: Result): string {
-  return [system, kindNames[kind as keyof typeof kindNames] ?? kind, property].filter(Boolean).join(' · ');
+function subjectOf({ kind, property }: Result): string {
+  return `${kindNames[kind as keyof typeof kindNames] ?? kind} ${property}`.trim();
 }
 
+/** As in the page, a violation that the goal expects is neither green nor red. */
 export function lookOf({ verdict, wanted }: Result): string {
-  return `badge ${verdict === 'unknown' ? 'unknown' : wanted ? 'holds' : 'violated'}`;
+  return `badge ${verdict === 'unknown' || (wanted && verdict === 'violated') ? 'unknown' : wanted ? 'holds' : 'violated'}`;
 }
 
 class Verdicts extends WidgetType {
@@ -50,7 +51,7 @@ class Verdicts extends WidgetType {
   toDOM(): HTMLElement {
     const element = make('span', { class: 'beside' }, this.list.map(({ result, isOlder }) => {
       // One line can have several goals, and a system without goals gets several checks.
-      const text = this.list.length > 1 ? `${questionOf({ ...result, system: '' })}: ${result.title}` : result.title;
+      const text = this.list.length > 1 ? `${subjectOf(result)}: ${result.title}` : result.title;
       if (isOlder) return make('span', { class: 'badge older' }, `${text} (older text)`);
       return [make('button', { type: 'button', class: lookOf(result), title: result.text, click: () => this.actions.show(result) }, text), this.actions.offers(result)];
     }));
