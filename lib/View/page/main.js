@@ -155,7 +155,7 @@ class Page {
       const runs = this.runsOf(i);
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
-          result.vacuous ? make("p", { class: "cost" }, sentence(result.reason)) : null),
+          (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason)) : null),
         make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : "", this.offersFor(i)));
     });
     return make("div", {}, make("h2", { id: "verdicts" }, "Verdicts"), make("table", { class: "verdicts", "aria-labelledby": "verdicts" },

@@ -44,12 +44,12 @@ class Pipe {
 }
 
 export class Browser {
-  static async start({ width = 1280, height = 900 } = {}) {
+  static async start({ width = 1280, height = 900, flags = [] } = {}) {
     const browser = new Browser();
     browser.folder = mkdtempSync(join(tmpdir(), "tenon-browser-"));
     browser.child = spawn("chromium", ["--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run",
       "--remote-debugging-pipe", "--hide-scrollbars", "--disable-background-networking", `--user-data-dir=${browser.folder}`,
-      `--window-size=${width},${height}`, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
+      `--window-size=${width},${height}`, ...flags, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
     browser.pipe = new Pipe(browser.child);
     browser.size = { width, height };
     return browser;

@@ -35,6 +35,7 @@ export class Library {
     this.isEdited = true;
     if (isChangedElsewhere) this.keepApart();
     else this.shelf.put(this.current);
+    this.shelf.setLast(this.current);
     this.warnOfUnsaved();
   }
 
