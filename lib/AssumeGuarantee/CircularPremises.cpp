@@ -80,8 +80,7 @@ namespace {
 class PremiseProduct {
 public:
   using Product = AssumptionProduct;
-  PremiseProduct(Product &product, Action letters, size_t limit)
-      : assumptions(product), letterCount(letters), most(limit) {
+  PremiseProduct(Product &product, size_t limit) : assumptions(product), most(limit) {
     visit(Lts::initial(), 0, 0, TauAction);
   }
   size_t size() const { return queue.size(); }
@@ -135,7 +134,6 @@ private:
   }
 
   Product &assumptions;
-  Action letterCount;
   size_t most;
   std::vector<Entry> queue;
   std::vector<llvm::BitVector> visited; ///< By state of the assumptions, then of the system.
@@ -152,7 +150,7 @@ CircularPremises::Outcome CircularPremises::search(uint32_t premise, llvm::Array
   bool isInductive = premise + 1 < systems.size();
   AssumptionProduct assumptions(conjectures, viewersOf, taking,
                                 isInductive ? std::optional<uint32_t>(premise) : std::nullopt);
-  PremiseProduct product(assumptions, letterCount, most);
+  PremiseProduct product(assumptions, most);
   Outcome outcome;
   Work work = 2000;
   auto spend = [&] {

@@ -262,7 +262,7 @@ bool Tournament::playRound() {
   auto first = contestants.end(); // Of those who have decided.
   for (auto next = contestants.begin();;) {
     first = find_if(contestants, [&](const Contestant &contestant) { return mayWin(contestant); });
-    if (first == contestants.end() && next != first && count_if(contestants, isRunning) < task.jobs) {
+    if (first == contestants.end() && next != first && std::cmp_less(count_if(contestants, isRunning), task.jobs)) {
       next->resume(static_cast<Work>(unit * *weight++), lock);
       ++next;
     } else if (std::any_of(contestants.begin(), first, isRunning)) {

@@ -41,7 +41,8 @@ size_t Forest::bytes() const {
 }
 
 bool Forest::mayGrow(size_t more) {
-  constexpr size_t Small = 1 << 20, Huge = size_t(1) << 34; // Hashes and the numbers of nodes have 32 bits.
+  // Hashes and the numbers of nodes have 32 bits.
+  constexpr size_t Small = 1 << 20, Huge = std::min<uint64_t>(uint64_t(1) << 34, SIZE_MAX / 2);
   if (more > Small && (more > Huge || !meter.budget.allows(more)))
     meter.stop(Budget::Limit::Memory);
   meter.spend(more / 2);

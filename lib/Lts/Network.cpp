@@ -27,8 +27,8 @@ Alphabet Network::visibleAlphabet() const {
 std::string Network::hiddenName(LabelId rule) const {
   if (rule == LabelTable::Tau || visible(rule) != LabelTable::Tau)
     return {};
-  std::string name = seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
-  return name == table->text(LabelTable::Tau) ? "" : name;
+  std::string text = seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
+  return text == table->text(LabelTable::Tau) ? "" : text;
 }
 
 RestRule Network::restRule() const {

@@ -42,7 +42,7 @@ public:
       clear();
     if (3 * ++entries > lastSlot)
       grow();
-    put(state, (results.size() << CountBits | outcomes.actions) << CountBits | outcomes.count);
+    put(state, (uint64_t(results.size()) << CountBits | outcomes.actions) << CountBits | outcomes.count);
     results.insert(results.end(), outcomes.data, outcomes.data + length);
   }
 

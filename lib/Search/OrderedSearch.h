@@ -194,7 +194,8 @@ template <unsigned Words> void OrderedSearch<Words>::compute(Block &block, Job &
 
 template <unsigned Words>
 void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable &news, Job &job) {
-  for (std::unique_lock lock(mutex); !isDone;) {
+  std::unique_lock lock(mutex);
+  while (!isDone) {
     if (taken == issued) {
       news.wait(lock, [&] { return isDone || taken != issued; });
       continue;

@@ -272,7 +272,7 @@ template <unsigned Words> bool StateTable<Words>::beginGrowth(const Budget &budg
   size_t newCapacity = capacity;
   while (maxLoad(newCapacity) < needed || newCapacity == capacity)
     newCapacity = newCapacity < (size_t(1) << 20) ? newCapacity * 2 : newCapacity / 5 * 8;
-  newCapacity = std::min(newCapacity, (size_t(1) << 32) - 1);
+  newCapacity = std::min<size_t>(newCapacity, UINT32_MAX);
   if (maxLoad(newCapacity) < needed)
     return false;
   if (newCapacity > (size_t(1) << 20) && !budget.allows((newCapacity - capacity) * sizeof(uint32_t)))

@@ -102,8 +102,9 @@ private:
 
 template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &table) {
   for (auto [writer, share] : llvm::enumerate(shares)) {
-    for (size_t end = std::min(table.size(writer), share.queued + RoundForJob); share.queued < end;) {
-      StateId first = table.state(writer, share.queued), count = std::min(end - share.queued, Span - first % Span);
+    for (size_t end = std::min<size_t>(table.size(writer), share.queued + RoundForJob); share.queued < end;) {
+      StateId first = table.state(writer, share.queued),
+              count = std::min<size_t>(end - share.queued, Span - first % Span);
       // With very long vectors, a chunk of the arena is shorter than a span.
       while (table.state(writer, share.queued + count - 1) != first + count - 1)
         --count;
@@ -151,7 +152,8 @@ Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &tabl
                                  uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
   std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
   // Most of the memory is left to the depth-first search, which cannot do without it.
-  while (size() < std::min(count, table.size()) && table.size() <= maxStates && rounds.size() < 1024 + size() / Span &&
+  while (size() < std::min<uint64_t>(count, table.size()) && table.size() <= maxStates &&
+         rounds.size() < 1024 + size() / Span &&
          budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
     if (Budget::Limit limit = pay({table.size(), transitions(), rounds.size()}); limit != Budget::Limit::None)
       return limit;

@@ -177,10 +177,11 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    auto asSize = [](uint64_t limit) -> size_t { return std::min<uint64_t>(limit, SIZE_MAX); };
     ProgramCheckOptions how{.goal = goalOf(task),
                             .jobs = task.jobs,
-                            .maxSets = task.maxSets,
-                            .maxStates = task.maxStates,
+                            .maxSets = asSize(task.maxSets),
+                            .maxStates = asSize(task.maxStates),
                             .wantInvariant = task.certify,
                             .certifiesStates = task.certify && hasFewInputs(*task.programs),
                             .passes = passesOf(reductions)};

@@ -191,7 +191,7 @@ void SlipEditor::add(Rarity rarity, Changes changes) {
     if (place != to && (edit.parts.empty() || offset >= edit.parts.back().offset + edit.parts.back().length))
       edit.parts.push_back({offset, place.size(), std::move(to)});
     if (!isWithin(place, branchText))
-      edit.branch = {};
+      edit.branch = TakenBranch();
   }
   if (!edit.parts.empty())
     edits.push_back(std::move(edit));
