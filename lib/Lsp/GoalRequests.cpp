@@ -43,12 +43,17 @@ std::string Session::problemWith(OpenDocument &open, StringRef command, const js
   if (command != "tenon.apply" && arguments.size() > 2 && arguments[2].kind() != json::Value::Null &&
       !arguments[2].getAsBoolean())
     return "the third argument is true, if a repair is to be applied, or false";
-  bool isRepair = command == "tenon.repair";
+  bool isRepair = command == "tenon.repair", isView = command == "tenon.view";
+  if (isView && hasGoal)
+    return "a page is about the whole file, so it takes no goal";
   return with(open, [&](const Snapshot &snapshot) -> std::string {
-    if (snapshot.parsed.isForeign() && (command == "tenon.check" || isRepair))
+    if (snapshot.parsed.isForeign() && (command == "tenon.check" || isRepair || isView))
       return "the file is no model: 'tenon check' reads it, an editor only shows whether it can";
     if (snapshot.parsed.isC() || (command != "tenon.check" && !isRepair) || (!goal && !isRepair))
       return "";
+    bool hasGoals = any_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>);
+    if (!hasGoals && goal.value_or(0) < snapshot.parsed.definitions().size())
+      return ""; // Any definition can get the default checks.
     for (const Question &question : questionsOf(snapshot.parsed))
       if (goal == question.number)
         return isRepair && !question.canRepair ? "there is no repair for this goal: only for a system and a property"
@@ -69,8 +74,8 @@ void Session::executeCommand(const Params &params, const Request &request) {
     return fail(request, ErrorCode::RequestFailed, Outdated);
   if (std::string problem = problemWith(*open, command.value_or(""), *arguments); !problem.empty())
     return fail(request, ErrorCode::InvalidParams, problem);
-  if (command == StringRef("tenon.check"))
-    return check(*open, goal, request);
+  if (bool isView = command == StringRef("tenon.view"); isView || command == StringRef("tenon.check"))
+    return check(*open, goal, isView, request);
   if (command == StringRef("tenon.repair")) {
     bool applies = arguments->size() > 2 && (*arguments)[2].getAsBoolean().value_or(false);
     return repair(*open, goal, request, [this, request, applies](OpenDocument &document, json::Object answer) {
@@ -116,8 +121,9 @@ void Session::startAbout(const OpenDocument &open, std::optional<GoalNumber> goa
   refreshLenses();
 }
 
-void Session::check(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request) {
-  Job job = jobAbout(open, JobKind::Check, [goal](const Snapshot &snapshot) { return checkTask(snapshot, goal); });
+void Session::check(OpenDocument &open, std::optional<GoalNumber> goal, bool withPage, const Request &request) {
+  Job job =
+      jobAbout(open, JobKind::Check, [=](const Snapshot &snapshot) { return checkTask(snapshot, goal, withPage); });
   startAbout(open, goal, request, std::move(job), [this, request](OpenDocument &document, json::Object answer) {
     takeCheck(document, std::move(answer), request);
   });
@@ -156,10 +162,8 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
     for (const json::Value &verdict : state.verdicts)
       diagnostics.push_back(verdict);
   publish(open, std::move(diagnostics));
-  if (byGoal.empty())
-    show(1, "nothing was checked: the text has errors");
-  else
-    show(isGood ? 3 : 2, summary);
+  if (!answer.get("page")) // A page says it all.
+    byGoal.empty() ? show(1, "nothing was checked: the text has errors") : show(isGood ? 3 : 2, summary);
   reply(request, std::move(answer));
   refreshLenses();
 }

@@ -3,19 +3,35 @@
 #include "FileNames.h"
 #include "Tasks.h"
 
+#include "tenon/Ask/RepairTasks.h"
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/RepairReport.h"
 #include "tenon/Edit/SourceEdit.h"
 #include "tenon/Emit/Report.h"
+#include "tenon/Support/Host/Worker.h"
+#include "tenon/View/ModelPage.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
 namespace tenon::lsp {
 
+static void tell(json::Object message) {
+  Worker::report(formatv("{0}", json::Value(std::move(message))).str());
+}
+
+/// Gives a budget the limits of the server, and has it tell the editor of its progress a few times in a second.
 static void limit(Budget &budget, const ServerOptions &options) {
+  budget.onProgress = [watch = Stopwatch()](const SearchProgress &progress) mutable {
+    if (watch.seconds() < 0.25)
+      return;
+    watch = {};
+    std::string count = formatv("{0:N} state{1}", progress.states, progress.states == 1 ? "" : "s");
+    tell(json::Object{{"message", progress.text.empty() ? count : utf8(join(split(progress.text, '\n'), "; "))}});
+  };
   budget.setTimeout(options.checkSeconds);
   budget.setMaxMemory(options.maxMemory);
   budget.setMaxStates(options.searchStates);
@@ -117,7 +133,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
   return entry;
 }
 
-static json::Value checkProgram(const Snapshot &snapshot, const Budget &budget) {
+static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
@@ -126,27 +142,61 @@ static json::Value checkProgram(const Snapshot &snapshot, const Budget &budget) 
     SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
     results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
   }
-  return json::Object{{"results", std::move(results)}, {"diagnostics", diagnosticsOf(snapshot)}};
+  return json::Object{{"results", std::move(results)}};
 }
 
-json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted) {
+static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers) {
+  ModelPageOptions options;
+  options.withRepairs = false; // They take long, and the editor has a command for them.
+  std::optional<Page> page = modelPage(workspace, snapshot.document.path, answers, options);
+  if (!page)
+    return nullptr;
+  std::string data;
+  raw_string_ostream os(data);
+  writeWithDiagnostics(page->data, placed(workspace.diagnostics()), os);
+  return data;
+}
+
+static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage,
+                               const Budget &budget) {
+  std::unique_ptr<Workspace> workspace = snapshot.open(budget);
+  if (!workspace)
+    return json::Object{{"results", json::Array()}};
+  json::Array results;
+  auto hear = [&](const tenon::Question &question, ArrayRef<Answer> answers) {
+    for (const Answer &answer : answers) {
+      SMRange range = question.range();
+      results.push_back(resultJson(snapshot, answer,
+                                   question.goal ? GoalPlace{definitionAt(snapshot.parsed, range), range}
+                                                 : placeOf(snapshot.parsed, answer)));
+      if (withPage)
+        tell(json::Object{{"index", results.size() - 1}, {"result", results.back()}});
+    }
+  };
+  if (wanted && !workspace->model().goals.empty()) {
+    for (const Goal &goal : workspace->model().goals)
+      if (definitionAt(snapshot.parsed, goal.range) == wanted)
+        hear(workspace->question(goal), workspace->ask(workspace->question(goal)));
+    return json::Object{{"results", std::move(results)}};
+  }
+  std::vector<Answer> answers = workspace->check(wanted ? snapshot.parsed.definitions()[*wanted]->name.name : "", hear);
+  for (const Answer &controller : reverse(ArrayRef(answers).drop_back(results.size())))
+    results.insert(results.begin(), resultJson(snapshot, controller, placeOf(snapshot.parsed, controller)));
+  json::Object all{{"results", std::move(results)}};
+  if (withPage)
+    all["page"] = pageOf(snapshot, *workspace, answers);
+  return all;
+}
+
+json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage) {
   Budget budget;
   limit(budget, snapshot.options);
-  if (snapshot.parsed.isC())
-    return checkProgram(snapshot, budget);
-  json::Array results;
-  if (std::unique_ptr<Workspace> workspace = snapshot.open(budget)) {
-    for (const Goal &goal : workspace->model().goals)
-      if (std::optional<GoalNumber> number = definitionAt(snapshot.parsed, goal.range); !wanted || number == wanted)
-        for (const Answer &result : workspace->ask(workspace->question(goal)))
-          results.push_back(resultJson(snapshot, result, {number, goal.range}));
-    ArrayRef<const ast::Definition *> definitions = snapshot.parsed.definitions();
-    if (workspace->model().goals.empty())
-      for (const Answer &result :
-           workspace->check(wanted && *wanted < definitions.size() ? definitions[*wanted]->name.name : ""))
-        results.push_back(resultJson(snapshot, result, placeOf(snapshot.parsed, result)));
-  }
-  return json::Object{{"results", std::move(results)}, {"diagnostics", diagnosticsOf(snapshot)}};
+  json::Object answer =
+      snapshot.parsed.isC() ? checkProgram(snapshot, budget) : checkModel(snapshot, wanted, withPage, budget);
+  if (withPage)
+    answer.try_emplace("page", nullptr);
+  answer["diagnostics"] = diagnosticsOf(snapshot);
+  return answer;
 }
 
 //===----------------------------------------------------------------------===//
@@ -164,17 +214,27 @@ json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
   return edits;
 }
 
-static json::Value failed(const Twine &message) {
+static json::Object failed(const Twine &message) {
   return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
 }
 
-static json::Object fix(const Snapshot &snapshot, std::string title, StringRef text, ArrayRef<std::string> costs) {
-  if (!costs.empty())
-    title += " (but " + join(costs, "; ") + ")";
-  return json::Object{{"title", utf8(title)}, {"edits", editsBetween(snapshot, text)}};
+static json::Object fix(const Snapshot &snapshot, std::string title, const RepairReport::Alternative &repair) {
+  if (!repair.costs.empty())
+    title += " (but " + join(repair.costs, "; ") + ")";
+  auto texts = [](ArrayRef<std::string> all) {
+    return json::Array(map_range(all, [](StringRef one) { return utf8(one); }));
+  };
+  json::Object found{{"title", utf8(title)},
+                     {"edits", editsBetween(snapshot, repair.source)},
+                     {"diff", utf8(repair.diff)},
+                     {"changes", texts(repair.changes)},
+                     {"costs", texts(repair.costs)}};
+  if (!repair.difference.empty())
+    found["difference"] = utf8(repair.difference);
+  return found;
 }
 
-static json::Value repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
+static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
   StringRef title = !fixes.empty()                 ? "✓ repaired"
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
@@ -189,7 +249,7 @@ static seq::MutationRepairOptions mutationOptions() {
   return options;
 }
 
-static json::Value mutationAnswer(const Snapshot &snapshot, const MutationReport &report, StringRef what) {
+static json::Object mutationAnswer(const Snapshot &snapshot, const MutationReport &report, StringRef what) {
   std::string text;
   raw_string_ostream os(text);
   writeText(report, {}, os);
@@ -197,7 +257,7 @@ static json::Value mutationAnswer(const Snapshot &snapshot, const MutationReport
   for (auto [i, repair] : enumerate(report.repairs))
     fixes.push_back(fix(snapshot,
                         ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str(),
-                        repair.source, repair.costs));
+                        {repair.source, repair.diff, {}, repair.costs}));
   return repairAnswer(report.verdict, text, std::move(fixes));
 }
 
@@ -238,6 +298,41 @@ static std::string unsavedFile(const ParsedText &parsed) {
   return "";
 }
 
+static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, const RepairTask &task) {
+  RepairSettings settings;
+  if (task.method == RepairMethod::Mutation) {
+    Expected<MutationReport> report = workspace.mutate(task, settings, mutationOptions());
+    return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
+  }
+  settings.alternatives = ShownAlternatives;
+  Expected<Answer> result = workspace.repair(task, settings);
+  if (!result)
+    return failed(toString(result.takeError()));
+  json::Array fixes;
+  const RepairReport &repair = *result->repair();
+  for (const RepairReport::Alternative &one : repair.alternatives)
+    fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")), one));
+  return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
+}
+
+/// Repairs the first of the violated default checks that has a repair. If a system is named, only its checks count.
+static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
+  Expected<std::vector<RepairTask>> tasks = repairTasks(workspace, {});
+  if (!tasks)
+    return failed(toString(tasks.takeError()));
+  std::optional<json::Object> first;
+  for (const RepairTask &task : *tasks) {
+    if (!system.empty() && task.question.system != system)
+      continue;
+    json::Object answer = repairModel(snapshot, workspace, task);
+    if (!answer.getArray("fixes")->empty())
+      return answer;
+    if (!first)
+      first = std::move(answer);
+  }
+  return first.value_or(repairAnswer(Verdict::Holds, "no default check of the file fails there", {}));
+}
+
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
   Budget budget;
   limit(budget, snapshot.options);
@@ -249,26 +344,13 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
     return failed("save " + path + " first, because a repair reads it from disk");
   ArrayRef<Goal> goals = workspace->model().goals;
+  if (goals.empty())
+    return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
   const Goal *goal =
       find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });
   if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
     return failed("there is no goal there that a repair could be for");
-  RepairTask task = RepairTask::of(*goal);
-  RepairSettings settings;
-  if (task.method == RepairMethod::Mutation) {
-    Expected<MutationReport> report = workspace->mutate(task, settings, mutationOptions());
-    return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
-  }
-  settings.alternatives = ShownAlternatives;
-  Expected<Answer> result = workspace->repair(task, settings);
-  if (!result)
-    return failed(toString(result.takeError()));
-  json::Array fixes;
-  const RepairReport &repair = *result->repair();
-  for (const RepairReport::Alternative &one : repair.alternatives)
-    fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")),
-                        one.source, one.costs));
-  return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
+  return repairModel(snapshot, *workspace, RepairTask::of(*goal));
 }
 
 } // namespace tenon::lsp

@@ -19,32 +19,65 @@ using namespace llvm;
 namespace tenon::lsp {
 
 bool serve(int input, int output, const ServerOptions &options) {
-  return Session(input, output, options).run();
+  return Session(options, [output](const json::Value &message) { return writeAll(output, framed(message)); })
+      .run(input);
+}
+
+Server::Server(const ServerOptions &options, MessageSink sink)
+    : session(std::make_unique<Session>(options, std::move(sink))) {}
+Server::~Server() = default;
+
+void Server::receive(StringRef content) {
+  session->receive(content);
+}
+
+int Server::work() {
+  int wait = 0;
+  while (wait == 0)
+    wait = session->step();
+  return wait;
 }
 
 /// All messages that are there are read before the first is answered: so a request can be taken back, and of many edits
 /// only the last is analyzed.
-bool Session::run() {
-  while (!isOver) {
-    readInput();
+bool Session::run(int input) {
+  for (readInput(input); !isOver; readInput(input)) {
+    int wait = step();
     if (isOver)
       break;
-    if (queue.empty()) {
-      poll();
-      continue;
-    }
-    json::Value message = std::move(queue.front());
-    queue.pop_front();
-    handle(std::move(message));
+    std::vector<int> descriptors = {input};
+    for (const Job &job : jobs)
+      if (job.worker)
+        descriptors.push_back(job.worker->pollDescriptor());
+    waitForInput(descriptors, wait);
   }
   return isShutDown && !hasFailed;
+}
+
+int Session::step() {
+  if (isOver)
+    return -1;
+  if (queue.empty())
+    return tendWorkers();
+  json::Value message = std::move(queue.front());
+  queue.pop_front();
+  handle(std::move(message));
+  return 0;
 }
 
 //===----------------------------------------------------------------------===//
 // Messages
 //===----------------------------------------------------------------------===//
 
-void Session::readInput() {
+void Session::receive(StringRef content) {
+  Expected<json::Value> message = json::parse(content);
+  if (message)
+    queue.push_back(std::move(*message));
+  else
+    fail(Request(), ErrorCode::ParseError, toString(message.takeError()));
+}
+
+void Session::readInput(int input) {
   while (waitForInput(input, 0)) {
     char buffer[65536];
     size_t count = expectedToStdOptional(sys::fs::readNativeFile(input, buffer)).value_or(0);
@@ -53,13 +86,8 @@ void Session::readInput() {
       break;
     }
     reader.append(StringRef(buffer, count));
-    while (std::optional<std::string> content = reader.next()) {
-      Expected<json::Value> message = json::parse(*content);
-      if (message)
-        queue.push_back(std::move(*message));
-      else
-        fail(Request(), ErrorCode::ParseError, toString(message.takeError()));
-    }
+    while (std::optional<std::string> content = reader.next())
+      receive(*content);
     if (reader.tookOffence())
       log("something that is no message was passed over");
   }
@@ -67,7 +95,7 @@ void Session::readInput() {
 
 void Session::send(json::Object message) {
   message["jsonrpc"] = "2.0";
-  if (!writeAll(output, framed(std::move(message)))) {
+  if (!sink(std::move(message))) {
     isOver = true;
     hasFailed = true;
   }
@@ -232,8 +260,8 @@ static json::Object capabilities(StringRef encoding) {
       {"codeLensProvider", json::Object{{"resolveProvider", false}}},
       {"codeActionProvider",
        json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}}},
-      {"executeCommandProvider",
-       json::Object{{"commands", json::Array{"tenon.check", "tenon.repair", "tenon.apply", "tenon.cancel"}}}},
+      {"executeCommandProvider", json::Object{{"commands", json::Array{"tenon.check", "tenon.view", "tenon.repair",
+                                                                       "tenon.apply", "tenon.cancel"}}}},
       {"workspace",
        json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
   };
@@ -299,7 +327,7 @@ void Session::start(Job job, const Twine &progressTitle) {
 /// worker breaks down, and nothing else.
 static void limitMemory(double gib) {
   constexpr double Own = 2, GiB = 1073741824.0; // Its stack is counted.
-  limitData(static_cast<size_t>((gib * 1.25 + Own) * GiB));
+  limitData(static_cast<size_t>(std::min((gib * 1.25 + Own) * GiB, static_cast<double>(SIZE_MAX / 2))));
 }
 
 void Session::startWaiting() {
@@ -352,6 +380,8 @@ void Session::finish(std::list<Job>::iterator job) {
         std::string("the ") + Names[static_cast<size_t>(ended.kind)] + " of " + ended.uri + " broke down";
     if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)
       message += ": " + describeShortage(last);
+    else if (!ended.lastWords.empty())
+      message += ": " + ended.lastWords;
     log(message);
     if (ended.request)
       fail(*ended.request, ErrorCode::InternalError, message);
@@ -360,29 +390,41 @@ void Session::finish(std::list<Job>::iterator job) {
   ended.done(std::move(*value));
 }
 
-void Session::poll() {
+void Session::hear(Job &job, StringRef report) {
+  json::Value value = cantFail(json::parse(report));
+  json::Object &said = *value.getAsObject();
+  if (std::optional<StringRef> reason = said.getString("failure")) {
+    job.lastWords = *reason;
+  } else if (said.get("result")) {
+    said["uri"] = utf8(job.uri);
+    said["version"] = findUri(job.uri)->document->version;
+    notify("tenon/result", std::move(value));
+  } else if (!job.progressToken.empty()) {
+    said["kind"] = "report";
+    notify("$/progress", json::Object{{"token", job.progressToken}, {"value", std::move(value)}});
+  }
+}
+
+int Session::tendWorkers() {
+  noticeChangesOnDisk();
   int wait = schedule();
   startWaiting();
-  std::vector<int> descriptors = {input};
-  for (const Job &job : jobs)
-    if (job.worker) {
-      descriptors.push_back(job.worker->pollDescriptor());
-      auto left = std::chrono::duration_cast<std::chrono::milliseconds>(job.deadline - Clock::now()).count();
-      int rest = static_cast<int>(std::clamp<int64_t>(left, 0, 60000));
-      wait = wait < 0 ? rest : std::min(wait, rest);
-    }
-  waitForInput(descriptors, wait);
-  noticeChangesOnDisk();
-  for (auto job = jobs.begin(); job != jobs.end();) {
-    auto current = job++;
-    if (!current->worker)
+  for (auto job = jobs.begin(); job != jobs.end(); ++job) {
+    Worker *worker = job->worker.get();
+    if (!worker)
       continue;
-    Worker *worker = current->worker.get();
-    if (Worker::waitForAny(worker, 0))
-      return finish(current); // What it does may change the list.
-    if (Clock::now() > current->deadline)
-      return abandon(current, ErrorCode::RequestFailed, "it took too long");
+    bool hasEnded = Worker::waitForAny(worker, 0).has_value();
+    for (const std::string &report : worker->takeReports())
+      hear(*job, report);
+    int64_t left = std::chrono::ceil<std::chrono::milliseconds>(job->deadline - Clock::now()).count();
+    if (hasEnded || left <= 0) {
+      hasEnded ? finish(job) : abandon(job, ErrorCode::RequestFailed, "it took too long");
+      return 0; // The list has changed.
+    }
+    int rest = static_cast<int>(std::min<int64_t>(left, 60000));
+    wait = wait < 0 ? rest : std::min(wait, rest);
   }
+  return wait;
 }
 
 } // namespace tenon::lsp

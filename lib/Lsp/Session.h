@@ -23,8 +23,12 @@ namespace tenon::lsp {
 
 class Session {
 public:
-  Session(int input, int output, const ServerOptions &options) : input(input), output(output), options(options) {}
-  bool run();
+  Session(const ServerOptions &options, MessageSink sink) : options(options), sink(std::move(sink)) {}
+  /// Serves a stream until its end, and says whether that was a proper one.
+  bool run(int input);
+  void receive(llvm::StringRef content);
+  /// Does the next thing that is due and returns 0, or else returns the milliseconds until one is, or -1.
+  int step();
 
 private:
   using Clock = std::chrono::steady_clock;
@@ -36,7 +40,7 @@ private:
   struct Request {
     llvm::json::Value id = nullptr;
   };
-  void readInput();
+  void readInput(int input);
   void handle(llvm::json::Value message);
   void handleRequest(llvm::StringRef method, const Params &params, const Request &request);
   void handleNotification(llvm::StringRef method, const Params &params);
@@ -64,6 +68,7 @@ private:
     std::unique_ptr<Worker> worker; ///< Null: it waits.
     Clock::time_point deadline;     ///< Then it is abandoned.
     std::string progressToken;
+    std::string lastWords; ///< Why it is breaking down, if its host can tell.
     std::optional<GoalNumber> goal;
 
     bool readsFolders() const { return kind == JobKind::Search || kind == JobKind::Rename; }
@@ -74,7 +79,8 @@ private:
   Job jobAbout(const OpenDocument &open, JobKind kind, Task task);
   void start(Job job, const llvm::Twine &progressTitle = "");
   void startWaiting();
-  void poll();
+  int tendWorkers();
+  void hear(Job &job, llvm::StringRef report);
   void finish(std::list<Job>::iterator job);
   void abandon(std::list<Job>::iterator job, ErrorCode code, const llvm::Twine &why);
   template <typename Predicate> void abandonAll(Predicate which, ErrorCode code, const llvm::Twine &why) {
@@ -166,7 +172,7 @@ private:
   /// Starts a check or a repair; the answer goes to `done` if the document is still open then.
   void startAbout(const OpenDocument &open, std::optional<GoalNumber> goal, const Request &request, Job job,
                   std::function<void(OpenDocument &, llvm::json::Object)> done);
-  void check(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request);
+  void check(OpenDocument &open, std::optional<GoalNumber> goal, bool withPage, const Request &request);
   /// `then` is given what repairTask answers.
   void repair(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request,
               std::function<void(OpenDocument &, llvm::json::Object)> then);
@@ -196,8 +202,8 @@ private:
   void codeLens(OpenDocument &open, const Params &params, const Request &request);
   void codeAction(OpenDocument &open, const Params &params, const Request &request);
 
-  int input, output;
   ServerOptions options;
+  MessageSink sink;
   MessageReader reader;
   std::deque<llvm::json::Value> queue;
   bool isInitialized = false, isShutDown = false, isOver = false, hasFailed = false;

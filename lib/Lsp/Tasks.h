@@ -1,7 +1,8 @@
 //===- Tasks.h - What workers do ------------------------------------------===//
 //
 // Each runs in a process of its own (Support/Host/Worker.h), on a copy of the document, and answers with JSON. A model
-// is analyzed at most once there: its diagnostics are added to those of the parse.
+// is analyzed at most once there: its diagnostics are added to those of the parse. Ahead of its answer, a worker may
+// report `{"message"}` with its progress, `{"index", "result"}` with a verdict, or `{"failure"}` before it breaks down.
 //
 //===----------------------------------------------------------------------===//
 
@@ -49,9 +50,11 @@ using GoalNumber = size_t;
 /// `{"results": [{"goal", "range", "kind", "system", "property", "verdict", "wanted", "title", "text"}, …],
 /// "diagnostics": [diagnostic, …]}`: of one goal, or as `tenon check` answers for the file. A result that is not as
 /// wanted has a `diagnostic` of its own; violated by a run, its `trace`. The diagnostics are those of the text.
-llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> goal);
+/// `withPage` adds `page`, the data of `tenon view` as a string or else null, and reports each result when it is known.
+llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> goal, bool withPage);
 
-/// `{"title", "text", "fixes": [{"title", "edits": [TextEdit, …]}, …]}` for a goal, or for a C program.
+/// `{"title", "text", "fixes": [{"title", "edits": [TextEdit, …], "diff", "changes", "costs"}, …]}` for a goal, for
+/// the default checks of a definition or of the file, or for a C program.
 llvm::json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> goal);
 
 /// Edits that make the text another, line by line.

@@ -123,7 +123,7 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
   const std::string &system = options.system;
   json.attributeArray("repairs", [&] {
     for (const Goal &goal : lowering.theModel().goals)
-      if (goal.kind == Goal::Kind::Repair && (system.empty() || goal.system.text == system))
+      if (options.withRepairs && goal.kind == Goal::Kind::Repair && (system.empty() || goal.system.text == system))
         writeRepair(goal, json);
   });
 }
@@ -154,8 +154,8 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results) {
   });
 }
 
-std::optional<Page> modelPage(Workspace &workspace, StringRef file, const ModelPageOptions &options) {
-  std::vector<Answer> results = workspace.check(options.system);
+std::optional<Page> modelPage(Workspace &workspace, StringRef file, ArrayRef<Answer> results,
+                              const ModelPageOptions &options) {
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
   std::string data = ModelPageWriter(workspace, file, options).data(results);

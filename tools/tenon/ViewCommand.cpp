@@ -52,7 +52,8 @@ ExitCode runView(Session &session) {
   if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
     return session.fail(std::move(unknown));
 
-  std::optional<Page> page = modelPage(*workspace, options.arguments[0], optionsOf(options));
+  std::optional<Page> page =
+      modelPage(*workspace, options.arguments[0], workspace->check(options.system), optionsOf(options));
   if (session.printDiagnostics(*workspace) || !page)
     return ExitCode::BadInput;
   return write(session, std::move(*page));

@@ -1,7 +1,7 @@
 //===- tenon/Lsp/Server.h - A language server -----------------------------===//
 //
 // The server answers an editor's questions about models and C programs while they are written, by the language server
-// protocol (version 3.17) on a pair of streams.
+// protocol (version 3.17) on a pair of streams, or message by message.
 //
 // The server itself reads, parses and resolves names; that is linear. All that may take long or run out of memory, the
 // analysis among it, is done by workers (Support/Host/Worker.h), which are copies of the server with the text as it
@@ -15,7 +15,11 @@
 
 #include "tenon/Ask/Workspace.h"
 
+#include "llvm/Support/JSON.h"
+
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -31,6 +35,26 @@ struct ServerOptions {
 
 /// Serves until the client says `exit` or closes its end. Returns false if that was without `shutdown`.
 bool serve(int input, int output, const ServerOptions &options);
+
+class Session;
+/// Takes a message to the client. It returns false if nobody listens any more.
+using MessageSink = std::function<bool(const llvm::json::Value &)>;
+
+/// The same server for a host that must not wait, such as a browser.
+class Server {
+public:
+  Server(const ServerOptions &options, MessageSink sink);
+  ~Server();
+
+  /// Takes the JSON text of one message. It is answered by work().
+  void receive(llvm::StringRef content);
+  /// Does all that is due. It has to be called again after a message, when a worker has said something, and at the
+  /// latest after the milliseconds that it returns, unless that is -1.
+  int work();
+
+private:
+  std::unique_ptr<Session> session;
+};
 
 } // namespace tenon::lsp
 

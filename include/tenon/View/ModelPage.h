@@ -16,21 +16,23 @@ struct ModelPageOptions {
   uint64_t maxStates = DefaultStates;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
-  std::string system; ///< If set, this definition gets the default checks, in place of the goals.
+  std::string system;      ///< If set, the results are the default checks of this definition.
+  bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
   seq::MutationRepairOptions mutation; ///< These apply to C programs, and to repair goals that ask for mutation.
 
   static constexpr uint64_t DefaultStates = 100'000;
 };
 
-/// Answers the goals of a model (or the default checks), carries out its repair goals, and collects what a page shows:
-/// the answers as `tenon check --format=json` has them; each definition as an automaton; each composite with its
+/// Carries out the repair goals of a model, and collects what a page shows: the `results` of Workspace::check()
+/// as `tenon check --format=json` has them; each definition as an automaton; each composite with its
 /// components; each counterexample with the states of all components after each step, replayed with
 /// Explore/Animation.h; assumptions and interfaces as automata; repairs with their diffs.
 ///
 /// `file` is the model's name. Returns nullopt after errors, which are in
 /// the diagnostics. Anything that does not fit a limit is left out, and the page says why.
-std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, const ModelPageOptions &options);
+std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::ArrayRef<Answer> results,
+                              const ModelPageOptions &options);
 
 struct ProgramPageOptions {
   seq::BoundedOptions check;
