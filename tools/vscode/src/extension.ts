@@ -1,21 +1,38 @@
-// The client: starts `tenon lsp` and leaves the rest to the protocol.
+// The client: starts `tenon lsp`, or the same server as WebAssembly, and leaves the rest to the protocol.
 
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import * as vscode from 'vscode';
 import { LanguageClient, LanguageClientOptions, ServerOptions, TransportKind } from 'vscode-languageclient/node';
+import { PagePanel } from './panel';
 
 let client: LanguageClient | undefined;
 let output: vscode.OutputChannel;
+/** The folder with the server and the page that the extension carries. */
+let carried: string;
 
 function settings() {
   return vscode.workspace.getConfiguration('tenon');
 }
 
+function isInstalled(): boolean {
+  const name = process.platform === 'win32' ? 'tenon.exe' : 'tenon';
+  const paths = (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name));
+  return paths.some((path) => existsSync(path) && statSync(path).isFile());
+}
+
+/** A program that the user has named is never replaced in silence. */
+function serverOptions(): ServerOptions {
+  const command = settings().get<string>('path', 'tenon');
+  const module = join(carried, 'tenon-server.js');
+  if (command === 'tenon' && !isInstalled() && existsSync(module)) {
+    output.appendLine('No tenon is installed, so the extension uses its own, which has no solver.');
+    return { module, transport: TransportKind.stdio };
+  }
+  return { command, args: ['lsp', ...settings().get<string[]>('arguments', [])], transport: TransportKind.stdio };
+}
+
 function makeClient(): LanguageClient {
-  const server: ServerOptions = {
-    command: settings().get<string>('path', 'tenon'),
-    args: ['lsp', ...settings().get<string[]>('arguments', [])],
-    transport: TransportKind.stdio,
-  };
   const documentSelector = [{ language: 'fsp' }];
   if (settings().get<boolean>('checkCPrograms', false)) {
     documentSelector.push({ language: 'c' });
@@ -25,7 +42,7 @@ function makeClient(): LanguageClient {
     outputChannel: output,
     initializationOptions: { timeout: settings().get<number>('timeout', 60) },
   };
-  return new LanguageClient('tenon', 'Tenon', server, options);
+  return new LanguageClient('tenon', 'Tenon', serverOptions(), options);
 }
 
 async function start(): Promise<void> {
@@ -70,10 +87,24 @@ async function execute(command: string): Promise<void> {
   }
 }
 
+function showPage(): void {
+  const document = vscode.window.activeTextEditor?.document;
+  const page = join(carried, 'panel.html');
+  if (document?.languageId !== 'fsp') {
+    void vscode.window.showErrorMessage('Tenon: open a model first, and put the cursor into it.');
+  } else if (!existsSync(page)) {
+    void vscode.window.showErrorMessage('Tenon: this extension was packed without the page. ./dev web packs one that has it.');
+  } else {
+    PagePanel.show(document, readFileSync(page, 'utf8'), () => client);
+  }
+}
+
 export async function activate(context: vscode.ExtensionContext): Promise<void> {
   output = vscode.window.createOutputChannel('Tenon');
+  carried = context.asAbsolutePath('dist');
   context.subscriptions.push(
     output,
+    vscode.commands.registerCommand('tenon.showPage', showPage),
     vscode.commands.registerCommand('tenon.checkFile', () => execute('tenon.check')),
     vscode.commands.registerCommand('tenon.cancelFile', () => execute('tenon.cancel')),
     vscode.commands.registerCommand('tenon.restartServer', restart),

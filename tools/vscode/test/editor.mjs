@@ -44,7 +44,7 @@ const token = { isCancellationRequested: false, onCancellationRequested: disposa
 export function makeEditor(path, text, settings) {
   const document = { uri: pathToFileURL(path), languageId: 'fsp', version: 1, getText: () => text };
   const commands = new Map();
-  const seen = { errors: [], output: [], diagnostics: undefined, lensRefreshes: 0, lenses: undefined };
+  const seen = { errors: [], output: [], diagnostics: undefined, lensRefreshes: 0, lenses: undefined, panel: undefined, posted: [] };
   const print = (line) => void seen.output.push(line);
   const subclassed = ['CompletionItem', 'DocumentLink', 'CodeAction', 'CallHierarchyItem', 'TypeHierarchyItem',
     'SymbolInformation', 'InlayHint'];
@@ -66,6 +66,7 @@ export function makeEditor(path, text, settings) {
     Disposable: record('dispose'),
     Location: record('uri', 'range'),
     ProgressLocation: {},
+    ViewColumn: {},
     Range: record('line', 'character', 'endLine', 'endCharacter'),
     Uri: { parse: (uri) => new URL(uri) },
     commands: {
@@ -88,6 +89,9 @@ export function makeEditor(path, text, settings) {
       activeTextEditor: { document },
       tabGroups: withIdleParts({ all: [] }),
       createOutputChannel: () => ({ append: print, appendLine: print, show() {}, dispose() {} }),
+      createWebviewPanel: () => (seen.panel = withIdleParts({
+        webview: { postMessage: (message) => seen.posted.push(message), onDidReceiveMessage: (listener) => setTimeout(listener) },
+      })),
       showErrorMessage: async (message) => void seen.errors.push(message),
       showWarningMessage: async (message) => print(message),
       showInformationMessage: async (message) => print(message),

@@ -1,5 +1,6 @@
-// Runs the bundled extension, with the client library that it ships, against the `tenon` in PATH.
-// usage: node extension.mjs BUNDLE SCRATCH-FOLDER
+// Runs the bundled extension, with the client library that it ships, against the `tenon` in PATH. Given the folder of
+// an unpacked package, it has no PATH, so that it needs the server in there, and it also opens the page.
+// usage: node extension.mjs BUNDLE SCRATCH-FOLDER [PACKAGE-FOLDER]
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -10,7 +11,8 @@ import { compileFunction } from 'node:vm';
 
 import { makeEditor } from './editor.mjs';
 
-const [bundle, folder] = process.argv.slice(2);
+const [bundle, folder, unpacked] = process.argv.slice(2);
+if (unpacked) process.env.PATH = '';
 const part = resolve(folder, 'door.fsp');
 writeFileSync(part, 'Door = (open -> shut -> Door).\n');
 const model = 'include "door.fsp"\ncheck deadlockfree Door;\n';
@@ -27,7 +29,7 @@ async function until(condition) {
 }
 const checkLens = async () => (await seen.lenses())[0];
 
-await extension.exports.activate({ subscriptions: [] });
+await extension.exports.activate({ subscriptions: [], asAbsolutePath: (path) => resolve(unpacked ?? folder, path) });
 assert.deepEqual(seen.errors, []);
 await until(() => seen.diagnostics);
 assert.deepEqual(seen.diagnostics, []);
@@ -47,6 +49,14 @@ await until(() => seen.diagnostics);
 await vscode.commands.executeCommand('tenon.checkFile');
 await until(() => seen.diagnostics.length > 0);
 assert.match(seen.diagnostics[0].message, /deadlock/);
+
+if (unpacked) {
+  assert.match(seen.output.join('\n'), /uses its own/);
+  await vscode.commands.executeCommand('tenon.showPage');
+  await until(() => seen.posted.some((message) => message.page));
+  writeFileSync(resolve(folder, 'panel.html'), seen.panel.webview.html);
+  writeFileSync(resolve(folder, 'posted.json'), JSON.stringify(seen.posted));
+}
 
 await extension.exports.deactivate();
 assert.deepEqual(seen.errors, []);

@@ -1,0 +1,18 @@
+// The script of the panel that shows the page beside a model in VS Code. The extension posts what it is to show.
+
+/** Either the data of the page, or why what is shown is not up to date. */
+export type PanelMessage = { page: string } | { status: string };
+
+declare function acquireVsCodeApi(): { postMessage(message: string): void };
+
+const frame = make('div', { hidden: true }), status = make('p', { class: 'quiet', role: 'status' });
+document.body.append(status, frame);
+const page = new EmbeddedPage(frame);
+
+addEventListener('message', ({ data }: MessageEvent<PanelMessage>) => {
+  if ('status' in data) return status.replaceChildren(data.status, frame.hidden ? '' : ' The results below are for older text.');
+  frame.hidden = false;
+  page.show(JSON.parse(data.page));
+  status.replaceChildren(...page.tally());
+});
+acquireVsCodeApi().postMessage('ready');
