@@ -17,11 +17,15 @@ option(TENON_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors, as the presets have it" OFF)
 
 include(GNUInstallDirs)
-include(cmake/Dependencies.cmake)
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   # Without this setting, ccache passes over every file that uses a precompiled header.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
+endif()
+if(EMSCRIPTEN)
+  include(cmake/WebDependencies.cmake)
+else()
+  include(cmake/Dependencies.cmake)
 endif()
 
 configure_file(include/tenon/Config/Version.h.in include/tenon/Config/Version.h @ONLY)
@@ -52,7 +56,9 @@ if(TENON_COVERAGE)
 endif()
 # The programs and the shared library are linked from the same objects. The library exports none of their names, so the
 # optimizer may rely on each definition, and it keeps only the functions that it can reach.
-add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
+if(NOT EMSCRIPTEN)
+  add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
+endif()
 # Instrumentation is for everything that is compiled here, the generated parser included.
 if(TENON_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
@@ -132,6 +138,10 @@ function(tenon_add_to_host host name folder level)
 endfunction()
 
 add_subdirectory(lib)
+if(EMSCRIPTEN)
+  add_subdirectory(tools/web/module)
+  return()
+endif()
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
 add_subdirectory(lib/Api)
 add_subdirectory(tools/tenon)

@@ -19,6 +19,8 @@ for variable in ("ASAN_OPTIONS", "UBSAN_OPTIONS", "TENON_CORPUS", "TENON_RUNS", 
     if variable in os.environ:
         config.environment[variable] = os.environ[variable]
 
+web = os.path.join(config.tenon_source_dir, "build/web")
+
 # The longer name first: substitutions are applied in order, to plain text.
 expect_exit = "sh " + os.path.join(config.test_source_root, "expect-exit.sh")
 config.substitutions += [
@@ -27,6 +29,7 @@ config.substitutions += [
     ("%corpus", config.tenon_corpus),
     ("%examples", os.path.join(config.tenon_source_dir, "examples")),
     ("%build", os.path.dirname(config.tenon_tools_dir)),
+    ("%web", web),
     ("%docs", os.path.join(config.tenon_source_dir, "docs")),
     ("%python", config.tenon_python + " -B"),
     ("%lit", sys.executable + " " + config.tenon_lit),
@@ -49,6 +52,8 @@ if shutil.which("chromium") and shutil.which("node"):
     config.available_features.add("browser")
 if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, "tools/vscode/node_modules")):
     config.available_features.add("vscode-packages")
+if shutil.which("node") and os.path.isfile(os.path.join(web, "tenon.html")):
+    config.available_features.add("web")
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))
 if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
     config.available_features.add("c-sanitizers")

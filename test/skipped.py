@@ -13,6 +13,7 @@ REMEDIES = {
     "corpus": "set TENON_CORPUS",
     "long-run": "set TENON_RUNS=1",
     "mpi": "./dev mpi installs it",
+    "web": "./dev web builds it",
 }
 
 

@@ -1,10 +1,14 @@
 """A client of `tenon lsp` for tests: speaks the protocol over pipes and keeps what the server says."""
 
 import json
+import os
 import queue
 import subprocess
 import threading
 import time
+
+# With TENON_SERVER_SCRIPT, the same tests run against the server as WebAssembly.
+SERVER = ["node", os.environ["TENON_SERVER_SCRIPT"]] if "TENON_SERVER_SCRIPT" in os.environ else ["tenon", "lsp"]
 
 FULL = {
     "general": {"positionEncodings": ["utf-8", "utf-16"]},
@@ -16,12 +20,13 @@ FULL = {
 
 class Client:
     def __init__(self, *arguments, capabilities=FULL, options=None, initialize=True, **workspace):
-        self.process = subprocess.Popen(["tenon", "lsp", *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.process = subprocess.Popen([*SERVER, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.messages = queue.Queue()
         self.notifications = []
         self.questions = []
         self.replies = {}
         self.choice = None  # What is chosen when the server asks.
+        self.may_break = False
         self.last_id = 0
         self.versions = {}
         threading.Thread(target=self._read, daemon=True).start()
@@ -76,7 +81,7 @@ class Client:
             self.send(id=message["id"], result=answer)
         elif "method" in message:
             text = json.dumps(message)
-            assert "broke down" not in text, text
+            assert self.may_break or "broke down" not in text, text
             self.notifications.append(message)
         else:
             self.replies[message["id"]] = message

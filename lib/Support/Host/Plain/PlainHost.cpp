@@ -4,7 +4,6 @@
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
-#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/Support/FileSystem.h"
 
@@ -60,11 +59,6 @@ bool startWithLargeStack(const std::function<void()> &) { return false; }
 Thread threadWithLargeStack(const std::function<void()> &) { return nullptr; }
 bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
 Watch::Watch(const std::function<void()> &, const Budget &) {}
-
-bool hasWorkers() { return false; }
-std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()>) { return nullptr; }
-Worker::~Worker() = default;
-std::optional<size_t> Worker::waitForAny(llvm::ArrayRef<Worker *>, int) { return std::nullopt; }
 
 bool waitForInput(llvm::ArrayRef<int>, int) { return true; }
 void surviveClosedPipes() {}

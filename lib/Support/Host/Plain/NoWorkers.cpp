@@ -1,0 +1,14 @@
+//===- NoWorkers.cpp - A host that cannot copy itself ---------------------===//
+
+#include "tenon/Support/Host/Worker.h"
+
+namespace tenon {
+
+// clang-format off
+bool hasWorkers() { return false; }
+std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()>) { return nullptr; }
+Worker::~Worker() = default;
+std::optional<size_t> Worker::waitForAny(llvm::ArrayRef<Worker *>, int) { return std::nullopt; }
+// clang-format on
+
+} // namespace tenon
