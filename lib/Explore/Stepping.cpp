@@ -8,7 +8,6 @@
 #include "tenon/Program/FiniteStates.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/UniqueVector.h"
 #include "llvm/Support/Base64.h"
 
 #include <set>
@@ -77,7 +76,13 @@ class SteppingTable {
 public:
   SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
       : system(keepingWatched(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
-        states(system), layout(system.variables), broken(watchers.size()) {}
+        states(system), layout(system.variables), columns(width + system.variables.size()), broken(watchers.size()),
+        textsOfValues(system.variables.size()) {
+    for (const ProgramTransition &keeping :
+         watchers.empty() ? ArrayRef<ProgramTransition>() : ArrayRef(system.monitor->program.transitions))
+      for (VariableId id : keeping.action.variablesRead())
+        watched.insert(id);
+  }
 
   json::Value run(const Budget &budget) {
     if (states.initialCount() > MaxChoices)
@@ -85,29 +90,31 @@ public:
     states.initialStates([&](uint32_t state) {
       Node first{state, {}};
       for (const Watcher &watcher : watchers)
-        first.second.push_back(watcher.begin(concreteOf(state)));
+        first.second.push_back(watcher.begin(concreteOf(unpacked(state))));
       numberOf(std::move(first));
       return true;
     });
     size_t beginnings = nodes.size();
+    bool isInTime = true;
     for (uint32_t node = 0; node < nodes.size(); ++node) {
-      uint32_t state = nodes[node]->first;
-      ConcreteState concrete = concreteOf(state);
-      addColumns(concrete, state);
+      Unpacked state = unpacked(nodes[node]->first);
+      addColumns(state);
       for (auto [watcher, standing, where] : zip(watchers, nodes[node]->second, broken))
-        if (watcher.isViolated(standing, concrete))
+        if (watcher.isViolated(standing, {Place(ArrayRef(state.place).take_front(width)), {}}))
           where.push_back(node);
       size_t before = actions.size();
-      bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && budget.exceeded() == Budget::Limit::None;
-      if (isViolation(system, states.place(state))) {
+      if (node % PollInterval == 0)
+        isInTime = budget.exceeded() == Budget::Limit::None;
+      bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && isInTime;
+      if (isViolation(system, state.place)) {
         violations.push_back(node);
-      } else if (!hasRoom || !addSteps(*nodes[node], concrete)) {
+      } else if (!hasRoom || !addSteps(*nodes[node], state)) {
         if (node == 0)
           return nullptr;
         open.push_back(node);
         actions.resize(before);
         targets.resize(before);
-      } else if (actions.size() == before && rest.contains(states.place(state))) {
+      } else if (actions.size() == before && rest.contains(state.place)) {
         ends.push_back(node);
       }
       rows.push_back(static_cast<uint32_t>(actions.size() - before));
@@ -133,23 +140,14 @@ public:
   }
 
 private:
-  static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000;
+  static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000, PollInterval = 128;
 
   /// A state of the table is one of the system, and where each watcher is.
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
 
-  struct LabelKey {
-    SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
-    Delivery delivery;
-    bool breaksMonitor;
-    std::vector<Rational> values;
-    std::string reads;
-
-    bool operator<(const LabelKey &other) const {
-      return std::tie(movers, delivery, breaksMonitor, values, reads) <
-             std::tie(other.movers, other.delivery, other.breaksMonitor, other.values, other.reads);
-    }
-  };
+  using Unpacked = FiniteStates::Loose;
+  /// Most steps are like an earlier one. What is slow to work out is remembered by the numbers that it depends on.
+  using Numbers = SmallVector<int64_t, 16>;
 
   /// Adds a monitor that never moves but has the terms of all watchers, so that states keep the values that they read.
   static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
@@ -175,77 +173,116 @@ private:
     return entry->second;
   }
 
-  ConcreteState concreteOf(uint32_t state) const {
-    ConcreteState concrete{states.place(state), {}};
-    concrete.place.resize(width);
-    std::vector<int64_t> row = states.row(state);
+  Unpacked unpacked(uint32_t state) const { return {states.place(state), states.row(state)}; }
+
+  ArrayRef<int64_t> numbersOf(VariableId id, const Unpacked &state) const {
+    return ArrayRef(state.row).slice(layout.offset(id), layout.size(id));
+  }
+
+  ConcreteState concreteOf(const Unpacked &state) const {
+    ConcreteState concrete{Place(ArrayRef(state.place).take_front(width)), {}};
     for (VariableId id = 0; id < system.variables.size(); ++id)
-      concrete.values.push_back(states.isLive(states.place(state), id) ? layout.valueOf(id, row)
-                                                                       : leastValue(system.variables[id]));
+      concrete.values.push_back(states.isLive(state.place, id) ? layout.valueOf(id, state.row)
+                                                               : leastValue(system.variables[id]));
     return concrete;
   }
 
-  void addColumns(const ConcreteState &concrete, uint32_t state) {
-    Place place = states.place(state);
-    columns.resize(width + system.variables.size());
-    auto column = columns.begin();
-    auto add = [&](const std::string &text) { column++->push_back(texts.insert(text) - 1); };
-    for (auto [i, location] : enumerate(concrete.place))
-      add(location == ErrorLocation ? "ERROR" : programAt(system, i).locations[location].name);
-    for (VariableId id = 0; id < system.variables.size(); ++id)
-      add(states.isLive(place, id) && !system.variables[id].isScratch
-              ? printValue(concrete.values[id], system.variables[id].enumeration.get())
-              : "");
+  void addColumns(const Unpacked &state) {
+    auto numberOfText = [&](StringRef text) {
+      auto [known, isNew] = textNumbers.try_emplace(text, texts.size());
+      if (isNew)
+        texts.push_back(text.str());
+      return known->second;
+    };
+    for (size_t i = 0; i < width; ++i)
+      columns[i].push_back(numberOfText(
+          state.place[i] == ErrorLocation ? StringRef("ERROR") : programAt(system, i).locations[state.place[i]].name));
+    for (VariableId id = 0; id < system.variables.size(); ++id) {
+      const ProgramVariable &variable = system.variables[id];
+      bool isShown = !variable.isScratch && states.isLive(state.place, id);
+      auto [known, isNew] = textsOfValues[id].try_emplace(isShown ? Numbers(numbersOf(id, state)) : Numbers());
+      if (isNew)
+        known->second =
+            numberOfText(isShown ? printValue(layout.valueOf(id, state.row), variable.enumeration.get()) : "");
+      columns[width + id].push_back(known->second);
+    }
   }
 
-  /// Steps read alike if the same transitions pass the same values. Their numbers are those of their labels.
-  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, uint32_t state,
-                   const ConcreteState &before) {
-    std::vector<DataValue> message;
-    for (Term value : successor.message)
-      message.push_back(states.evaluator().evaluate(value, states.row(state)));
-    LabelKey key{step.movers, step.delivery, step.target.back() == ErrorLocation, {}, {}};
-    for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
-      append_range(key.values, value.elements);
-    if (successor.action.isAccess())
-      key.reads = sharedReadsOf(system, step, before);
-    auto [known, isNew] = labelNumbers.try_emplace(std::move(key), labels.size());
-    if (!isNew)
-      return known->second;
+  json::Value describe(const SystemStep &step, ArrayRef<DataValue> message, ArrayRef<DataValue> inputs,
+                       const Unpacked &state) const {
     std::string text = describeMessage(system, step, message);
     if (text.empty()) {
       text = describeStep(system, step);
-      for (const DataValue &input : successor.inputs)
+      for (const DataValue &input : inputs)
         text += " " + printValue(input, nullptr);
     }
-    ConcreteState whole{states.place(state), before.values};
-    labels.push_back(json::Object{{"action", utf8(text)},
-                                  {"movers", moversOf(system, step, whole.place)},
-                                  {"exchange", exchangeOf(system, step, whole, message)}});
+    return json::Object{{"action", utf8(text)},
+                        {"movers", moversOf(system, step, state.place)},
+                        {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
+  }
+
+  /// Steps read alike if the same transitions pass the same values, and find the same in shared variables.
+  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
+    std::vector<DataValue> message;
+    for (Term value : successor.message)
+      message.push_back(states.evaluator().evaluate(value, state.row));
+    Numbers key{static_cast<int64_t>(step.delivery), step.target.back() == ErrorLocation};
+    for (auto mover : step.movers) {
+      key.append({mover.first, mover.second});
+      if (!programAt(system, mover.first).isShared)
+        continue;
+      const ProgramAction &access = transitionAt(system, mover).action;
+      auto [read, isNew] = variablesReadBy.try_emplace(&access);
+      if (isNew)
+        read->second = access.variablesRead();
+      for (VariableId id : read->second)
+        append_range(key, numbersOf(id, state));
+    }
+    std::vector<Rational> values;
+    for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
+      append_range(values, value.elements);
+    auto [known, isNew] = labelNumbers.try_emplace({std::move(key), std::move(values)}, labels.size());
+    if (isNew)
+      labels.push_back(describe(step, message, successor.inputs, state));
     return known->second;
   }
 
-  bool addSteps(const Node &node, const ConcreteState &before) {
-    uint32_t state = node.first;
-    Place place = states.place(state);
-    auto [known, isNew] = stepsAt.try_emplace(place);
+  /// Where the watchers are after a step with this label.
+  const std::vector<Watcher::Standing> &follow(const Node &node, const Unpacked &state, uint32_t label,
+                                               const SystemStep &step, const FiniteStates::Successor &successor) {
+    if (watchers.empty())
+      return node.second;
+    Unpacked next = unpacked(successor.state);
+    Numbers key{label, is_contained(next.place, ErrorLocation)};
+    for (VariableId id : watched) {
+      append_range(key, numbersOf(id, state));
+      append_range(key, numbersOf(id, next));
+    }
+    for (const Watcher::Standing &standing : node.second) {
+      key.push_back(std::ssize(standing));
+      append_range(key, standing);
+    }
+    auto [known, isNew] = standingsAfter.try_emplace(std::move(key));
+    if (isNew) {
+      Run::Step taken;
+      taken.inPrograms = moveOf(system, step, successor.inputs);
+      ConcreteState before = concreteOf(state), after = concreteOf(next);
+      for (auto [watcher, standing] : zip(watchers, node.second))
+        known->second.push_back(watcher.follow(standing, before, taken, after));
+    }
+    return known->second;
+  }
+
+  bool addSteps(const Node &node, const Unpacked &state) {
+    auto [known, isNew] = stepsAt.try_emplace(state.place);
     if (isNew)
-      known->second = stepsFrom(system, place);
+      known->second = stepsFrom(system, state.place);
     const std::vector<SystemStep> &possible = known->second;
     uint64_t most = MaxChoices;
-    bool isWhole = states.successors(state, most, [&](const FiniteStates::Successor &successor) {
+    bool isWhole = states.successors(node.first, most, [&](const FiniteStates::Successor &successor) {
       const SystemStep &step = possible[successor.position];
-      actions.push_back(labelOf(step, successor, state, before));
-      Node next{successor.state, {}};
-      Run::Step taken;
-      ConcreteState after;
-      if (!watchers.empty()) {
-        taken.inPrograms = moveOf(system, step, successor.inputs);
-        after = concreteOf(successor.state);
-      }
-      for (auto [watcher, standing] : zip(watchers, node.second))
-        next.second.push_back(watcher.follow(standing, before, taken, after));
-      targets.push_back(numberOf(std::move(next)));
+      actions.push_back(labelOf(step, successor, state));
+      targets.push_back(numberOf({successor.state, follow(node, state, actions.back(), step, successor)}));
     });
     return isWhole && !states.hasOverflowed();
   }
@@ -257,13 +294,18 @@ private:
   FiniteStates states;
   RowLayout layout;
   std::map<Place, std::vector<SystemStep>> stepsAt;
-  std::map<LabelKey, uint32_t> labelNumbers;
   json::Array labels;
-  UniqueVector<std::string> texts;
+  std::vector<std::string> texts;
   std::vector<uint32_t> rows, actions, targets, open, ends, violations;
   std::vector<std::vector<uint32_t>> columns, broken;
   std::map<Node, uint32_t> numbers;
   std::vector<const Node *> nodes;
+  std::set<VariableId> watched;
+  StringMap<uint32_t> textNumbers;
+  std::vector<std::map<Numbers, uint32_t>> textsOfValues;
+  std::map<std::pair<Numbers, std::vector<Rational>>, uint32_t> labelNumbers;
+  DenseMap<const ProgramAction *, std::vector<VariableId>> variablesReadBy;
+  std::map<Numbers, std::vector<Watcher::Standing>> standingsAfter;
 };
 
 } // namespace
