@@ -21,6 +21,8 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
     if (variable.component == number && !variable.isScratch)
       variables.push_back(utf8(variable.name));
   json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : utf8(program.name + ".")}};
+  if (program.isLibrary)
+    lane["library"] = true;
   if (program.isBuffer || program.isShared) {
     for (auto [other, partner] : enumerate(system.components))
       if (other != number &&

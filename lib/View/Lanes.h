@@ -12,7 +12,7 @@
 namespace tenon {
 
 /// The `lane` of programAt(): its `role` if it is a buffer or provides shared variables, the `partners` that such a one
-/// serves, and its `variables`, whose names begin with `prefix`.
+/// serves, whether it is of the `library`, and its `variables`, whose names begin with `prefix`.
 llvm::json::Value laneOf(const ProgramSystem &system, size_t number);
 
 /// Where the program of a C-like component stands in the source, or null for a component of another kind:

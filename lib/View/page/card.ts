@@ -36,13 +36,13 @@ class ComponentCard {
       this.values, story.page.statementsAbout({ name: story.result.system }, [component]));
   }
 
-  update(position: number): void {
+  async update(position: number): Promise<void> {
     const { story, lane } = this, { automaton, index, role, component } = lane, { states, exchange, parcels } = story.moments[position];
     const hasMoved = story.moves(lane, position), hasFailed = states[index] === "ERROR", state = story.stateOf(lane, position);
     this.at = position;
     this.element.classList.toggle("moved", hasMoved);
     this.element.classList.toggle("failed", hasFailed);
-    const standing = role === "shared" && !hasFailed ? "" : shorten(story.standing(lane, position), 30);
+    const standing = (role === "shared" || parcels.get(index)?.length) && !hasFailed ? "" : shorten(story.standing(lane, position), 30);
     const verb = role === "shared" || role === "buffer" ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
     this.badge.replaceChildren(make("span", { class: "verb" }, standing === "idle" ? "" : verb), standing);
     const parts: { name: string; state: string }[] = automaton && state !== null ? automaton.parts(state) : [];
@@ -55,7 +55,7 @@ class ComponentCard {
     if (shown === this.shown || state === null || !automaton) return;
     this.shown = shown;
     this.code?.show(hasFailed ? null : state, transition);
-    if (this.view) this.drawAt(this.view, automaton, state, before);
+    if (this.view) await this.drawAt(this.view, automaton, state, before);
   }
 
   /** All, or where the component is and was; very much can lead to ERROR, which says nothing of this run. */

@@ -1,6 +1,6 @@
 // A run as a sequence chart. Only the rows in sight are drawn, so its length does not matter.
 
-const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, widestHead: 128, widestLane: 200, track: 7 };
+const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, widestHead: 128, widestLane: 200, track: 7, fewLanes: 6 };
 
 /** A strip of the chart: a step, or something that is said between steps. */
 interface ChartRow {
@@ -45,8 +45,11 @@ class SequenceChart {
   private shown: Lane[] = [];
   private remarks: Remark[] = [];
   private at = 0;
+  private left = 0;
   private headHeight = 0;
   private isWhole = false;
+  /** The lanes in the order in which they first move. Later steps by hand do not change it. */
+  private readonly byFirstStep: number[];
   /** The width of all, and of what is in sight. */
   width = 0;
   sight = 0;
@@ -56,22 +59,28 @@ class SequenceChart {
       const picked = (event.target as Element).closest(`[${attribute}]`);
       if (picked) act(Number(picked.getAttribute(attribute)));
     };
+    this.byFirstStep = [...new Set([...story.moments.flatMap(({ exchange }) => exchange?.lanes ?? []), ...story.lanes.keys()])];
     this.svg.append(this.content);
     this.svg.addEventListener("click", pick("data-step", onStep));
     this.heads.addEventListener("click", pick("data-lane", onLane));
     this.box = make("div", { class: "chart-box", tabindex: 0, role: "group", scroll: () => this.paint(),
       "aria-label": `${name}. Arrows lead through the steps, and Shift with arrows moves it.` }, this.heads, this.svg);
     this.element = Object.assign(make("div", { class: "chart" }, this.box), { view: this });
-    new ResizeObserver(() => (this.box.clientWidth === this.sight ? this.paint() : this.arrange())).observe(this.box);
+    queueMicrotask(() => this.arrange()); // By then it is in the page.
+    new ResizeObserver(() => (this.box.clientWidth === this.sight ? this.goTo(this.at) : this.arrange())).observe(this.box, { box: "border-box" });
   }
 
-  /** Buffers and shared variables stand amid those who use them, and properties at the right. */
+  /**
+   * Buffers and shared variables stand amid those who use them, and properties at the right. Many lanes stand in the order
+   * in which they first move, which keeps partners near each other.
+   */
   show(lanes: Lane[], remarks: Remark[]): void {
-    const rank = ({ index, role, component }: Lane) => {
+    const placeOf = (lane: number) => (lanes.length > chartSize.fewLanes ? this.byFirstStep.indexOf(lane) : lane);
+    const ranks = this.story.lanes.map(({ index, role, component }) => {
       const partners = component.lane?.partners ?? [];
-      return role === "property" ? this.story.lanes.length : partners.length ? partners.reduce((a, b) => a + b) / partners.length : index;
-    };
-    this.shown = [...lanes].sort((a, b) => rank(a) - rank(b));
+      return role === "property" ? this.story.lanes.length : partners.length ? partners.reduce((sum, lane) => sum + placeOf(lane), 0) / partners.length : placeOf(index);
+    });
+    this.shown = [...lanes].sort((a, b) => ranks[a.index] - ranks[b.index]);
     this.remarks = remarks;
     this.arrange();
   }
@@ -80,11 +89,12 @@ class SequenceChart {
     const { gutter, headFont, leastLane, widestHead, widestLane } = chartSize;
     if (!this.box.clientWidth) return;
     this.sight = this.box.clientWidth;
-    // A name takes two lines rather than push other lanes out of sight.
+    // A name takes several lines rather than push other lanes out of sight.
     const widthsOf = (partsOf: (title: string) => string[]) => this.shown.map(({ title }) =>
       Math.min(widestHead, Math.max(leastLane, ...partsOf(title).map((part) => textWidth(part, headFont) + 16))));
     const spareWith = (widths: number[]) => this.sight - gutter - widths.reduce((a, b) => a + b, 0);
-    const oneLine = widthsOf((title) => [title]), widths = spareWith(oneLine) >= 0 ? oneLine : widthsOf((title) => title.split(/(?<=:)(?!:)/));
+    const choices = [/$/, /(?<=:)(?!:)/, /(?<=[:,])(?!:)/].map((breaks) => widthsOf((title) => title.split(breaks)));
+    const widths = choices.find((choice) => spareWith(choice) >= 0) ?? choices[choices.length - 1];
     const spare = Math.max(0, spareWith(widths)) / widths.length;
     this.columns.clear();
     let left = gutter;
@@ -126,8 +136,8 @@ class SequenceChart {
   private drawHeads(): SVGElement[] {
     const { headFont, line } = chartSize;
     const names = this.shown.map(({ title, index }) => {
-      const width = this.columns.get(index)!.width - 12, lines = wrapped(title, width, /(?<=[:.,])(?!:)/, headFont);
-      return lines.length > 2 ? [lines[0], `…${lines[lines.length - 1]}`].map((text) => fitted(text, width, headFont)) : lines;
+      const width = this.columns.get(index)!.width - 12, lines = wrapped(title, width, /(?<=[:,])(?!:)/, headFont);
+      return lines.length > 3 ? [lines[0], "…", lines[lines.length - 1]] : lines;
     });
     const lines = Math.max(1, ...names.map(({ length }) => length)) + (this.story.run.states ? 1 : 0);
     this.headHeight = lines * line + 14;
@@ -143,15 +153,15 @@ class SequenceChart {
   }
 
   private drawRow({ top, height, after, position, marks }: ChartRow): SVGElement {
-    const { story } = this, { cycle = Infinity } = story.run, left = this.isWhole ? 0 : this.box.scrollLeft;
+    const { story } = this, { cycle = Infinity } = story.run, { left } = this.span;
     const lifelines = new Map<string, string>();
     for (const lane of this.shown) {
       const kind = story.isOver(lane, after) ? "over" : lane.role;
       lifelines.set(kind, `${lifelines.get(kind) ?? ""}M${this.columns.get(lane.index)!.x} 0v${height}`);
     }
     const repeats = after >= cycle && after < story.last;
-    return draw("g", { class: `row ${position === undefined ? "" : "step"} ${repeats ? "repeats" : ""}`, transform: `translate(0 ${top})`,
-      "data-step": position, "aria-current": position === this.at && "step" },
+    return draw("g", { class: `row ${position === undefined ? "" : "step"} ${repeats ? "repeats" : ""} ${after >= this.at && position && !this.isWhole ? "later" : ""}`, transform: `translate(0 ${top})`,
+      "data-step": position, "aria-current": position === this.at && !this.isWhole && "step" },
       position ? draw("title", {}, story.describe(position)) : null, draw("rect", { class: "back", width: this.width, height }),
       [...lifelines].map(([kind, d]) => draw("path", { class: `lifeline ${kind}`, d })), marks(),
       position ? [draw("rect", { class: "back", x: left, width: chartSize.gutter - 2, height }),
@@ -162,6 +172,7 @@ class SequenceChart {
   private paint(): void {
     if (this.isWhole) return;
     const { scrollTop, clientHeight } = this.box, margin = 200;
+    this.left = this.box.scrollLeft;
     this.content.replaceChildren(...this.rows.filter(({ top, height }) => top + height > scrollTop - margin && top < scrollTop + clientHeight + margin)
       .map((row) => this.drawRow(row)));
   }
@@ -176,6 +187,11 @@ class SequenceChart {
       this.isWhole = false;
       this.paint();
     };
+  }
+
+  /** The part of the width in which texts can be read now. */
+  get span(): { left: number; right: number } {
+    return this.isWhole ? { left: 0, right: this.width } : { left: this.left, right: this.left + this.sight };
   }
 
   get isDrawn(): boolean {
@@ -194,7 +210,8 @@ class SequenceChart {
     const room = box.clientHeight - this.headHeight, context = Math.min(60, room / 4);
     const bottom = position === this.story.last ? this.height + 6 : row.top + row.height + context;
     box.scrollTop = Math.min(row.top - context, Math.max(box.scrollTop, bottom - room));
-    const involved = (this.story.moments[position].exchange?.lanes ?? []).flatMap((lane) => this.columns.get(lane) ?? []);
+    const { lanes, moments } = this.story, all = moments[position].exchange?.lanes ?? [];
+    const involved = all.filter((lane) => lanes[lane].role !== "property" || all.length === 1).flatMap((lane) => this.columns.get(lane) ?? []);
     if (involved.length) {
       const right = Math.max(...involved.map(({ x, width }) => x + width)), left = Math.min(...involved.map(({ x, width }) => x - width));
       box.scrollLeft = Math.min(left - chartSize.gutter, Math.max(box.scrollLeft, right - this.sight));

@@ -32,7 +32,7 @@ interface ComponentData {
   monitor?: boolean;
   property?: boolean;
   alphabet?: string[];
-  lane?: { role?: "buffer" | "shared"; partners?: number[]; variables: string[]; prefix: string };
+  lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string };
 }
 
 interface SteppingData {

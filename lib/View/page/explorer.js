@@ -23,9 +23,11 @@ class ExplorerView {
     this.alphabet = this.alphabetPanel();
     const facts = [count(automaton.states, "state"), count(automaton.transitions, "transition"),
       count(automaton.alphabet.length, "action")].join(", ");
+    const split = make("div", { class: "split" }, this.view.element, this.side);
     const element = make("section", { class: "explorer" },
       make("h2", {}, shorten(this.title, 120), make("span", { class: "sub" }, facts)),
-      this.toolbar(), this.alphabet, make("div", { class: "split" }, this.view.element, this.side), automatonLegend(automaton));
+      this.toolbar(), this.alphabet, split, automatonLegend(automaton));
+    fillRoom(split);
     this.update();
     return element;
   }

@@ -22,12 +22,23 @@ class ChartPen {
     return this.xOf(lane) + (place % 2 ? (place + 1) / 2 : -place / 2) * chartSize.track;
   }
 
+  private isInSight(x: number): boolean {
+    const { left, right } = this.chart.span;
+    return x >= left + chartSize.gutter && x <= right;
+  }
+
   // Signs
 
-  /** A text around a middle, but within the chart, and in front of the lines. */
+  /** Where a text of some width begins: around its middle, but in sight. So a step between distant lanes can still be read. */
+  private startOf(middle: number, width: number): number {
+    const { left, right } = this.chart.span;
+    return Math.max(left + chartSize.gutter + 2, Math.min(middle - width / 2, right - width - 4));
+  }
+
+  /** A text in front of the lines. */
   private label(whole: string, middle: number, y: number, kind: string): SVGElement {
     const { gutter } = chartSize, text = fitted(whole, this.chart.sight - gutter - 8), width = textWidth(text);
-    const x = Math.max(gutter + 2, Math.min(middle - width / 2, this.chart.width - width - 4));
+    const x = this.startOf(middle, width);
     return draw("g", { class: kind }, draw("rect", { class: "back", x: x - 2, y: y - 11, width: width + 4, height: 14, rx: 3 }), draw("text", { x, y }, text));
   }
 
@@ -64,7 +75,7 @@ class ChartPen {
     const lines = wrapped(text, this.chart.sight - gutter - 24, /(?<= )/), height = lines.length * line + 16;
     return { height, marks: () => {
       const width = Math.max(...lines.map((one) => textWidth(one))) + 14, middle = lane === undefined ? 0 : this.xOf(lane);
-      const x = Math.max(gutter, Math.min(middle - width / 2, this.chart.width - width - 4));
+      const x = this.startOf(middle, width);
       return [...this.bars(last, last, 0, lane !== undefined && this.story.lanes[lane].role === "buffer" ? 8 : 0),
         draw("g", { class: `remark ${tone}` }, draw("rect", { x, y: 7.5, width, height: height - 9, rx: 4 }),
           lane === undefined ? null : draw("path", { d: `M${middle} 1l5 6.5h-10z` }),
@@ -99,12 +110,12 @@ class ChartPen {
     return notes.filter(([text]) => text);
   }
 
-  /** The lanes that a step takes to ERROR, or to a state that the source names. */
+  /** The lanes that a step takes to ERROR, or to a local process other than the process itself. */
   private arrivalsOf(position: number, exchange: Exchange): [Lane, string][] {
     const { story } = this, { states } = story.moments[position], before = story.moments[position - 1].states;
     return exchange.lanes.filter((lane) => states[lane] !== before[lane]).flatMap((index): [Lane, string][] => {
       const lane = story.lanes[index], name = story.stateName(lane, states[index]);
-      return name === "ERROR" || (lane.automaton?.hasLocals && !/^state \d/.test(name)) ? [[lane, name]] : [];
+      return name === "ERROR" || (lane.automaton?.hasLocals && !/^state \d/.test(name) && name !== kindOf(lane.component).split("(")[0]) ? [[lane, name]] : [];
     });
   }
 
@@ -143,14 +154,17 @@ class ChartPen {
     const answer = kind === "call" ? result : `reads ${result}`;
     const y = side ? 10.5 : 21.5, reply = result && kind !== "read" ? 22 : 0;
     const below = y + reply + (side ? 4 : 2), height = Math.round(below + (notes.length + (arrivals.length ? 1 : 0)) * line + 5.5);
-    return { height, marks: () => [...this.bars(position - 1, position, y, height),
+    // The label of a step whose lanes are all out of sight stands at the edge, and would seem to be another lane's.
+    const isAway = () => Math.max(start, end) < this.chart.span.left + gutter || Math.min(start, end) > this.chart.span.right;
+    return { height, marks: () => [...this.bars(position - 1, position, y, height), ...(start > gutter && isAway()
+      ? [this.label(start < this.chart.span.right ? `◀ ${text}` : `${text} ▶`, start, y, "away")] : [
       draw("g", { class: `exchange is-${kind} ${hidden ? "hidden" : ""}` }, this.signsOf(position, exchange, ends, y),
         this.label(text, middleOf(text), side ? y + 4 : y - 8, "what"),
         answer && reply ? [this.label(answer, clearOf(end, start, answer), y + reply - 6, "result"),
           draw("rect", { class: "busy", x: end - 2, y, width: 4, height: reply }), this.arrow(end, start, y + reply, "reply")] : null),
       ...notes.map(([note, look], i) => this.label(note, middleOf(note), below + (i + 1) * line, look)),
-      ...arrivals.map(([{ index }, name]) => this.label(fitted(name, this.chart.columns.get(index)?.width ?? 0), this.xOf(index),
-        below + (notes.length + 1) * line + 1, name === "ERROR" ? "failure" : "arrival"))] };
+      ...arrivals.filter(([{ index }]) => this.isInSight(this.xOf(index))).map(([{ index }, name]) => this.label(fitted(name, this.chart.columns.get(index)?.width ?? 0), this.xOf(index),
+        below + (notes.length + 1) * line + 1, name === "ERROR" ? "failure" : "arrival"))])] };
   }
 }
 

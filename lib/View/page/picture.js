@@ -1,6 +1,7 @@
 // Drawings that leave the screen: as files and on paper. They are whole there, whatever part is in sight.
 
-const pictureStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "font-family", "font-size", "font-weight", "font-style", "text-anchor", "vector-effect"];
+const shapeStyles = ["display", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "vector-effect"];
+const textStyles = ["display", "fill", "font-family", "font-size", "font-weight", "font-style", "text-anchor"];
 
 function wholeFrame(view) {
   const { x, y, width, height } = view.content.getBBox(), margin = 8;
@@ -14,9 +15,8 @@ function pictureOf(view) {
   copy.querySelectorAll("*").forEach((element, i) => {
     if (element.matches("g, title")) return;
     const style = getComputedStyle(originals[i]);
-    for (const name of pictureStyles) element.setAttribute(name, style.getPropertyValue(name));
+    for (const name of element.matches("text, tspan") ? textStyles : shapeStyles) element.setAttribute(name, style.getPropertyValue(name));
     if (element.matches("circle")) element.setAttribute("r", style.r);
-    if (element.matches("text, tspan")) element.setAttribute("stroke", "none");
   });
   restore();
   const scale = view.isMap ? view.scale : 1; // The dots and lines of a map are made for its size on the screen.

@@ -73,10 +73,9 @@ class RunView {
     this.split.style.setProperty("--lanes", String(this.story.lanes.length));
     this.split.append(make("div", { class: "chart-area" }, this.chart.element,
       make("div", { class: "chart-foot" }, this.legend, this.toggle(), save), steering?.choices), this.stage);
-    const element = make("section", { class: "run" },
+    const element = make("section", { class: `run ${steering ? "by-hand" : ""}` },
       steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
-        make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` },
-          this.run.cycle === undefined ? `After ${count(this.story.last, "step")}: ` : "", outcome.text), page.remarksOf(result))],
+        make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text), page.remarksOf(result))],
       this.controls(), this.split);
     this.showPanes(cards.length || this.source ? 0 : 2);
     this.retell(this.at);
@@ -115,8 +114,8 @@ class RunView {
     this.panes = number % 3;
     this.split.dataset.panes = ["both", "components", "chart"][this.panes];
     this.stage.scrollTop = 0;
-    this.panesButton.replaceChildren(`${["Components", "Chart", "Both"][this.panes]} `, make("kbd", {}, "c"));
-    this.panesButton.title = ["Show only the components", "Show only the chart", "Show the chart and the components"][this.panes];
+    this.panesButton.replaceChildren(`${[this.source ? "Source" : "Components", "Chart", "Both"][this.panes]} `, make("kbd", {}, "c"));
+    this.panesButton.title = ["Hide the chart", "Show only the chart", "Show both side by side"][this.panes];
   }
 
   private showCard(lane: number): void {
@@ -154,11 +153,12 @@ class RunView {
     const { story } = this, at = (this.at = Math.max(0, Math.min(story.last, position))), { step, exchange, values } = story.moments[at];
     this.steering?.arrive(at);
     this.chart.goTo(at);
-    for (const card of this.cards) if (!card.element.hidden) card.update(at);
+    const drawings = this.cards.filter(({ element }) => !element.hidden).map((card) => card.update(at));
     this.free.replaceChildren(...valueList(story, at, this.cards.length ? [] : [...values.keys()]));
     this.source?.showStep(step);
     const mover = [exchange?.from, exchange?.to, ...(exchange?.lanes ?? [])].find((lane) => lane !== undefined && story.lanes[lane].role === "process");
-    if (mover !== undefined && this.cards[mover]) scrollWithin(this.stage, this.cards[mover].element);
+    // The cards have their heights when they are drawn.
+    if (mover !== undefined && this.cards[mover]) Promise.all(drawings).then(() => this.at === at && scrollWithin(this.stage, this.cards[mover].element));
     const text = story.describe(at);
     this.slider.value = String(at);
     this.slider.setAttribute("aria-valuetext", text);

@@ -115,14 +115,14 @@ class Story {
     return held ? `holds ${held}` : "empty";
   }
 
-  /** The variables that a step changes, as `x = 1`. What buffers hold is drawn instead. */
+  /** The variables that a step changes or an own step sets, as `x = 1`. Those of buffers and of the library are only on their cards. */
   changesAt(position: number): string[] {
     const { step, exchange, values } = this.moments[position], before = this.moments[position - 1].values;
     const lanes = (exchange?.lanes ?? []).map((lane) => this.lanes[lane]), own = lanes.filter(({ role }) => role === "process");
     const prefix = (own.length === 1 && own[0].component.lane?.prefix) || "";
     return Object.keys(step?.values ?? {})
-      .filter((name) => printValue(values.get(name)) !== printValue(before.get(name)) &&
-        !lanes.some(({ role, component }) => role === "buffer" && component.lane?.variables.includes(name)))
+      .filter((name) => (exchange?.kind === "local" || printValue(values.get(name)) !== printValue(before.get(name))) &&
+        !lanes.some(({ role, component: { lane } }) => (role === "buffer" || lane?.library) && lane?.variables.includes(name)))
       .map((name) => `${name.startsWith(prefix) ? name.slice(prefix.length) : name} = ${shorten(printValue(values.get(name)), 40)}`);
   }
 
@@ -141,16 +141,16 @@ class Story {
 
   /** What the run shows, in a sentence. */
   outcome(): Remark | null {
-    const { run, result } = this, bad = (text: string): Remark => ({ text, tone: "bad" });
-    if (result.kind === "reachability") return { text: `${result.property} is reached${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`, tone: "good" };
+    const { run, result, last } = this, bad = (text: string): Remark => ({ text, tone: "bad" }), after = `after ${count(last, "step")}`;
+    if (result.kind === "reachability") return { text: `${result.property} is reached ${after}${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`, tone: "good" };
     if (this.page.isProgram) return result.reason ? bad(sentence(result.reason)) : null;
-    if (result.kind === "stuck") return bad("A thread is stuck from here on.");
+    if (result.kind === "stuck") return bad(`A thread is stuck for ever after ${count(run.cycle ?? last, "step")}.`);
     const missing = run.missing ? `, without ${fewOf(run.missing)}` : "";
-    if (run.cycle !== undefined) return bad(`${run.cycle + 1 === this.last ? `Step ${this.last} repeats` : `Steps ${run.cycle + 1} to ${this.last} repeat`} for ever${missing}.`);
-    if (run.culprit) return bad(`${run.culprit} is in ERROR.`);
-    if (result.kind === "invariant") return bad(`${result.property} is violated.`);
-    if (result.kind === "deadlock") return bad(deadlockText);
-    return result.kind === "progress" ? bad(`The run ends here${missing}.`) : null;
+    if (run.cycle !== undefined) return bad(`${run.cycle + 1 === last ? `Step ${last} repeats` : `Steps ${run.cycle + 1} to ${last} repeat`} for ever${missing}.`);
+    if (run.culprit) return bad(`${run.culprit} is in ERROR ${after}.`);
+    if (result.kind === "invariant") return bad(`${result.property} is violated ${after}.`);
+    if (result.kind === "deadlock") return bad(`Nothing is possible ${after}: a deadlock.`);
+    return result.kind === "progress" ? bad(`The run ends ${after}${missing}.`) : null;
   }
 
   /** What a lane could do next, if the others let it. */
