@@ -65,7 +65,8 @@ for (let round = 0; round < rounds; ++round) {
     const native = nativeSeconds();
     await user.paste(search);
     const seconds = await secondsToVerdict(user);
-    if (!(await user.texts(".beside .badge")).includes("holds")) throw new Error("the search has not ended in the browser");
+    const verdict = await user.texts(".beside .badge");
+    if (verdict !== "✓ holds") throw new Error(`after ${seconds.toFixed(0)} s, the verdict in the browser is ${verdict}`);
     console.log(`search of ${native.states}: ${native.seconds.toFixed(2)} s native on one thread, ${seconds.toFixed(2)} s in the browser`);
     speeds.push(native.seconds / seconds);
   } finally {

@@ -1,6 +1,6 @@
 // Verdicts in the editor. Each stands at the end of its goal's line, and moves with the text.
 
-import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
+import { StateEffect, StateField, type EditorState, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { spanOf, type Result } from './protocol';
 
@@ -61,11 +61,19 @@ class Verdicts extends WidgetType {
   }
 }
 
+/** A default check has only the name of its system as its place. Its verdict follows the period, so that it splits no definition. */
+function endOf(text: Text, { from, to }: Placed): number {
+  let line = text.lineAt(to);
+  if (/^\w+$/.test(text.sliceString(from, to)))
+    while (line.number < text.lines && !/\.\s*(\/[/*]|$)/.test(line.text)) line = text.line(line.number + 1);
+  return line.to;
+}
+
 export function verdicts(actions: VerdictActions): Extension {
   const decorate = (state: EditorState) => {
     const byLine = new Map<number, Placed[]>();
     for (const one of state.field(placed)) {
-      const end = state.doc.lineAt(one.to).to;
+      const end = endOf(state.doc, one);
       byLine.set(end, [...(byLine.get(end) ?? []), one]);
     }
     return Decoration.set([...byLine].map(([end, list]) => Decoration.widget({ widget: new Verdicts(list, actions), side: 1 }).range(end)), true);
