@@ -43,12 +43,14 @@ Void     : 'void' ;
 Volatile : 'volatile' ;
 While    : 'while' ;
 Bool     : '_Bool' ;
+StaticAssert : '_Static_assert' ;
 
 Identifier : [A-Za-z_] [A-Za-z0-9_]* ;
 
 FloatNumber
   : ([0-9]+ '.' [0-9]* | '.' [0-9]+) Exponent? [fFlL]?
   | [0-9]+ Exponent [fFlL]?
+  | '0' [xX] ([0-9a-fA-F]+ ('.' [0-9a-fA-F]*)? | '.' [0-9a-fA-F]+) [pP] [+\-]? [0-9]+ [fFlL]?
   ;
 fragment Exponent : [eE] [+\-]? [0-9]+ ;
 Integer : ('0' [xX] [0-9a-fA-F]+ | [0-9]+) [uUlL]* ;

@@ -12,6 +12,7 @@ file : items+=external* EOF ;
 external
   : specs=specifiers? first=declarator (oldStyle+=declaration* content=block | tail=initialTail)
   | specs=specifiers Semicolon
+  | claim=staticAssertion
   | Semicolon
   ;
 
@@ -20,6 +21,8 @@ initialTail : (Equal initial=initializer)? (Comma others+=initDeclarator)* Semic
 //===-- Declarations ------------------------------------------------------===//
 
 declaration : specs=specifiers (items+=initDeclarator (Comma items+=initDeclarator)*)? Semicolon ;
+
+staticAssertion : StaticAssert LeftParen condition=conditional (Comma reason+=String+)? RightParen Semicolon ;
 
 initDeclarator : name=declarator (Equal initial=initializer)? ;
 
@@ -43,7 +46,10 @@ specifier
 
 enumerator : name=Identifier (Equal value=conditional)? ;
 
-member : specs=specifiers (items+=memberDeclarator (Comma items+=memberDeclarator)*)? Semicolon ;
+member
+  : specs=specifiers (items+=memberDeclarator (Comma items+=memberDeclarator)*)? Semicolon
+  | claim=staticAssertion
+  ;
 
 memberDeclarator : name=declarator (Colon bits=conditional)? | Colon bits=conditional ;
 
@@ -74,8 +80,8 @@ block : LeftBrace items+=statement* close=RightBrace ;
 
 statement
   : compound=block
-  | kind=If LeftParen conditions+=expression RightParen inner+=statement
-    (Else If LeftParen conditions+=expression RightParen inner+=statement)* (Else otherwise=statement)?
+  | kind=If LeftParen conditions+=expression RightParen inner+=branch
+    (Else If LeftParen conditions+=expression RightParen inner+=branch)* (Else otherwise=branch)?
   | kind=While LeftParen condition=expression RightParen content=statement
   | kind=Do content=statement While LeftParen condition=expression RightParen Semicolon
   | kind=For LeftParen (declares=declaration | initial=expression? Semicolon) condition=expression? Semicolon
@@ -88,9 +94,13 @@ statement
   | kind=(Break | Continue) Semicolon
   | kind=Return value2=expression? Semicolon
   | declares=declaration
+  | claim=staticAssertion
   | value3=expression Semicolon
   | kind=Semicolon
   ;
+
+// In a block, a label is a statement by itself.
+branch : (labels+=Identifier Colon)* content=statement ;
 
 //===-- Expressions -------------------------------------------------------===//
 

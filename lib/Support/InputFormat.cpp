@@ -53,7 +53,7 @@ static InputFormat formatByContent(llvm::StringRef text) {
 }
 
 bool isCFile(llvm::StringRef path) {
-  return path.ends_with_insensitive(".c");
+  return path.ends_with_insensitive(".c") || path.ends_with(".i");
 }
 
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text) {

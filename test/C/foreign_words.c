@@ -2,10 +2,8 @@
 // RUN: %tenon-error check %s 2>&1 | FileCheck %s --implicit-check-not=error:
 // CHECK: [[@LINE+1]]:1: error: `_Thread_local` is outside the subset of C
 _Thread_local int tl;
-// CHECK: [[@LINE+1]]:1: error: `_Static_assert` is outside the subset of C
-_Static_assert(sizeof(int) == 4, "x");
-// CHECK: [[@LINE+1]]:1: error: `__attribute__` is outside the subset of C
-__attribute__((noreturn)) void na(void);
+// CHECK: [[@LINE+1]]:16: error: the attribute `weak` is outside the subset of C
+__attribute__((weak)) void na(void);
 // CHECK: [[@LINE+1]]:1: error: `__int128` is outside the subset of C
 __int128 big;
 // CHECK: [[@LINE+1]]:1: error: `wchar_t` is outside the subset of C

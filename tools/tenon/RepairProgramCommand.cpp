@@ -90,6 +90,9 @@ ExitCode runRepairProgram(Session &session) {
   CFrontend frontend(reading.macros, reading.folders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
+  CFrontend reference(reading.macros, reading.folders);
+  if (options.reference && !session.load(reference, *options.reference))
+    return ExitCode::BadInput;
   seq::Program &program = frontend.program();
   if (Error unknown = checkNames(program, "--mutate", options.mutation.mutations.freeFunctions))
     return session.fail(std::move(unknown));
@@ -107,8 +110,12 @@ ExitCode runRepairProgram(Session &session) {
       return session.fail(tests.takeError());
     if (!session.checkOutputs())
       return ExitCode::BadInput;
-    seq::TestRepairResult result = seq::repairByTests(frontend, *tests, reading, search, session.budget());
-    return writeMutations(session, reportOf(program, result, files, session.budget()));
+    seq::TestOptions testing{options.exactOutput, options.reference ? &reference : nullptr, options.engines.seed};
+    Expected<seq::TestRepairResult> result =
+        seq::repairByTests(frontend, *tests, testing, reading, search, session.budget());
+    if (!result)
+      return session.fail(result.takeError());
+    return writeMutations(session, reportOf(program, *result, files, session.budget()));
   }
   seq::MutationRepairResult result = seq::repairByMutation(program, search, session.budget());
   MutationReport report = reportOf(program, result, files, search, session.budget());

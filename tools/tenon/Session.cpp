@@ -4,6 +4,7 @@
 
 #include "OptionChecks.h"
 
+#include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Host/Supervisor.h"
@@ -186,6 +187,10 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   for (const std::string &file : files)
     frontend.parse(file);
   const seq::Program *program = frontend.analyze(settings.isMath);
+  if (program && !settings.tests &&
+      seq::refuseFloating(*program, settings.command == Command::Repair, settings.checkUndefined,
+                          frontend.diagnosticEngine()))
+    program = nullptr;
   // Every construct outside the subset is shown, in files of any sensible size.
   constexpr unsigned MaxErrors = 2000;
   frontend.diagnosticEngine().print(messages, MaxErrors);

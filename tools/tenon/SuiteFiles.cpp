@@ -71,7 +71,7 @@ private:
   void addEntry(const std::string &path) {
     sys::fs::file_status status;
     std::error_code error = sys::fs::status(path, status);
-    bool isTest = isCFile(path) || is_contained({".fsp", ".lts"}, sys::path::extension(path).lower());
+    bool isTest = is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower());
     // What cannot be looked at may be a folder of models.
     if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
       return;

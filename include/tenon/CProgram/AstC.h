@@ -28,11 +28,12 @@ struct CName {
 struct CEnum;
 struct CExpr;
 struct CInitializer;
+struct CStmt;
 struct CStruct;
 
 /// A type, with the names of types put in place.
 struct CType {
-  enum class Kind { Void, Bool, Integer, Pointer, Array, Struct, Bad };
+  enum class Kind { Void, Bool, Integer, Floating, Pointer, Array, Struct, Bad };
   Kind kind = Kind::Integer;
   unsigned width = 32;
   bool isSigned = true;
@@ -50,6 +51,7 @@ struct CExpr {
   enum class Kind {
     Bad,
     Integer,     ///< `value`, `type`; also characters.
+    Floating,    ///< `value` has the bits of a `double`; `type`
     String,      ///< `text`, without its final 0.
     Name,        ///< `name`
     Element,     ///< operand 0 `[` operand 1 `]`
@@ -66,6 +68,7 @@ struct CExpr {
     Dereference, ///< `*` operand 0
     Member,      ///< operand 0 `.name`; `p->name` is `(*p).name`.
     Literal,     ///< (`type`) `initial`
+    Block,       ///< `(` `body` `)`, as GCC has it.
   };
   Kind kind = Kind::Bad;
   SourceSpan source; ///< With parentheses around it.
@@ -75,9 +78,22 @@ struct CExpr {
   uint64_t value = 0;
   CType type;
   const CInitializer *initial = nullptr;
+  const CStmt *body = nullptr;
   UnaryOperator unaryOp = UnaryOperator::Plus;
   BinaryOperator binaryOp = BinaryOperator::Add;
   bool isPostfix = false, isCompound = false;
+};
+
+/// `[index]` or `.member`
+struct CDesignator {
+  const CExpr *index = nullptr;
+  llvm::StringRef member;
+};
+
+/// `_Static_assert(condition, reason)`
+struct CAssertion {
+  const CExpr *condition = nullptr;
+  llvm::StringRef reason;
 };
 
 /// What stands behind `=`: an expression, or a list in braces.
@@ -85,8 +101,7 @@ struct CInitializer {
   llvm::SMRange range;
   const CExpr *value = nullptr;
   llvm::ArrayRef<const CInitializer *> items;
-  const CExpr *index = nullptr; ///< `[index] =` stands before it,
-  llvm::StringRef member;       ///< or `.member =`.
+  llvm::ArrayRef<CDesignator> designators; ///< They stand before it, with `=`.
 };
 
 struct CDeclarator {
@@ -98,6 +113,7 @@ struct CDeclarator {
 struct CStruct {
   llvm::StringRef tag;
   llvm::ArrayRef<CDeclarator> members;
+  llvm::ArrayRef<CAssertion> assertions;
 };
 
 struct CDeclaration {
@@ -107,6 +123,7 @@ struct CDeclaration {
   CType base = {}; ///< What the specifiers say. It may define a type, even if there are no items.
   llvm::ArrayRef<const CType *> typedefs = {}; ///< The types that get a name here.
   llvm::ArrayRef<CName> functions = {};        ///< Their prototypes are items of the file.
+  CAssertion assertion = {};                   ///< If it has a condition, the declaration is nothing else.
 };
 
 struct CStmt {

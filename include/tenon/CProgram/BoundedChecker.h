@@ -12,6 +12,7 @@
 #include "tenon/CProgram/UnwoundFormula.h"
 #include "tenon/Check/Answer.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Support/Diagnostics.h"
 
 #include "llvm/Support/SourceMgr.h"
 
@@ -31,9 +32,15 @@ struct BoundedOptions {
 /// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
 /// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
 /// interpreter replays every counterexample. Unknown means that no execution within the bound fails but there are
-/// longer ones, or that the budget ran out.
+/// longer ones, or that the budget ran out. Smaller bounds are tried first, so a failure that one of them shows is not
+/// lost in a formula that is too large. A program with floating point numbers is only run, which decides if it takes no
+/// input.
 Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget);
+
+/// Reports an error, and returns true, if the program has floating point numbers and would need a formula: to be
+/// repaired, or because its run takes an arbitrary input.
+bool refuseFloating(const Program &program, bool isForRepair, bool checkUndefined, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
 /// their values.

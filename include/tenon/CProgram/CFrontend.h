@@ -44,6 +44,7 @@ public:
   DiagnosticEngine &diagnosticEngine() { return diagnostics; }
   /// Returns the program, which exists only after analyze(). Mutants are added to it.
   seq::Program &program() { return *analyzed; }
+  const seq::Program &program() const { return *analyzed; }
 
 private:
   bool parseBuffer(std::unique_ptr<llvm::MemoryBuffer> buffer);

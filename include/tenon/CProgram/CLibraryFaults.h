@@ -26,6 +26,8 @@ inline constexpr LibraryFault LibraryFaults[] = {
     {"__overlap", "overlapping copy", "source and destination overlap, which only `memmove` allows"},
     {"__too_large", "number out of range", "the number that is read does not fit into # bits"},
     {"__wrong_width", "wrong format", "argument # after the format has # bits, but its conversion is for #"},
+    {"__no_integer", "wrong format", "argument # after the format is floating, but its conversion is not"},
+    {"__no_real", "wrong format", "argument # after the format is an integer, but its conversion is floating"},
     {"__no_pointer", "missing `&`", "argument # after the format is no pointer"}};
 
 } // namespace tenon::seq

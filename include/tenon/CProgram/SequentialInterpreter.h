@@ -39,12 +39,13 @@ struct RunOptions {
   std::optional<llvm::StringRef> input = std::nullopt;
   /// With `input`, this is given each character of the standard output; false ends the run.
   std::function<bool(char)> output = nullptr;
+  bool checkUnset = false; ///< An uninitialized read ends the run even without `checkUndefined`.
 };
 
 struct Outcome {
   enum class Kind : uint8_t {
     Finished,
-    AssertionFailed, ///< `statement`
+    AssertionFailed, ///< `statement`; if that is in the library, `expr` is the call.
     OutOfBounds,     ///< `expr` reaches no cell of a living object.
     Undefined,       ///< `expr` has some other undefined behavior.
     WrongOutput,

@@ -63,9 +63,10 @@ constexpr int64_t cellOf(int64_t pointer) {
 
 /// A type with one value. Under `--int=math` integers are mathematical, and widths matter for `nondet_…()` only.
 struct ScalarType {
-  uint8_t width = 32; ///< 8, 16, 32, 64; 1: `_Bool`; 0: a truth value, that no variable has.
+  uint8_t width = 32; ///< 8 to 128; 1: `_Bool`; 0: a truth value, that no variable has.
   bool isSigned = true;
   bool isStruct = false; ///< The value of a struct is handed around as a pointer to it.
+  bool isFloat = false;  ///< Its values are those of CProgram/FloatingPoint.h.
   TypeId pointee = None; ///< What a pointer points to.
 
   static constexpr ScalarType truth() { return {0, false}; }
@@ -73,10 +74,13 @@ struct ScalarType {
   static constexpr ScalarType integer() { return {32, true}; }
   static constexpr ScalarType character() { return {8, true}; }
   static constexpr ScalarType wide() { return {64, true}; }
-  static constexpr ScalarType pointer(TypeId pointee) { return {64, true, false, pointee}; }
+  static constexpr ScalarType pointer(TypeId pointee) { return {64, true, false, false, pointee}; }
+  static constexpr ScalarType floating(uint8_t width = 64) { return {width, true, false, true}; }
   bool isPointer() const { return pointee != None; }
   /// Whether a cell of this type may be read and written as one of the other.
-  bool isLike(ScalarType other) const { return width == other.width && isPointer() == other.isPointer(); }
+  bool isLike(ScalarType other) const {
+    return width == other.width && isFloat == other.isFloat && isPointer() == other.isPointer();
+  }
   bool isTruth() const { return width == 0; }
   friend bool operator==(const ScalarType &, const ScalarType &) = default;
 };
@@ -107,6 +111,9 @@ enum class Primitive : uint8_t {
   Fill,     ///< (pointer, byte, count) gives the pointer.
   Copy,     ///< (to, from, count) gives `to`. Cells without a value may be copied; the two may overlap.
   Text,     ///< () gives the standard input of a test as a string, or NULL.
+  Digits,   ///< (real, letter, precision, has `#`) gives what `printf` writes, as a string that the next call replaces.
+  Span,     ///< (string, most) gives how many characters `strtod` takes for a number.
+  Real,     ///< (string, most, is for a `float`) gives that number.
   Put,      ///< (character) writes to the standard output of a test.
 };
 
@@ -149,6 +156,7 @@ enum class Op : uint8_t {
   Load,        ///< The cell that operand 0 points to.
   Store,       ///< As Assign, to the cell that operand 1 points to.
   Primitive,   ///< `constant` says which.
+  Math,        ///< A function of math.h; `constant` says which.
 };
 
 struct Expr {
@@ -276,6 +284,7 @@ struct Program {
   FunctionId entry = None;
   StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
   std::vector<llvm::SMRange> files; ///< The texts; empty if it is not one of C files.
+  llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }
@@ -299,6 +308,8 @@ struct Program {
   static int64_t normalize(ScalarType type, int64_t value) {
     if (type.width <= 1)
       return value != 0;
+    if (type.isFloat)
+      return value;
     unsigned unused = 64U - type.width;
     uint64_t high = static_cast<uint64_t>(value) << unused;
     return type.isSigned ? static_cast<int64_t>(high) >> unused : static_cast<int64_t>(high >> unused);

@@ -104,6 +104,8 @@ public:
   llvm::ArrayRef<Term> assumptions() const;
   /// The loops that `followsConstants` took beyond the bound.
   const LoopRounds &rounds() const;
+  /// What has been counted against `maxSteps`.
+  uint64_t steps() const;
   /// None, or why the formula is incomplete: Time, Memory, or States for maxSteps.
   Budget::Limit limit() const;
 

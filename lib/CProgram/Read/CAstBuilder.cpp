@@ -6,8 +6,11 @@
 
 #include "tenon/Syntax/Parser.h"
 
+#include "llvm/ADT/APFloat.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
+
+#include <numeric>
 
 namespace tenon {
 
@@ -112,8 +115,8 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
     return;
   case CTokenType::Float:
   case CTokenType::Double:
-    refuse(word.source, "floating point numbers (`" + word.text + "`) are");
-    result.type.kind = CType::Kind::Bad;
+    result.type.kind = CType::Kind::Floating;
+    result.type.width = word.type == CTokenType::Float ? 32 : 64;
     return;
   case CTokenType::TypeName:
     return namedType(word, result);
@@ -135,7 +138,7 @@ void CAstBuilder::finishType(Specifiers &result, const unsigned (&counts)[8]) {
   if (counts[ShortWord])
     result.type.width = 16;
   if (counts[LongWord])
-    result.type.width = 64;
+    result.type.width = result.type.kind == CType::Kind::Floating ? 128 : 64;
   if (counts[UnsignedWord])
     result.type.isSigned = false;
   if (counts[SignedWord])
@@ -172,8 +175,15 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool
       result.type.kind = CType::Kind::Bad;
     }
   }
+  bool isDouble = result.type.width == 64;
   finishType(result, counts);
   result.type.range = range(rule);
+  if (result.type.kind == CType::Kind::Floating) {
+    if (std::accumulate(counts, std::end(counts), 0U) > (isDouble && counts[LongWord] ? 1U : 0U))
+      diagnostics.error(range(rule), "the floating types are `float`, `double` and `long double`");
+    else if (counts[LongWord])
+      diagnostics.warning(Warning::IgnoredConstruct, range(rule), "`long double` has the precision of `double` here");
+  }
   result.type.isConst |= result.isConst;
   return result;
 }
@@ -189,7 +199,12 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool 
   if (rule->members.empty())
     refuse(span(rule), "structs without members are");
   std::vector<CDeclarator> members;
+  std::vector<CAssertion> assertions;
   for (P::MemberContext *member : rule->members) {
+    if (member->claim) {
+      assertions.push_back(assertion(member->claim).assertion);
+      continue;
+    }
     Specifiers specs = specifiers(member->specs);
     if (member->items.empty())
       refuse(span(member), "members without a name are");
@@ -201,6 +216,7 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool 
     }
   }
   record->members = context.copy(members);
+  record->assertions = context.copy(assertions);
 }
 
 CType CAstBuilder::typeName(P::TypeNameContext *rule) {
@@ -259,13 +275,11 @@ CInitializer *CAstBuilder::initializer(P::InitializerContext *rule) {
     node->value = rule->value ? assignment(rule->value) : nullptr;
     return node;
   }
-  if (rule->designators.size() > 1)
-    refuse(span(rule->designators[1]), "several designators in a row are");
+  std::vector<CDesignator> designators;
+  for (P::DesignatorContext *item : rule->designators)
+    designators.push_back({item->index ? conditional(item->index) : nullptr, item->name ? token(item->name).text : ""});
   CInitializer *node = initializer(rule->designated);
-  if (P::DesignatorContext *first = rule->designators.front(); first->index)
-    node->index = conditional(first->index);
-  else
-    node->member = token(first->name).text;
+  node->designators = context.copy(designators);
   return node;
 }
 
@@ -298,6 +312,12 @@ CDeclaration CAstBuilder::declaration(const Specifiers &specs, llvm::ArrayRef<In
   }
   return {where,      context.copy(items),    specs.isExtern,         specs.isStatic,
           specs.type, context.copy(typedefs), context.copy(functions)};
+}
+
+CDeclaration CAstBuilder::assertion(P::StaticAssertionContext *rule) {
+  CDeclaration result{range(rule), {}};
+  result.assertion = {conditional(rule->condition), rule->reason.empty() ? "" : string(rule->reason)->text};
+  return result;
 }
 
 CDeclaration CAstBuilder::declaration(P::DeclarationContext *rule) {
@@ -368,6 +388,8 @@ CFunction CAstBuilder::function(const Specifiers &specs, const Shape &shape, llv
 
 void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &items) {
   output = &items;
+  if (rule->claim)
+    return items.push_back({std::nullopt, assertion(rule->claim)});
   Specifiers specs = specifiers(rule->specs);
   if (specs.type.isDefinition && !rule->tail)
     items.push_back({std::nullopt, declaration(specs, {}, range(rule))});
@@ -392,7 +414,9 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
     } else {
       item.function->hasParameters = true;
     }
+    functionName = form.name.name;
     item.function->body = block(rule->content);
+    functionName = {};
     items.push_back(item);
     return;
   }
@@ -429,6 +453,23 @@ const CStmt *CAstBuilder::innerStatement(P::StatementContext *rule) {
   return statement(rule);
 }
 
+/// A statement with labels becomes a block.
+const CStmt *CAstBuilder::branchStatement(P::BranchContext *rule) {
+  if (rule->labels.empty())
+    return innerStatement(rule->content);
+  std::vector<const CStmt *> items;
+  for (const antlr4::Token *name : rule->labels) {
+    CStmt *label = make(CStmt::Kind::Label, rule);
+    label->label = token(name).text;
+    label->range = span(name).range;
+    items.push_back(label);
+  }
+  items.push_back(innerStatement(rule->content));
+  CStmt *node = make(CStmt::Kind::Block, rule);
+  node->items = context.copy(items);
+  return node;
+}
+
 const CStmt *CAstBuilder::ifStatement(P::StatementContext *rule) {
   auto scope = openScope();
   std::vector<CStmt *> branches;
@@ -436,10 +477,10 @@ const CStmt *CAstBuilder::ifStatement(P::StatementContext *rule) {
     CStmt *branch = make(CStmt::Kind::If, rule->inner[i]);
     branch->range.Start = range(rule->conditions[i]).Start;
     branch->expr = expression(rule->conditions[i]);
-    branch->first = innerStatement(rule->inner[i]);
+    branch->first = branchStatement(rule->inner[i]);
     branches.push_back(branch);
   }
-  const CStmt *otherwise = rule->otherwise ? innerStatement(rule->otherwise) : nullptr;
+  const CStmt *otherwise = rule->otherwise ? branchStatement(rule->otherwise) : nullptr;
   for (size_t i = 0; i < branches.size(); ++i)
     branches[i]->second = i + 1 < branches.size() ? branches[i + 1] : otherwise;
   branches.front()->range = range(rule);
@@ -518,8 +559,8 @@ const CStmt *CAstBuilder::statement(P::StatementContext *rule) {
   }
   if (rule->label)
     return jumpOrLabel(rule, CStmt::Kind::Label);
-  if (rule->declares) {
-    CDeclaration declared = declaration(rule->declares);
+  if (rule->declares || rule->claim) {
+    CDeclaration declared = rule->claim ? assertion(rule->claim) : declaration(rule->declares);
     CStmt *node = make(CStmt::Kind::Declare, rule);
     node->declaration = declared;
     return node;
@@ -745,23 +786,27 @@ const CExpr *CAstBuilder::postfixed(const CExpr *result, llvm::ArrayRef<P::Suffi
 const CExpr *CAstBuilder::primary(P::PrimaryContext *rule) {
   if (rule->name) {
     CExpr *node = make(Kind::Name, span(rule), span(rule));
-    node->name = token(rule->name).text;
+    llvm::StringRef word = token(rule->name).text;
+    if (!functionName.empty() && llvm::is_contained({"__func__", "__FUNCTION__", "__PRETTY_FUNCTION__"}, word)) {
+      node->kind = Kind::String;
+      node->text = functionName;
+    } else {
+      node->name = word;
+    }
     return node;
   }
   if (rule->integer)
     return integer(token(rule->integer));
   if (rule->character)
     return character(token(rule->character));
-  if (rule->floating) {
-    refuse(span(rule), "floating point numbers are");
-    return bad(span(rule));
-  }
+  if (rule->floating)
+    return floating(token(rule->floating));
   if (!rule->strings.empty())
     return string(rule->strings);
   if (rule->compound) {
-    refuse(span(rule), "statements within expressions are");
-    block(rule->compound);
-    return bad(span(rule));
+    CExpr *node = make(Kind::Block, span(rule), span(rule));
+    node->body = block(rule->compound);
+    return node;
   }
   // Parentheses belong to what is in them.
   const CExpr *inner = expression(rule->inner);
@@ -789,6 +834,18 @@ const CExpr *CAstBuilder::integer(const CToken &number) {
   node->type.width = !isLong && (fitsInt || (fitsUnsigned && (isUnsigned || !isDecimal))) ? 32 : 64;
   bool fitsSigned = node->type.width == 32 ? fitsInt : fitsLong;
   node->type.isSigned = !isUnsigned && fitsSigned;
+  return node;
+}
+
+const CExpr *CAstBuilder::floating(const CToken &number) {
+  CExpr *node = make(Kind::Floating, number.source, number.source);
+  char suffix = llvm::toLower(number.text.back());
+  node->type.kind = CType::Kind::Floating;
+  node->type.width = suffix == 'f' ? 32 : suffix == 'l' ? 128 : 64;
+  llvm::APFloat real(suffix == 'f' ? llvm::APFloat::IEEEsingle() : llvm::APFloat::IEEEdouble());
+  if (auto read = real.convertFromString(number.text.rtrim("fFlL"), llvm::APFloat::rmNearestTiesToEven); !read)
+    diagnostics.error(number.source.range, "this number cannot be read: " + llvm::toString(read.takeError()));
+  node->value = llvm::bit_cast<uint64_t>(real.convertToDouble());
   return node;
 }
 

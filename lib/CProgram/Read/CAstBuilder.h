@@ -66,6 +66,7 @@ private:
   template <typename Declarator> Shape shape(const Specifiers &specs, Declarator *rule);
   ast::CDeclarator declared(const Shape &shape, P::InitializerContext *initial = nullptr);
   ast::CDeclaration declaration(P::DeclarationContext *rule);
+  ast::CDeclaration assertion(P::StaticAssertionContext *rule);
   using InitDeclarator = std::pair<P::DeclaratorContext *, P::InitializerContext *>;
   ast::CDeclaration declaration(const Specifiers &specs, llvm::ArrayRef<InitDeclarator> rules, llvm::SMRange where);
   ast::CInitializer *initializers(llvm::ArrayRef<P::InitializerContext *> rules, llvm::SMRange where);
@@ -79,6 +80,7 @@ private:
   // Statements.
   const ast::CStmt *statement(P::StatementContext *rule);
   const ast::CStmt *innerStatement(P::StatementContext *rule);
+  const ast::CStmt *branchStatement(P::BranchContext *rule);
   const ast::CStmt *ifStatement(P::StatementContext *rule);
   const ast::CStmt *loop(P::StatementContext *rule, size_t word);
   const ast::CStmt *jumpOrLabel(P::StatementContext *rule, ast::CStmt::Kind kind);
@@ -96,6 +98,7 @@ private:
   const ast::CExpr *postfixed(const ast::CExpr *result, llvm::ArrayRef<P::SuffixContext *> suffixes);
   const ast::CExpr *primary(P::PrimaryContext *rule);
   const ast::CExpr *integer(const CToken &token);
+  const ast::CExpr *floating(const CToken &token);
   const ast::CExpr *character(const CToken &token);
   const ast::CExpr *string(const std::vector<antlr4::Token *> &parts);
   uint64_t escape(llvm::StringRef &rest, llvm::SMRange where);
@@ -119,6 +122,7 @@ private:
   std::vector<TypeScope> scopes = std::vector<TypeScope>(1); ///< The innermost is last.
   llvm::DenseSet<const void *> definedTags;
   std::vector<ast::CExternal> *output = nullptr;
+  llvm::StringRef functionName; ///< It is empty outside of functions.
 };
 
 } // namespace tenon

@@ -4,6 +4,7 @@
 
 #include "CLibrary.h"
 
+#include "tenon/CProgram/FloatingPoint.h"
 #include "tenon/Support/Portable.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -89,6 +90,7 @@ VarId CElaborator::addVariable(TypeId type, const ast::CName &name) {
   variable.function = function;
   variable.range = shown(name.source).range;
   setType(id, type);
+  noteFloating(variable.type, variable.range);
   return id;
 }
 
@@ -182,6 +184,12 @@ void CElaborator::checkGlobalSizes() {
 //===----------------------------------------------------------------------===//
 // Functions
 //===----------------------------------------------------------------------===//
+
+/// The tasks of SV-COMP define these functions to say what has to hold, so a repair leaves them and their arguments
+/// alone.
+static bool isClaimHelper(llvm::StringRef name) {
+  return llvm::is_contained({"__VERIFIER_assert", "assume_abort_if_not", "reach_error"}, name);
+}
 
 static bool isSameType(const ast::CType &a, const ast::CType &b) {
   bool isVoid = a.kind == ast::CType::Kind::Void;
@@ -283,6 +291,12 @@ void CElaborator::defineFunction(uint32_t number) {
   function = callable.id;
   instance = callable.instance;
   llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
+  llvm::SaveAndRestore isFixed(inClaim, isClaimHelper(declared.name.name));
+  if (declared.name.name == "reach_error" && declared.body->items.empty())
+    diagnostics
+        .warning(Warning::IgnoredConstruct, declared.name.source.range,
+                 "`reach_error` does nothing, so a call of it is no error")
+        .note("`assert(0);` in its body makes it one");
   undeclared.clear();
   scopes.assign(1, Scope());
   std::vector<StmtId> lengths = defineParameters(declared);
@@ -408,6 +422,8 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
   if (wideToVoid.isValid() && voidToBytes.isValid())
     diagnostics.error(voidToBytes, "the bytes of other types are outside the subset of C")
         .note(wideToVoid, "a `void *` may come from here");
+  if (program.isMath && program.floating.isValid())
+    diagnostics.error(program.floating, "floating point numbers are outside the subset of C with `--int=math`");
   if (!diagnostics.hasErrors())
     chooseEntry();
 }
@@ -480,7 +496,7 @@ StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
 /// The value is compared with one case after the other.
 StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
-  ExprId given = numeric(stmt->expr);
+  ExprId given = integral(numeric(stmt->expr), stmt->expr);
   given = given == None ? number(0, ScalarType::integer(), &nowhere, true) : promoted(given);
   Place chosen = whole(temporary(typeFor(node(given).type)));
   std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
@@ -656,9 +672,8 @@ StmtId CElaborator::claim(const ast::CExpr *call, bool isAssert, llvm::SMRange r
     diagnostics.error(call->mark.range, "`" + call->name + "` has one condition");
     return None;
   }
-  inClaim = true;
+  llvm::SaveAndRestore isFixed(inClaim, true);
   ExprId test = condition(call->operands[0], UnitKind::Condition, true);
-  inClaim = false;
   if (test == None)
     return None;
   StmtId id = add(isAssert ? StmtKind::Assert : StmtKind::Assume, range);
@@ -704,6 +719,11 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   }
   if (expr->kind == E::Cast && expr->type.kind == ast::CType::Kind::Void)
     return expressionStatement(expr->operands[0], range);
+  // The preprocessor of GCC makes such a block of `assert`.
+  if (expr->kind == E::Block) {
+    llvm::SaveAndRestore isFixed(inClaim, true);
+    return block(expr->body);
+  }
   // `(void)x;` only keeps the compiler quiet.
   if (expr->kind == E::Name && find(expr->name))
     return None;
@@ -713,8 +733,9 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
     Symbol *symbol = find(expr->name);
     bool isDefined = symbol && symbol->kind == Symbol::Kind::Function && callables[symbol->id].isDefined;
     if (!isDefined) {
-      bool isAssert = expr->name == "assert" || expr->name == "__CPROVER_assert";
-      bool isAssume = expr->name == "assume" || expr->name == "__CPROVER_assume" || expr->name == "__VERIFIER_assume";
+      bool isAssert = llvm::is_contained({"assert", "__CPROVER_assert", "__VERIFIER_assert"}, expr->name);
+      bool isAssume =
+          llvm::is_contained({"assume", "__CPROVER_assume", "__VERIFIER_assume", "assume_abort_if_not"}, expr->name);
       if (isAssert || isAssume)
         return claim(expr, isAssert, range);
       bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
@@ -810,7 +831,13 @@ ExprId CElaborator::make(Op op, ScalarType type, const SourceSpan &source, const
   result.source = shown(source);
   result.mark = shown(mark);
   result.operands.assign(operands.begin(), operands.end());
+  noteFloating(type, result.source.range);
   return program.addExpr(std::move(result));
+}
+
+void CElaborator::noteFloating(ScalarType type, llvm::SMRange where) {
+  if (type.isFloat && !program.floating.isValid())
+    program.floating = where;
 }
 
 ExprId CElaborator::number(int64_t value, ScalarType type, const ast::CExpr *expr, bool isImplicit) {
@@ -824,7 +851,8 @@ ExprId CElaborator::convert(ExprId id, ScalarType type, bool isImplicit) {
   Expr &from = program.exprs[id];
   if (from.type == type)
     return id;
-  bool isNumber = from.op == Op::Constant && !from.type.isTruth() && type.width > 1;
+  bool isNumber =
+      from.op == Op::Constant && !from.type.isTruth() && type.width > 1 && !from.type.isFloat && !type.isFloat;
   if (isNumber && (program.isMath || Program::normalize(type, from.constant) == from.constant)) {
     from.type = type;
     return id;
@@ -867,6 +895,8 @@ ExprId CElaborator::promoted(ExprId id) {
 /// The usual arithmetic conversions.
 ScalarType CElaborator::common(ExprId left, ExprId right) const {
   ScalarType a = node(left).type, b = node(right).type;
+  if (a.isFloat || b.isFloat)
+    return !b.isFloat || (a.isFloat && a.width > b.width) ? a : b;
   ScalarType result = ScalarType::integer();
   result.width = std::max({a.width, b.width, result.width});
   result.isSigned = (a.width < result.width || a.isSigned) && (b.width < result.width || b.isSigned);
@@ -878,6 +908,8 @@ ScalarType CElaborator::scalar(const ast::CType &type) const {
     return known->second.type;
   if (type.kind == ast::CType::Kind::Bool)
     return ScalarType::boolean();
+  if (type.kind == ast::CType::Kind::Floating)
+    return ScalarType::floating(static_cast<uint8_t>(type.width));
   return {static_cast<uint8_t>(type.width), type.isSigned};
 }
 
@@ -903,7 +935,11 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   switch (expr->kind) {
   case Kind::Bad:
     return None;
+  case Kind::Block:
+    error(expr, "the value of statements within an expression is outside the subset of C");
+    return None;
   case Kind::Integer:
+  case Kind::Floating:
     return number(static_cast<int64_t>(expr->value), scalar(expr->type), expr, false);
   case Kind::Name:
     return name(expr);
@@ -975,6 +1011,13 @@ ExprId CElaborator::numeric(const ast::CExpr *expr) {
   return id != None && node(id).type.isPointer() ? coerce(id, ScalarType::integer(), expr) : id;
 }
 
+ExprId CElaborator::integral(ExprId id, const ast::CExpr *expr) {
+  if (id == None || !node(id).type.isFloat)
+    return id;
+  error(expr, "an integer is needed here, not a `" + spell(typeFor(node(id).type)) + "`");
+  return None;
+}
+
 ExprId CElaborator::cast(const ast::CExpr *expr) {
   TypeId type = resolve(expr->type);
   if (type == None)
@@ -1006,7 +1049,7 @@ ExprId CElaborator::unary(const ast::CExpr *expr) {
   case ast::UnaryOperator::Not:
     return make(Op::Not, ScalarType::truth(), expr->source, expr->mark, {truth(inner)});
   case ast::UnaryOperator::Complement:
-    if (refuseMath(Op::Complement, expr))
+    if (refuseMath(Op::Complement, expr) || integral(inner, expr) == None)
       return None;
     inner = promoted(inner);
     return make(Op::Complement, node(inner).type, expr->source, expr->mark, {inner});
@@ -1071,7 +1114,11 @@ bool CElaborator::refuseMath(Op op, const ast::CExpr *expr) {
 ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
   if (left == None || right == None || refuseMath(op, expr))
     return None;
-  if (node(left).type.isPointer() || node(right).type.isPointer())
+  bool hasPointer = node(left).type.isPointer() || node(right).type.isPointer();
+  if ((hasPointer || op == Op::Remainder || isBitOperator(op)) &&
+      (integral(left, expr) == None || integral(right, expr) == None))
+    return None;
+  if (hasPointer)
     return pointerArithmetic(op, left, right, expr);
   left = promoted(left);
   right = promoted(right);
@@ -1232,8 +1279,10 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
         .note(symbol->range, "it is declared here");
     return None;
   }
-  if (!isProvided(expr->name))
+  if (!isProvided(expr->name)) {
+    llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimHelper(expr->name));
     return functionCall(expr, symbol->id);
+  }
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
   if (llvm::StringRef what = refusedLibrary(expr->name); !what.empty()) {
@@ -1250,6 +1299,11 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     const ast::CFunction &declared = callables[symbol->id].declaration;
     if (declared.isBad)
       return None;
+    if (declared.result.kind == ast::CType::Kind::Floating) {
+      error(expr,
+            "arbitrary floating point numbers are outside the subset of C: `" + expr->name + "` is defined nowhere");
+      return None;
+    }
     if (declared.result.kind != ast::CType::Kind::Integer && declared.result.kind != ast::CType::Kind::Bool) {
       diagnostics.error(expr->mark.range, "`" + expr->name + "` is declared, but defined nowhere")
           .note("a function that gives back a number may be without a definition: its values are arbitrary");
@@ -1306,22 +1360,23 @@ ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
   return id;
 }
 
-bool CElaborator::checkCount(const ast::CExpr *expr, const ast::CFunction &declared) {
-  size_t wanted = declared.parameters.size(), given = expr->operands.size();
+bool CElaborator::checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared) {
+  size_t given = expr->operands.size();
   if (wanted == given)
     return true;
   Diagnostic &message = diagnostics.error(expr->mark.range, "`" + expr->name + "` has " + llvm::Twine(wanted) +
                                                                 (wanted == 1 ? " parameter" : " parameters") +
                                                                 ", not " + llvm::Twine(given));
   if (!isProvided(expr->name))
-    message.note(declared.name.source.range, "it is declared here");
+    message.note(declared, "it is declared here");
   return false;
 }
 
 ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
   Callable &callable = callables[number];
   callable.isCalled |= caller != number;
-  if (callable.declaration.isBad || callable.result == None || !checkCount(expr, callable.declaration))
+  if (callable.declaration.isBad || callable.result == None ||
+      !checkCount(expr, callable.declaration.parameters.size(), callable.declaration.name.source.range))
     return None;
   llvm::SmallVector<ExprId, 4> arguments;
   for (auto [argument, type] : llvm::zip(expr->operands, callable.parameters)) {
@@ -1404,6 +1459,11 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
       return std::nullopt;
     operands.push_back(*value);
   }
+  bool isOperator = (expr.op >= Op::Negate && expr.op <= Op::NotEqual) || expr.op == Op::Math;
+  if (isOperator && (expr.type.isFloat || node(expr.operands[0]).type.isFloat)) {
+    FloatingResult result = computeFloating(expr, node(expr.operands[0]).type, operands.front(), operands.back());
+    return result.isDefined ? std::optional(result.value) : std::nullopt;
+  }
   switch (expr.op) {
   case Op::Constant:
     return expr.constant;
@@ -1451,7 +1511,7 @@ std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::
   size_t errors = diagnostics.errorCount();
   Trial trial(program);
   bool isConverted = type != None && (!program.isMath || valueType(type).isPointer());
-  ExprId id = isConverted ? valueAs(expr, valueType(type)) : numeric(expr);
+  ExprId id = isConverted ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
   std::optional<int64_t> result = id == None || node(id).type.isStruct ? std::nullopt : fold(id);
   if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())
     error(expr, what + " must be constant");

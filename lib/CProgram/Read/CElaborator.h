@@ -85,6 +85,7 @@ private:
   TypeId structFor(const ast::CStruct *record);
   void defineStruct(const ast::CStruct *record);
   void defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items);
+  void checkAssertion(const ast::CAssertion &assertion);
   TypeId typeOf(const ast::CExpr *expr);
   ScalarType valueType(TypeId type) const;
   bool is(TypeId type, ObjectType::Kind kind) const { return type != None && program.types[type].kind == kind; }
@@ -125,7 +126,8 @@ private:
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
   int64_t flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts);
-  int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts);
+  int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts,
+                       llvm::ArrayRef<ast::CDesignator> path = {});
   std::vector<InitialPart> initialParts(VarId variable, const ast::CInitializer *initial);
   void initializeStatic(VarId variable, const ast::CInitializer *initial);
   std::vector<ExprId> initialize(VarId variable, const ast::CDeclarator &item);
@@ -184,6 +186,9 @@ private:
   ExprId name(const ast::CExpr *expr);
   ExprId cast(const ast::CExpr *expr);
   ExprId numeric(const ast::CExpr *expr);
+  /// Refuses a floating point number.
+  ExprId integral(ExprId id, const ast::CExpr *expr);
+  void noteFloating(ScalarType type, llvm::SMRange where);
   ExprId unary(const ast::CExpr *expr);
   ExprId binary(const ast::CExpr *expr);
   ExprId logical(const ast::CExpr *expr);
@@ -204,12 +209,13 @@ private:
   /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
   std::optional<ExprId> intrinsicCall(const ast::CExpr *expr);
+  std::optional<ExprId> mathCall(const ast::CExpr *expr);
   ExprId printEither(const ast::CExpr *call);
   bool dropStream(ast::CExpr &call);
   std::string formatText(const ast::CExpr *call, Instance &wanted);
   bool findElement(const ast::CExpr *call, Instance &wanted);
   uint32_t callableOfLibrary(llvm::StringRef text, const Instance &wanted);
-  bool checkCount(const ast::CExpr *expr, const ast::CFunction &function);
+  bool checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
 
   ExprId make(Op op, seq::ScalarType type, const SourceSpan &source, const SourceSpan &mark,
               llvm::ArrayRef<ExprId> operands = {});

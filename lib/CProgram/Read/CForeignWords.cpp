@@ -20,10 +20,8 @@ enum class Place {
 
 static Place placeOf(llvm::StringRef word) {
   return WordSwitch<Place>(word)
-      .on({"_Thread_local", "_Atomic", "_Noreturn", "_Alignas", "_Complex"}, Place::Nothing)
-      .on({"__attribute__", "__attribute", "__declspec", "__extension__", "__thread"}, Place::Nothing)
-      .on({"__restrict", "__restrict__", "__inline", "__inline__", "__volatile__"}, Place::Nothing)
-      .on({"_Static_assert", "asm", "__asm__", "__asm"}, Place::Statement)
+      .on({"_Thread_local", "_Atomic", "_Alignas", "_Complex", "__declspec", "__thread"}, Place::Nothing)
+      .on({"asm", "__asm__", "__asm"}, Place::Statement)
       .on({"_Alignof", "__alignof__", "_Generic", "__builtin_offsetof"}, Place::Number)
       .on({"typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64"}, Place::Type)
       .otherwise(Place::Known);
@@ -45,15 +43,59 @@ static void become(CToken &token, size_t type, llvm::StringRef text) {
   token.text = text;
 }
 
+/// GCC has a second spelling for some words of C, such as `__const` and `__inline__`.
+static void respellKeyword(CToken &token) {
+  using Keyword = std::pair<llvm::StringRef, size_t>;
+  if (token.type == CTokenType::Identifier && token.text.starts_with("__"))
+    for (auto [word, type] : {Keyword("const", CTokenType::Const), Keyword("inline", CTokenType::Inline),
+                              Keyword("restrict", CTokenType::Restrict), Keyword("signed", CTokenType::Signed),
+                              Keyword("volatile", CTokenType::Volatile)})
+      if (token.text.trim('_') == word)
+        become(token, type, word);
+}
+
+/// These attributes only ask for warnings, guide the optimizer or promise something to it. Any other one may change
+/// what the program does, as `packed`, `cleanup` and `constructor` do.
+static bool isHarmlessAttribute(llvm::StringRef name) {
+  return llvm::is_contained(
+      llvm::split("access alloc_align alloc_size always_inline artificial cold const deprecated fallthrough flatten "
+                  "format format_arg hot leaf malloc no_instrument_function noclone noinline nonnull nonstring "
+                  "noreturn nothrow pure returns_nonnull sentinel unused used visibility warn_unused_result",
+                  ' '),
+      name.trim('_'));
+}
+
+/// Reports what is not harmless in `((a, b(…)))`.
+static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &diagnostics) {
+  size_t depth = 0;
+  for (const CToken *token : list)
+    if (token->type == CTokenType::LeftParen)
+      ++depth;
+    else if (token->type == CTokenType::RightParen)
+      --depth;
+    else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text))
+      diagnostics.error(token->source.range, "the attribute `" + token->text + "` is outside the subset of C");
+}
+
 std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, DiagnosticEngine &diagnostics) {
   std::vector<CToken *> result;
   auto typeAt = [&](size_t i) { return i < tokens.size() ? tokens[i]->type : antlr4::Token::EOF; };
   auto refuse = [&](const CToken &token, const llvm::Twine &what) {
     diagnostics.error(token.source.range, what + " outside the subset of C");
   };
+  for (CToken *token : tokens)
+    respellKeyword(*token);
   size_t depth = 0;
   for (size_t i = 0; i < tokens.size(); ++i) {
     CToken &token = *tokens[i];
+    if (token.text == "__extension__" || token.text == "_Noreturn")
+      continue;
+    if ((token.text == "__attribute__" || token.text == "__attribute") && typeAt(i + 1) == CTokenType::LeftParen) {
+      size_t end = endOfParentheses(tokens, i + 1);
+      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), diagnostics);
+      i = end - 1;
+      continue;
+    }
     depth += token.type == CTokenType::LeftBrace ? 1 : 0;
     depth -= token.type == CTokenType::RightBrace && depth > 0 ? 1 : 0;
     bool isBehindBracket = i > 0 && typeAt(i - 1) == CTokenType::LeftBracket;

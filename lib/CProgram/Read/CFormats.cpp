@@ -7,7 +7,10 @@
 
 namespace tenon {
 
-static llvm::StringRef integerWord(unsigned bits) {
+static llvm::StringRef typeWord(FormatArgument number) {
+  unsigned bits = number.bits;
+  if (number.isFloat)
+    return bits == 32 ? "float" : bits == 64 ? "double" : "long double";
   return bits == 1 ? "_Bool" : bits == 8 ? "char" : bits == 16 ? "short" : bits == 32 ? "int" : "long";
 }
 
@@ -36,6 +39,7 @@ struct FormatConversion {
     width = number();
     if (rest.consume_front("."))
       precision = number();
+    bool isLongest = rest.starts_with("L") || rest.starts_with("ll");
     if (rest.consume_front("I64") || !take("lLjzt").empty())
       bits = 64;
     else if (rest.consume_front("h"))
@@ -43,24 +47,35 @@ struct FormatConversion {
     letter = rest.empty() ? '\0' : rest.front();
     rest = rest.substr(1);
     text = text.drop_back(rest.size());
+    if (isReal() && isLongest)
+      bits = 128;
   }
 
   bool isNumber() const { return llvm::StringRef("diuxXo").contains(letter); }
-  bool isSigned() const { return letter == 'd' || letter == 'i'; }
+  bool isReal() const { return llvm::StringRef("fFeEgG").contains(letter) && bits >= 32; }
+  bool isSigned() const { return letter == 'd' || letter == 'i' || isReal(); }
   bool is(char wanted) const { return letter == wanted && bits == 32; }
   int base() const { return letter == 'o' ? 8 : llvm::toLower(letter) == 'x' ? 16 : 10; }
   int has(char flag) const { return flags.contains(flag); }
-  llvm::StringRef word() const { return integerWord(bits); }
+  llvm::StringRef word() const { return typeWord({bits, isReal()}); }
   std::string type() const { return (isSigned() ? "" : "unsigned ") + word().str(); }
 };
 
 } // namespace
 
-static std::string addParameter(FormatFunction &function, const std::string &type, unsigned width) {
-  std::string name = "a" + std::to_string(function.widths.size());
-  function.widths.push_back(width);
+static std::string addParameter(FormatFunction &function, const std::string &type, unsigned bits,
+                                bool isFloat = false) {
+  std::string name = "a" + std::to_string(function.wanted.size());
+  function.wanted.push_back({bits, isFloat});
   function.text += ", " + type + " " + name;
   return name;
+}
+
+/// The statement that reports an argument, counted from 1, whose number is not of the kind or width of its conversion.
+static std::string wrongArgument(size_t position, FormatArgument given, FormatArgument wanted) {
+  if (given.isFloat != wanted.isFloat)
+    return llvm::formatv("__no_{0}({1});", wanted.isFloat ? "real" : "integer", position);
+  return llvm::formatv("__wrong_width({0}, {1}, {2});", position, given.bits, wanted.bits);
 }
 
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
@@ -76,13 +91,20 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       rest = rest.drop_front(rest.starts_with("%%") ? 2 : plain);
       continue;
     }
-    FormatConversion c(rest, "-+ 0");
+    FormatConversion c(rest, "-+ 0#");
     std::string width = c.width == "*" ? addParameter(result, "int", 32) : c.width.str();
     std::string precision = c.precision == "*" ? addParameter(result, "int", 32) : c.precision.str();
     if (c.has('-'))
       width = llvm::formatv("-abs({0})", width).str();
-    if (c.isNumber()) {
-      int plus = !c.isSigned() ? 0 : c.has('+') ? '+' : c.has(' ') ? ' ' : 0;
+    int plus = !c.isSigned() ? 0 : c.has('+') ? '+' : c.has(' ') ? ' ' : 0;
+    if (c.isReal()) {
+      result.hasFloat = true;
+      body += llvm::formatv("__put_real({0}, {1}, '{2}', {3}, {4}, {5}, {6});",
+                            addParameter(result, "double", std::max(c.bits, 64U), true), plus, c.letter, width,
+                            precision, c.has('0'), c.has('#'));
+    } else if (c.has('#')) {
+      result.refused = c.text.str();
+    } else if (c.isNumber()) {
       // The digits of 32 bits are much cheaper for the solver.
       body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};"
                             "__put_number(&size{0}, {0} < 0 ? '-' : {2}, {3}, '{4}', {5}, {6}, {7});",
@@ -101,9 +123,10 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
   }
   result.text += ") { __count = 0;";
   // An argument that is too wide only loses its upper half, but that of a narrow one is whatever the register held.
-  for (size_t i = 0; i < std::min(given.size(), result.widths.size()); ++i)
-    if (result.widths[i] == 64 && given[i].bits < 64)
-      result.text += llvm::formatv("__wrong_width({0}, {1}, 64);", i + 1, given[i].bits);
+  for (auto [i, pair] : llvm::enumerate(llvm::zip(given, result.wanted)))
+    if (auto [has, wanted] = pair; has.isFloat != wanted.isFloat || (has.bits == 128) != (wanted.bits == 128) ||
+                                   (!has.isFloat && wanted.bits == 64 && has.bits < 64))
+      result.text += wrongArgument(i + 1, has, wanted);
   if (isToString || name == "eprintf") {
     if (!isToString)
       result.text += "if (!__is_used()) {" + reads + "return 0; } char *to = 0; int room = 0;";
@@ -138,18 +161,18 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
   result.text = llvm::formatv("int {0}({1}char *format", name, isFromString ? "char *from, " : "");
   std::string faults, fromText, arbitrary;
   // Compilers accept an argument of the wrong type, so the parameter takes that type and the call is undefined.
-  auto addTarget = [&](const std::string &type, unsigned bits) {
-    size_t position = result.widths.size() + 1;
+  auto addTarget = [&](const std::string &type, unsigned bits, bool isFloat = false) {
+    size_t position = result.wanted.size() + 1;
     FormatArgument argument = position <= given.size() ? given[position - 1] : FormatArgument();
     if (argument.bits && !argument.isPointer) {
-      std::string nowhere = addParameter(result, "long", bits) + "_null";
+      std::string nowhere = addParameter(result, argument.isFloat ? "double" : "long", bits, isFloat) + "_null";
       faults += llvm::formatv("__no_pointer({0}); {1} *{2} = 0;", position, type, nowhere);
       return nowhere;
     }
-    if (!argument.bits || !bits || argument.bits == bits)
-      return addParameter(result, type + " *", bits);
-    faults += llvm::formatv("__wrong_width({0}, {1}, {2});", position, argument.bits, bits);
-    return addParameter(result, integerWord(argument.bits).str() + " *", bits);
+    if (!argument.bits || !bits || (argument.bits == bits && argument.isFloat == isFloat))
+      return addParameter(result, type + " *", bits, isFloat);
+    faults += wrongArgument(position, argument, {bits, isFloat});
+    return addParameter(result, typeWord(argument).str() + " *", bits, isFloat);
   };
   for (llvm::StringRef rest = format.split('\0').first; !rest.empty();) {
     if (rest.front() != '%' || rest.starts_with("%%")) {
@@ -174,6 +197,12 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       any = llvm::formatv("*{0} = nondet_{1}{2}();", to, c.isSigned() ? "" : "u", c.word());
       if (c.width != "0" && c.letter == 'd')
         any += llvm::formatv("assume(__has_digits(*{0}, {1}));", to, most);
+    } else if (c.isReal()) {
+      result.hasFloat = true;
+      std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits, true);
+      fromText += llvm::formatv("__skip(); if (!(size = __span(__in, {0}))) goto end; __in += size;", most);
+      store = llvm::formatv("*{0} = __real(__in - size, size, {1});", to, int(c.bits == 32));
+      any = "*" + to + " = nondet_int();"; // Such a run is refused as soon as it takes an input.
     } else if (c.is('c') && (c.width == "0" || c.width == "1")) {
       std::string to = c.has('*') ? "" : addTarget("char", 8);
       fromText += "if (!*__in) goto end; __in++;";

@@ -5,8 +5,9 @@
 //   - `struct T` is the type that the caller's first argument points to, or that the result of `malloc` is to point to.
 //     `__cells()` counts its cells, and `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
-//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text` and `__write` are the seq::Primitives, and
-//     `__exit` and `__unsupported` are statements.
+//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text`, `__digits`, `__span`, `__real` and `__write`
+//   are
+//     the seq::Primitives, and `__exit` and `__unsupported` are statements.
 //   - `__is_strict()` and the names of faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
 // There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
@@ -51,6 +52,9 @@ long llabs(long x) { return labs(x); }
 long imaxabs(long x) { return labs(x); }
 void exit(int status) { __exit(); }
 void abort(void) { assume(0); }
+void __assert_fail(char *condition, char *file, unsigned line, char *function) { assert(0); }
+void __VERIFIER_error(void) { assert(0); }
+void reach_error(void) { assert(0); }
 int __unknown_command(char *command) { return 127 * 256; }
 
 size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
@@ -109,6 +113,30 @@ char *strtok(char *s, char *set) {
 int atoi(char *s) { int n = 0; sscanf(s, "%d", &n); return n; }
 long atol(char *s) { long n = 0; sscanf(s, "%ld", &n); return n; }
 long atoll(char *s) { return atol(s); }
+
+double __to_real(char *s, char **end, int isFloat) {
+  char *first = s + strspn(s, " \t\n\v\f\r");
+  int n = __span(first, 2147483647);
+  if (end) *end = n ? first + n : s;
+  return __real(first, n, isFloat);
+}
+double atof(char *s) { return __to_real(s, 0, 0); }
+float strtof(char *s, char **end) { return __to_real(s, end, 1); }
+double strtod(char *s, char **end) { return __to_real(s, end, 0); }
+long double strtold(char *s, char **end) { return __to_real(s, end, 0); }
+int isnan(double x) { return x != x; }
+int isinf(double x) { return (x == 1e999) - (x == -1e999); }
+int isfinite(double x) { return fabs(x) < 1e999; }
+int signbit(double x) { return copysign(1, x) < 0; }
+long __to_long(double x) { return fabs(x) < 0x1p63 ? (long)x : -9223372036854775807 - 1; }
+long lround(double x) { return __to_long(round(x)); }
+long llround(double x) { return __to_long(round(x)); }
+long lrint(double x) { return __to_long(rint(x)); }
+long llrint(double x) { return __to_long(rint(x)); }
+double modf(double x, double *whole) { *whole = trunc(x); return copysign(isinf(x) ? 0 : x - *whole, x); }
+double ldexp(double x, int n) { for (; n > 1000 && isfinite(x) && x; n -= 1000) x *= 0x1p1000;
+  return !x || isinf(x) ? x : n < -1000 ? x * exp2(n + 1000) * 0x1p-1000 : x * exp2(n); }
+double frexp(double x, int *n) { *n = x && isfinite(x) ? logb(x) + 1 : 0; return ldexp(x, -*n); }
 
 struct T *malloc(size_t n) { return __allocate(n / sizeof(struct T) * __cells()); }
 struct T *calloc(size_t n, size_t size) {
@@ -174,6 +202,16 @@ void __put_number(struct T *size, int sign, unsigned base, int ten, int width, i
   if (zeros) __pad(width, used, '0'); else if (least > 0) __pad(least, n, '0');
   for (int i = __text() ? n : most; i-- > 0;) if (i < n) __put(digits[i] + (digits[i] < 10 ? '0' : ten - 10));
   if (width) __pad(-width, used, ' ');
+}
+void __put_real(double x, int plus, int letter, int width, int precision, int zeros, int point) {
+  if (precision > 4095) __unsupported(); /* C promises no longer conversions. */
+  char *digits = __digits(fabs(x), letter, precision, point);
+  int sign = signbit(x) ? '-' : plus, used = strlen(digits) + (sign != 0);
+  if (!zeros || !isfinite(x)) __pad(width, used, ' ');
+  if (sign) __put(sign);
+  if (zeros && isfinite(x)) __pad(width, used, '0');
+  __put_some(digits, -1);
+  __pad(-width, used, ' ');
 }
 int __print_plain(char *s) { if (strchr(s, '%')) __unsupported(); return printf("%s", s); }
 int putchar(int c) { __count = 0; __put(c); return (unsigned char)c; }
@@ -255,7 +293,15 @@ std::string libraryText(llvm::StringRef name) {
     }
     return result;
   }();
-  return texts.lookup(name);
+  if (texts.contains(name) || !(name.ends_with("f") || name.ends_with("l")))
+    return texts.lookup(name);
+  // The functions of math.h also have a version for `float` and one for `long double`.
+  if (!llvm::is_contained({"lround", "llround", "lrint", "llrint", "modf", "ldexp", "frexp"}, name.drop_back()))
+    return "";
+  std::string text = texts.lookup(name.drop_back());
+  llvm::SmallVector<llvm::StringRef> parts;
+  llvm::StringRef(text).split(parts, "double");
+  return llvm::join(parts, name.ends_with("f") ? "float" : "long double");
 }
 
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
@@ -280,10 +326,11 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
     {"files are",
      "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite perror remove rename "
      "rewind setbuf setvbuf tmpfile tmpnam"},
-    {"floating point numbers are",
-     "atof difftime strtod strtof strtold feclearexcept fegetenv fegetexceptflag fegetround feholdexcept "
-     "feraiseexcept fesetenv fesetexceptflag fesetround fetestexcept feupdateenv fpclassify isfinite isgreater "
-     "isgreaterequal isinf isless islessequal islessgreater isnan isnormal isunordered signbit"},
+    {"this part of floating point is",
+     "difftime feclearexcept fegetenv fegetexceptflag fegetround feholdexcept feraiseexcept fesetenv fesetexceptflag "
+     "fesetround fetestexcept feupdateenv fpclassify isgreater isgreaterequal isless islessequal islessgreater "
+     "isnormal "
+     "isunordered"},
     {"the surroundings of a program are",
      "asctime clock ctime getenv gmtime localeconv localtime mktime rand setlocale srand strftime system time "
      "timespec_get"},
@@ -305,11 +352,8 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
 
 /// Each of these also has versions that end in `f` and `l`.
 static constexpr llvm::StringLiteral MathFunctions =
-    "acos acosh asin asinh atan atan2 atanh cabs cacos cacosh carg casin casinh catan catanh cbrt ccos ccosh "
-    "ceil cexp cimag clog conj copysign cos cosh cpow cproj creal csin csinh csqrt ctan ctanh erf erfc exp exp2"
-    " expm1 fabs fdim floor fma fmax fmin fmod frexp hypot ilogb ldexp lgamma llrint llround log log10 log1p "
-    "log2 logb lrint lround modf nan nearbyint nextafter nexttoward pow remainder remquo rint round scalbln "
-    "scalbn sin sinh sqrt tan tanh tgamma trunc";
+    "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
+    "csqrt ctan ctanh fma ilogb nan nexttoward remquo scalbln scalbn";
 
 llvm::StringRef refusedLibrary(llvm::StringRef name) {
   for (auto [reason, names] : RefusedFunctions)
@@ -318,7 +362,7 @@ llvm::StringRef refusedLibrary(llvm::StringRef name) {
         return reason;
   for (llvm::StringRef known : llvm::split(MathFunctions, ' '))
     if (llvm::StringRef ending = name; ending.consume_front(known) && llvm::is_contained({"", "f", "l"}, ending))
-      return "floating point numbers are";
+      return "this part of floating point is";
   return "";
 }
 

@@ -16,16 +16,17 @@ llvm::StringRef libraryVariables();
 /// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
 
-/// A function of the family of `printf` or `scanf`, made for one format.
-struct FormatFunction {
-  std::string text;
-  std::vector<unsigned> widths; ///< The bits of each argument behind the format; 0 for a string.
-  std::string refused;          ///< A conversion that the library does not have.
-};
 /// What a call has behind its format: a number of so many bits, or a pointer to one. Anything else has 0 bits.
 struct FormatArgument {
   unsigned bits = 0;
-  bool isPointer = false;
+  bool isFloat = false, isPointer = false;
+};
+/// A function of the family of `printf` or `scanf`, made for one format.
+struct FormatFunction {
+  std::string text;
+  std::vector<FormatArgument> wanted; ///< The numbers that the conversions are for.
+  std::string refused;                ///< A conversion that the library does not have.
+  bool hasFloat = false;
 };
 /// `eprintf` is `fprintf` to the standard error, which nobody sees.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);

@@ -3,6 +3,7 @@
 #include "CElaborator.h"
 #include "CLibrary.h"
 #include "tenon/CProgram/CLibraryFaults.h"
+#include "tenon/CProgram/FloatingPoint.h"
 
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -40,16 +41,20 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
     return convert(value(expr->operands[0]), ScalarType::wide());
   using Meaning = std::pair<Primitive, ScalarType>;
   ScalarType pointer = ScalarType::pointer(instance.element);
-  auto meaning = llvm::StringSwitch<std::optional<Meaning>>(expr->name)
-                     .Case("__allocate", Meaning(Primitive::Allocate, pointer))
-                     .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
-                     .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
-                     .Case("__fill", Meaning(Primitive::Fill, pointer))
-                     .Case("__copy", Meaning(Primitive::Copy, pointer))
-                     .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
-                     .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
-                     .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
-                     .Default(std::nullopt);
+  auto meaning =
+      llvm::StringSwitch<std::optional<Meaning>>(expr->name)
+          .Case("__allocate", Meaning(Primitive::Allocate, pointer))
+          .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
+          .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
+          .Case("__fill", Meaning(Primitive::Fill, pointer))
+          .Case("__copy", Meaning(Primitive::Copy, pointer))
+          .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
+          .Case("__digits", Meaning(Primitive::Digits, ScalarType::pointer(typeFor(ScalarType::character()))))
+          .Case("__span", Meaning(Primitive::Span, ScalarType::integer()))
+          .Case("__real", Meaning(Primitive::Real, ScalarType::floating()))
+          .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
+          .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
+          .Default(std::nullopt);
   for (auto [i, fault] : llvm::enumerate(LibraryFaults))
     if (expr->name == fault.name)
       meaning = Meaning(static_cast<Primitive>(FirstFaultPrimitive + i), ScalarType::integer());
@@ -59,6 +64,27 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
   for (const ast::CExpr *operand : expr->operands)
     operands.push_back(value(operand));
   return primitive(meaning->first, meaning->second, operands, expr);
+}
+
+/// These functions are nodes, so that they can stand in constant expressions, as they can with GCC.
+std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
+  for (auto [i, known] : llvm::enumerate(mathFunctions())) {
+    llvm::StringRef ending = expr->name;
+    if (!ending.consume_front(known.name) || !llvm::is_contained({"", "f", "l"}, ending))
+      continue;
+    if (!checkCount(expr, known.arity))
+      return None;
+    ScalarType type = ScalarType::floating(ending == "f" ? 32 : ending == "l" ? 128 : 64);
+    llvm::SmallVector<ExprId, 2> operands;
+    for (const ast::CExpr *argument : expr->operands)
+      operands.push_back(valueAs(argument, type));
+    if (llvm::is_contained(operands, None))
+      return None;
+    ExprId id = make(Op::Math, type, expr->source, expr->mark, operands);
+    program.exprs[id].constant = static_cast<int64_t>(i);
+    return id;
+  }
+  return std::nullopt;
 }
 
 /// The library has the standard streams only, so its functions have no parameter for one.
@@ -102,24 +128,32 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
     if (isPointer)
       type = program.innermost(valueType(type).pointee);
     bool isNumber = is(type, ObjectType::Kind::Scalar) && !valueType(type).isPointer();
-    given.push_back({isNumber ? valueType(type).width : 0U, isPointer});
+    given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
   }
   FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
   if (!made.refused.empty()) {
     error(format, "the conversion `" + made.refused + "` is outside the subset of C");
     return "";
   }
-  if (arguments.size() != made.widths.size()) {
-    error(format, "this format takes " + llvm::Twine(made.widths.size()) + " of the arguments, not " +
+  if (arguments.size() != made.wanted.size()) {
+    error(format, "this format takes " + llvm::Twine(made.wanted.size()) + " of the arguments, not " +
                       llvm::Twine(arguments.size()));
     return "";
   }
-  for (auto [argument, has, width] : llvm::zip(arguments, given, made.widths)) {
+  if (made.hasFloat)
+    noteFloating(ScalarType::floating(), shown(format->source).range);
+  for (auto [argument, has, number] : llvm::zip(arguments, given, made.wanted)) {
+    unsigned width = number.bits;
+    // A narrower argument of `printf` is passed as an `int` or as a `double`.
+    auto passed = [&](unsigned bits) { return isScan ? bits : std::max(bits, has.isFloat ? 64U : 32U); };
     if (isScan && !has.isPointer)
       diagnostics.warning(Warning::FormatMismatch, argument->source.range,
                           "`" + call->name + "` needs a pointer; is a `&` missing?");
-    else if (width && has.bits && has.isPointer == isScan &&
-             (isScan ? has.bits != width : (has.bits == 64) != (width == 64)))
+    else if (width && has.bits && has.isFloat != number.isFloat)
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          has.isFloat ? "the format is for an integer, not for a floating point number"
+                                      : "the format is for a floating point number, not for an integer");
+    else if (width && has.bits && has.isPointer == isScan && passed(has.bits) != passed(width))
       diagnostics.warning(Warning::FormatMismatch, argument->source.range,
                           "the format is for a number of " + llvm::Twine(width) + " bits, not of " +
                               llvm::Twine(has.bits));
@@ -173,8 +207,10 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   }
   if (call->name != "qsort")
     return true;
-  Symbol *symbol =
-      call->operands.size() == 4 && call->operands[3]->kind == Kind::Name ? find(call->operands[3]->name) : nullptr;
+  const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &nowhere;
+  while (order->kind == Kind::Address || order->kind == Kind::Dereference)
+    order = order->operands[0];
+  Symbol *symbol = order->kind == Kind::Name ? find(order->name) : nullptr;
   auto isPointer = [&](TypeId type) { return is(type, ObjectType::Kind::Scalar) && valueType(type).isPointer(); };
   if (symbol && symbol->kind == Symbol::Kind::Function) {
     const Callable &callable = callables[symbol->id];
@@ -190,6 +226,8 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
 std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
   if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
     return made;
+  if (std::optional<ExprId> made = mathCall(expr))
+    return made;
   llvm::ArrayRef<const ast::CExpr *> given = expr->operands;
   auto isLiteral = [&](size_t i) { return i < given.size() && given[i]->kind == Kind::String; };
   // Programs for Windows end with this, and Linux has no such command.
@@ -201,7 +239,8 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
       return functionCall(expr, callableOfLibrary(text, {}));
   bool hasFormat =
       llvm::is_contained({"printf", "fprintf", "sprintf", "snprintf", "scanf", "fscanf", "sscanf"}, expr->name);
-  if (!hasFormat && ((!isLibrary && expr->name.starts_with("__")) || libraryText(expr->name).empty()))
+  bool isPrivate = expr->name.starts_with("__") && expr->name != "__assert_fail" && expr->name != "__VERIFIER_error";
+  if (!hasFormat && ((!isLibrary && isPrivate) || libraryText(expr->name).empty()))
     return std::nullopt;
   if (expr->name == "printf" && expr->operands.size() > 1 && expr->operands[0]->kind == Kind::Conditional)
     return printEither(expr);

@@ -71,6 +71,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
       return;
     }
     const ObjectType &info = program.types[member];
+    noteFloating(valueType(program.innermost(member)), item.name.source.range);
     type.members.push_back({item.name.name.str(), member, type.cells});
     type.cells += info.cells + (info.kind == TypeKind::Array ? 1 : 0);
     align(info.alignment);
@@ -83,14 +84,23 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
   }
   align(type.alignment);
   program.types[id] = type;
+  for (const ast::CAssertion &assertion : record->assertions)
+    checkAssertion(assertion);
   // A global variable can be declared before its struct is complete.
   for (VarId global : llvm::make_first_range(isDefinedGlobal))
     if (program.variables[global].layout == id)
       setType(global, id);
 }
 
+void CElaborator::checkAssertion(const ast::CAssertion &assertion) {
+  if (assertion.condition && constantValue(assertion.condition, "the condition of a static assertion") == 0)
+    error(assertion.condition,
+          "the static assertion fails" + llvm::Twine(assertion.reason.empty() ? "" : ": ") + assertion.reason);
+}
+
 /// Types are defined where they stand, because their lengths and constants depend on the names in scope there.
 void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
+  checkAssertion(declaration.assertion);
   if (declaration.base.isDefinition)
     resolve(declaration.base);
   for (const ast::CType *type : declaration.typedefs) {
@@ -192,7 +202,7 @@ TypeId CElaborator::typeOf(const ast::CExpr *expr) {
 
 ScalarType CElaborator::valueType(TypeId type) const {
   if (is(type, TypeKind::Struct))
-    return {64, true, true, type};
+    return {64, true, true, false, type};
   return is(type, TypeKind::Array) ? ScalarType::pointer(program.types[type].element) : program.types[type].scalar;
 }
 
@@ -243,6 +253,8 @@ std::string CElaborator::spell(TypeId type) const {
   if (info.scalar.isPointer())
     return spell(info.scalar.pointee) + " *";
   unsigned width = info.scalar.width;
+  if (info.scalar.isFloat)
+    return width == 32 ? "float" : width == 64 ? "double" : "long double";
   if (width == 1)
     return "_Bool";
   return std::string(info.scalar.isSigned ? "" : "unsigned ") + (width == 8    ? "char"
@@ -328,7 +340,7 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
     result = {program.types[array.type].element, array.variable};
   else if (array.type != None || !isPlace(base))
     result = pointedTo(array.type != None ? read(array, base) : value(base), base);
-  ExprId index = numeric(expr->operands[1]);
+  ExprId index = integral(numeric(expr->operands[1]), expr->operands[1]);
   if (!result || index == None)
     return std::nullopt;
   index = promoted(index);
@@ -492,7 +504,7 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
     return convert(integer(id), type);
   if (type == ScalarType::boolean())
     return convert(truth(id), type);
-  if (type.isPointer() && !type.isStruct && fold(id) == 0)
+  if (type.isPointer() && !type.isStruct && !from.isFloat && fold(id) == 0)
     return convert(id, type);
   if (from.isPointer() && type.isPointer() && from.isStruct == type.isStruct) {
     TypeId a = program.innermost(from.pointee), b = program.innermost(type.pointee);
@@ -557,31 +569,44 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   return 1;
 }
 
+/// `path` is what remains of the designators of the first item, where that has led here without braces.
 int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced,
-                                  std::vector<InitialPart> &parts) {
+                                  std::vector<InitialPart> &parts, llvm::ArrayRef<ast::CDesignator> path) {
   const ObjectType info = program.types[type];
   if (info.kind == TypeKind::Scalar)
-    return rest.empty() ? 0 : flatten(type, cell, rest, parts);
+    return rest.empty() || !path.empty() ? 0 : flatten(type, cell, rest, parts);
   bool isArray = info.kind == TypeKind::Array;
   int64_t step = isArray ? std::max<int64_t>(1, program.types[info.element].cells) : 0;
   int64_t most = !isArray ? std::ssize(info.members) : info.length ? info.length : MostCells / step, count = 0;
-  for (int64_t i = 0; !rest.empty(); count = std::max(count, ++i)) {
+  for (int64_t i = 0; !rest.empty(); count = std::max(count, ++i), path = {}) {
     const ast::CInitializer *item = rest.front();
     // A designator belongs to the nearest braces.
-    if (!isBraced && i > 0 && (item->index || !item->member.empty()))
+    if (isBraced)
+      path = item->designators;
+    else if (count > 0 && !item->designators.empty())
       break;
-    if (isBraced && item->index)
-      i = isArray ? constantValue(item->index, "this index").value_or(0) : most;
-    if (isBraced && !item->member.empty())
-      i = isArray ? most : llvm::find_if(info.members, [&](const auto &m) {
-                             return m.name == item->member;
-                           }) - info.members.begin();
+    if (!path.empty()) {
+      auto isNamed = [&](const ObjectType::Member &member) { return member.name == path[0].member; };
+      i = isArray && path[0].index ? constantValue(path[0].index, "this index").value_or(0)
+          : isArray                ? most
+                                   : llvm::find_if(info.members, isNamed) - info.members.begin();
+    }
     if (i < 0 || i >= most)
       break;
-    if (isArray)
-      flatten(info.element, cell + i * step, rest, parts);
-    else
-      flatten(info.members[static_cast<size_t>(i)].type, cell + info.members[static_cast<size_t>(i)].cell, rest, parts);
+    TypeId inner = isArray ? info.element : info.members[static_cast<size_t>(i)].type;
+    int64_t first = cell + (isArray ? i * step : info.members[static_cast<size_t>(i)].cell);
+    if (path.size() > 1) {
+      flattenItems(inner, first, rest, false, parts, path.drop_front());
+    } else {
+      // Braces replace all that the part has got before.
+      if (!item->value && (i < count || !isBraced) && !path.empty())
+        llvm::erase_if(parts, [&](const InitialPart &old) {
+          return old.cell >= first && old.cell < first + program.types[inner].cells;
+        });
+      flatten(inner, first, rest, parts);
+    }
+    if (!rest.empty() && rest.front() == item)
+      break;
   }
   return count;
 }

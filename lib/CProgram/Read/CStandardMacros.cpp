@@ -104,8 +104,8 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   }
   llvm::append_range(formats, limits);
   llvm::StringMap<std::vector<std::string>> headers;
-  for (const char *name : {"assert.h", "ctype.h", "string.h", "strings.h", "stddef.h", "stdarg.h", "time.h", "locale.h",
-                           "malloc.h", "memory.h", "unistd.h", "sys/types.h"})
+  for (const char *name : {"ctype.h", "string.h", "strings.h", "stddef.h", "stdarg.h", "time.h", "locale.h", "malloc.h",
+                           "memory.h", "unistd.h", "sys/types.h"})
     headers.try_emplace(name);
   headers[""] = {"NULL 0L",  "__int64 long long", "__STDC__ 1", "__STDC_HOSTED__ 1", "__STDC_VERSION__ 201112L",
                  "__LINE__", "__FILE__"};
@@ -115,29 +115,28 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   headers["stdio.h"] = {"EOF (-1)", "BUFSIZ 8192"};
   headers["stdlib.h"] = {"EXIT_SUCCESS 0", "EXIT_FAILURE 1", "RAND_MAX 2147483647"};
   headers["errno.h"] = {"ENOMEM 12", "EINVAL 22", "EDOM 33", "ERANGE 34", "EOVERFLOW 75", "EILSEQ 84"};
-  headers["math.h"] = {"M_PI 3.14159265358979323846", "M_E 2.7182818284590452354"};
-  // Floating point is refused, but `#if` can ask for these integers.
-  headers["float.h"] = {"FLT_RADIX 2",
-                        "FLT_EVAL_METHOD 0",
-                        "DECIMAL_DIG 21",
-                        "FLT_DIG 6",
-                        "DBL_DIG 15",
-                        "LDBL_DIG 18",
-                        "FLT_MANT_DIG 24",
-                        "DBL_MANT_DIG 53",
-                        "LDBL_MANT_DIG 64",
-                        "FLT_MAX_EXP 128",
-                        "DBL_MAX_EXP 1024",
-                        "LDBL_MAX_EXP 16384",
-                        "FLT_MIN_EXP (-125)",
-                        "DBL_MIN_EXP (-1021)",
-                        "LDBL_MIN_EXP (-16381)",
-                        "FLT_MAX_10_EXP 38",
-                        "DBL_MAX_10_EXP 308",
-                        "LDBL_MAX_10_EXP 4932",
-                        "FLT_MIN_10_EXP (-37)",
-                        "DBL_MIN_10_EXP (-307)",
-                        "LDBL_MIN_10_EXP (-4931)"};
+  headers["assert.h"] = {"static_assert _Static_assert"};
+  headers["stdnoreturn.h"] = {"noreturn _Noreturn"};
+  // clang-format off
+  headers["math.h"] = {
+      "M_PI 3.14159265358979323846", "M_PI_2 1.57079632679489661923", "M_PI_4 0.78539816339744830962",
+      "M_1_PI 0.31830988618379067154", "M_2_PI 0.63661977236758134308", "M_2_SQRTPI 1.12837916709551257390",
+      "M_E 2.7182818284590452354", "M_LOG2E 1.4426950408889634074", "M_LOG10E 0.43429448190325182765",
+      "M_LN2 0.69314718055994530942", "M_LN10 2.30258509299404568402", "M_SQRT2 1.41421356237309504880",
+      "M_SQRT1_2 0.70710678118654752440", "INFINITY 1e999f", "HUGE_VAL 1e999", "HUGE_VALF 1e999f", "HUGE_VALL 1e999L",
+      "NAN (-(0.0f / 0.0f))"};
+  headers["float.h"] = {
+      "FLT_RADIX 2", "FLT_EVAL_METHOD 0", "FLT_ROUNDS 1", "DECIMAL_DIG 21", "FLT_DECIMAL_DIG 9", "DBL_DECIMAL_DIG 17",
+      "FLT_DIG 6", "DBL_DIG 15", "LDBL_DIG 18", "FLT_MANT_DIG 24", "DBL_MANT_DIG 53", "LDBL_MANT_DIG 64",
+      "FLT_MAX_EXP 128", "DBL_MAX_EXP 1024", "LDBL_MAX_EXP 16384",
+      "FLT_MIN_EXP (-125)", "DBL_MIN_EXP (-1021)", "LDBL_MIN_EXP (-16381)",
+      "FLT_MAX_10_EXP 38", "DBL_MAX_10_EXP 308", "LDBL_MAX_10_EXP 4932",
+      "FLT_MIN_10_EXP (-37)", "DBL_MIN_10_EXP (-307)", "LDBL_MIN_10_EXP (-4931)",
+      "FLT_MAX 0x1.fffffep127f", "DBL_MAX 0x1.fffffffffffffp1023", "LDBL_MAX 0x1.fffffffffffffp1023L",
+      "FLT_MIN 0x1p-126f", "DBL_MIN 0x1p-1022", "LDBL_MIN 0x1p-1022L",
+      "FLT_TRUE_MIN 0x1p-149f", "DBL_TRUE_MIN 0x1p-1074",
+      "FLT_EPSILON 0x1p-23f", "DBL_EPSILON 0x1p-52", "LDBL_EPSILON 0x1p-52L"};
+  // clang-format on
   headers["iso646.h"] = {"and &&", "or ||",   "not !",     "not_eq !=", "bitand &", "bitor |",
                          "xor ^",  "compl ~", "and_eq &=", "or_eq |=",  "xor_eq ^="};
   llvm::append_range(headers[""], targetMacros());
@@ -149,7 +148,8 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
   }
   // The headers that come with the compiler, and not with glibc, do not tell the size of a word.
   for (auto &header : headers)
-    if (!llvm::is_contained({"", "stddef.h", "stdarg.h", "stdbool.h", "float.h", "iso646.h"}, header.getKey()))
+    if (!llvm::is_contained({"", "stddef.h", "stdarg.h", "stdbool.h", "float.h", "iso646.h", "stdnoreturn.h"},
+                            header.getKey()))
       header.second.emplace_back("__WORDSIZE 64");
   return headers;
 }

@@ -76,9 +76,12 @@ private:
     if (type.inner)
       visit(*type.inner);
     visit(type.size);
-    if (type.isDefinition && type.record && defined.insert(type.record).second)
+    if (type.isDefinition && type.record && defined.insert(type.record).second) {
       for (const ast::CDeclarator &member : type.record->members)
         visit(member.type);
+      for (const ast::CAssertion &assertion : type.record->assertions)
+        visit(assertion.condition);
+    }
     if (type.isDefinition && type.enumeration && defined.insert(type.enumeration).second)
       for (const ast::CConstant &constant : type.enumeration->constants) {
         visit(constant.value);
@@ -87,6 +90,7 @@ private:
   }
   void visit(const ast::CDeclaration &declaration) {
     visit(declaration.base);
+    visit(declaration.assertion.condition);
     for (const ast::CType *type : declaration.typedefs)
       visit(*type);
     for (const ast::CDeclarator &item : declaration.items) {
@@ -101,7 +105,8 @@ private:
   void visit(const ast::CInitializer *initializer) {
     if (!initializer)
       return;
-    visit(initializer->index);
+    for (const ast::CDesignator &designator : initializer->designators)
+      visit(designator.index);
     visit(initializer->value);
     for (const ast::CInitializer *item : initializer->items)
       visit(item);
@@ -128,6 +133,7 @@ private:
       use(expr->name, expr->mark);
     visit(expr->type);
     visit(expr->initial);
+    visit(expr->body);
     for (const ast::CExpr *operand : expr->operands)
       visit(operand);
   }

@@ -147,6 +147,8 @@ private:
   }
 
   void declaration(Context context) {
+    if (take({C::StaticAssert}))
+      brackets();
     bool isTypedef = specifiers();
     do {
       Declarator declared = declarator(context == Context::Parameter);
@@ -199,6 +201,8 @@ private:
   /// A statement within another one is a scope, even without braces.
   void innerStatement() {
     auto scope = openScope();
+    while (at({C::Identifier}) && rest[1]->type == C::Colon)
+      rest = rest.drop_front(2);
     statement();
   }
 

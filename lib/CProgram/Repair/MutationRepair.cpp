@@ -375,7 +375,7 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
 
 MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
                                       const std::function<void(const ProgramRepair &)> &onRepair) {
-  if (!hasSolver())
+  if (!hasSolver() || program.floating.isValid())
     return {};
   ReferenceFunctions references = findReferences(program, options.mutations);
   MutationRepairOptions sparing = options;

@@ -6,7 +6,6 @@
 #include "tenon/Logic/Smt.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -85,6 +84,8 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
   if (result.verdict == RepairVerdict::Correct)
     report.summary = "no assertion fails" + report.summary + ": nothing to repair";
+  else if (program.floating.isValid())
+    report.summary = "a program with floating point numbers is only repaired with --tests";
   else if (!hasSolver() && result.verdict == RepairVerdict::Unknown)
     report.summary = needsSolver();
   else
@@ -110,18 +111,21 @@ MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult
     for (auto [file, line] : repair.lines)
       addPlace(shown.places, files[file].name, line);
   }
-  if (result.failing)
-    report.notes.push_back(
-        formatv("the program fails {0} of {1}; {2}", result.failing, countOf(result.tests, "test"), result.failure));
+  report.notes = result.remarks;
   bool isLate = result.limit != Budget::Limit::None;
-  report.isComplete = !result.failing && !isLate;
+  report.isComplete = !result.failing && !result.differing && !isLate;
   if (report.isComplete || !result.repairs.empty())
     report.verdict = Verdict::Holds;
-  else if (!isLate && result.failing > result.unfinished)
+  else if (!isLate && result.failing + result.differing > result.unfinished)
     report.verdict = Verdict::Violated;
-  report.summary = report.isComplete ? "the program passes " + countOf(result.tests, "test") + ": nothing to repair"
-                   : result.repairs.empty() ? "no repair found"
-                                            : "; there may be others";
+  std::string agreement = "agrees with the reference on " + countOf(result.varied, "varied input");
+  report.summary =
+      report.isComplete ? "the program passes " + countOf(result.tests, "test") +
+                              (result.varied ? " and " + agreement : "") + ": nothing to repair"
+      : result.repairs.empty()
+          ? "no repair found"
+          : (result.varied ? (result.repairs.size() > 1 ? ", each of which " : ", which ") + agreement : "") +
+                "; there may be others";
   if (isLate)
     report.summary += "; " + budget.describe(result.limit);
   return report;

@@ -2,11 +2,15 @@
 
 #include "SlipEdits.h"
 
+#include "tenon/CProgram/FloatingPoint.h"
+
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 #include "llvm/Support/SaveAndRestore.h"
+
+#include <cmath>
 
 using namespace llvm;
 
@@ -56,6 +60,7 @@ private:
   static bool isArithmetic(const Node *node) {
     return isBetween(node, ast::BinaryOperator::Add, ast::BinaryOperator::Remainder);
   }
+  static bool isNumber(const Node *node) { return node->kind == Kind::Integer || node->kind == Kind::Floating; }
   static bool isOutput(const Node *node) {
     return node && node->kind == Kind::Call && is_contained({"printf", "puts", "putchar"}, node->name);
   }
@@ -91,13 +96,17 @@ private:
   void visitBranch(const Statement *owner, const Statement *body);
   void visit(const Node *node, Role role);
   void enlarge(const Node *size);
-  void widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared);
+  using Declared = ArrayRef<std::pair<StringRef, StringRef>>;
+  void retype(Rarity rarity, Declared declared, StringRef to, Changes changes = {});
+  void widen(Rarity rarity, Declared declared);
+  void splitOff(const ast::CDeclaration &declaration);
   void change(const Statement *statement);
   void neighbors(const Statement *first, const Statement *second);
   void insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert);
   void operators(const Node *node, Role role);
   void operands(const Node *node);
   void number(const Node *node);
+  void floating(const Node *node, Role role);
   void literal(const Node *node);
   void call(const Node *node);
   void value(const Node *node, Role role);
@@ -107,11 +116,13 @@ private:
   const MutationOptions &options;
   std::vector<SourceFile> files;
   Regex identifier{"[A-Za-z_0-9]+"};
-  Regex conversion{R"(%[-+ 0-9.*]*(I64|l*|h*)[a-zA-Z])"}, phrase{R"(%[-+ 0-9.*]*(I64|l*|h*)[a-zA-Z]|\\.|[^%\]+)"};
+  Regex conversion{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z])"}, phrase{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z]|\\.|[^%\]+)"};
+  bool hasReals; ///< The program or its expected output has floating point numbers.
+  bool hasMath;  ///< An edit may call the functions of math.h.
 
   // The first of two passes only collects what edits are made of.
   bool isEditing = false;
-  SetVector<StringRef> numbers, characters, phrases, answers, members, elements, conditions;
+  SetVector<StringRef> numbers, characters, phrases, answers, fractions, members, elements, conditions;
   SetVector<std::pair<StringRef, size_t>> functions;
   std::vector<const Node *> formatted;
 
@@ -210,7 +221,8 @@ void SlipEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
 
 SlipEditor::SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing,
                        const MutationOptions &mutationOptions)
-    : options(mutationOptions), files(sourceFilesOf(frontend)) {
+    : options(mutationOptions), files(sourceFilesOf(frontend)), hasReals(frontend.program().floating.isValid()),
+      hasMath(any_of(files, [](const SourceFile &file) { return file.text.contains("math.h"); })) {
   for (bool isSecond : {false, true}) {
     isEditing = isSecond;
     typed.clear();
@@ -249,6 +261,8 @@ void SlipEditor::learn(ArrayRef<const ProgramTest *> failing) {
   commonest(&ProgramTest::output, "[^\n0-9]+", 8, phrases);
   commonest(&ProgramTest::output, "[^\n]+", 3, phrases);
   commonest(&ProgramTest::output, ".+", 2, answers);
+  commonest(&ProgramTest::output, "\\.[0-9]+", 2, fractions);
+  hasReals |= !fractions.empty();
 }
 
 void SlipEditor::visit(const ast::CExternal &item) {
@@ -306,6 +320,7 @@ void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
     typed.emplace_back(text(item.type.range), item.name.name);
   }
   widen(Common, ArrayRef(typed).take_back(declaration.items.size()));
+  splitOff(declaration);
 }
 
 void SlipEditor::visit(const ast::CInitializer *initial) {
@@ -319,11 +334,11 @@ void SlipEditor::visit(const ast::CInitializer *initial) {
 void SlipEditor::enlarge(const Node *size) {
   if (!size || !isEditing)
     return;
-  bool isNumber = size->kind == Kind::Integer;
-  StringRef place = isNumber ? text(size->mark.origin) : text(size);
+  bool isLiteral = size->kind == Kind::Integer;
+  StringRef place = isLiteral ? text(size->mark.origin) : text(size);
   auto times = [&](uint64_t factor) {
-    return isNumber ? utostr(factor * size->value + 1)
-                    : (factor > 1 ? utostr(factor) + " * " : "") + tight(size) + " + 1";
+    return isLiteral ? utostr(factor * size->value + 1)
+                     : (factor > 1 ? utostr(factor) + " * " : "") + tight(size) + " + 1";
   };
   replaceWord(Typical, place, times(1));
   for (uint64_t factor : {2, 10, 100, 1000})
@@ -331,7 +346,7 @@ void SlipEditor::enlarge(const Node *size) {
   sizes.emplace_back(place, times(10));
   if (isWholeMacro(size->source))
     add(Common, back(text(size)), " + 1");
-  if (!isNumber)
+  if (!isLiteral)
     visit(size, Role::Value);
 }
 
@@ -345,21 +360,63 @@ bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
                 [&](const Node *operand) { return mentions(operand, names); });
 }
 
-/// The formats that read and print a variable change with its type.
-void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared) {
-  Changes changes;
-  std::vector<StringRef> widened;
-  for (auto [type, name] : declared)
-    if (is_contained({"int", "short", "short int", "unsigned", "unsigned int"}, type)) {
-      changes.emplace_back(type, "long long");
-      widened.push_back(name);
-    }
+/// The formats that read and print a variable change with its type. `changes` replaces the changes of the declarations.
+void SlipEditor::retype(Rarity rarity, Declared declared, StringRef to, Changes changes) {
+  bool isReal = to == "double", isWritten = !changes.empty();
+  std::vector<StringRef> changed;
+  for (auto [type, name] : declared) {
+    bool isNarrow = is_contained({"int", "short", "short int", "unsigned", "unsigned int"}, type);
+    if (to == "long long" ? !isNarrow
+        : isReal          ? !isNarrow && type != "float" && !type.ends_with("long")
+                          : type != "float" && type != "double")
+      continue;
+    if (!isWritten)
+      changes.emplace_back(type, to.str());
+    changed.push_back(name);
+  }
+  std::string fraction = fractions.empty() ? "g" : "." + utostr(fractions.front().size() - 1) + "f";
   for (const Node *node : formatted)
     for (auto [format, argument] :
-         zip(matches(conversion, text(node->operands[0]->mark.origin)), node->operands.drop_front()))
-      if (StringRef("diu").contains(format.back()) && mentions(argument, widened))
-        changes.emplace_back(format, format.rtrim("diuhl").str() + "lld");
-  add(rarity, changes);
+         zip(matches(conversion, text(node->operands[0]->mark.origin)), node->operands.drop_front())) {
+      bool isScan = node->name == "scanf", wasReal = StringRef("feg").contains(format.back());
+      if (!(wasReal || StringRef("diu").contains(format.back())) || !mentions(argument, changed))
+        continue;
+      if (to == "long long" ? !wasReal : to == "int" ? wasReal : isScan || !wasReal)
+        changes.emplace_back(format, format.rtrim("diuhlfeg").split('.').first.str() + (to == "long long" ? "lld"
+                                                                                        : to == "int"     ? "d"
+                                                                                        : !isScan         ? fraction
+                                                                                        : isReal          ? "lf"
+                                                                                                          : "f"));
+    }
+  if (!changed.empty())
+    add(rarity, changes);
+}
+
+void SlipEditor::widen(Rarity rarity, Declared declared) {
+  retype(rarity, declared, "long long");
+  if (!hasReals)
+    return;
+  retype(rarity, declared, "double");
+  retype(Occasional, declared, "float");
+  retype(Occasional, declared, "int");
+  SmallVector<std::pair<StringRef, StringRef>> singles(
+      make_filter_range(declared, [](const auto &one) { return one.first == "float"; }));
+  retype(rarity, singles, "double");
+}
+
+/// One of several variables becomes a `double`, as in `int n; double mean; int i;`.
+void SlipEditor::splitOff(const ast::CDeclaration &declaration) {
+  StringRef all = text(declaration.range), type = text(declaration.base.range);
+  std::vector<StringRef> commas{type};
+  for (const ast::CDeclarator &item : declaration.items.drop_front(!declaration.items.empty()))
+    if (StringRef name = text(item.name.source.range); isWithin(name, all))
+      commas.push_back(all.substr(all.rfind(',', static_cast<size_t>(name.begin() - all.begin())), 1));
+  for (size_t i = 0; hasReals && commas.size() > 1 && i < commas.size(); ++i) {
+    Changes changes{{commas[i], i ? "; double" : "double"}};
+    if (i + 1 < commas.size())
+      changes.emplace_back(commas[i + 1], "; " + type.str());
+    retype(Common, std::pair(type, declaration.items[i].name.name), "double", changes);
+  }
 }
 
 //===----------------------------------------------------------------------===//
@@ -524,6 +581,8 @@ void SlipEditor::visit(const Node *node, Role role) {
     operands(node);
     if (node->kind == Kind::Integer)
       number(node);
+    if (hasReals)
+      floating(node, role);
     if (node->kind == Kind::Call || isWholeMacro(node->source))
       call(node);
     if (role == Role::Condition)
@@ -532,7 +591,7 @@ void SlipEditor::visit(const Node *node, Role role) {
       literal(node);
     else if (role != Role::Effect && !isConnective(node) && !isComparison(node))
       value(node, role);
-  } else if (node->kind == Kind::Integer && !mark.empty()) {
+  } else if (isNumber(node) && !mark.empty()) {
     numbers.insert(isWholeMacro(node->source) ? text(node) : mark);
   } else if (node->kind == Kind::Element) {
     elements.insert(text(node));
@@ -608,7 +667,7 @@ void SlipEditor::operands(const Node *node) {
   ArrayRef<const Node *> all = node->operands;
   if (is_contained({Kind::Binary, Kind::Unary, Kind::Cast, Kind::Step}, node->kind) && !isComparison(node))
     for (const Node *kept : all)
-      add(all.back()->kind == Kind::Integer && kept != all.back() ? Typical : Occasional, text(node),
+      add(isNumber(all.back()) && kept != all.back() ? Typical : Occasional, text(node),
           isLoose(node) ? text(kept).str() : tight(kept));
   if (node->kind == Kind::Element && all[0]->kind == Kind::Element)
     exchange(Common, text(all[0]->operands[1]), text(all[1]));
@@ -669,6 +728,49 @@ void SlipEditor::number(const Node *node) {
     replaceWord(Occasional, mark, other);
 }
 
+/// Divisions that should not be of integers, casts, rounding, and floating constants.
+void SlipEditor::floating(const Node *node, Role role) {
+  StringRef mark = text(node->mark.origin);
+  if (mark == "/" || mark == "/=") {
+    StringRef divisor = text(node->operands[1]->mark.origin);
+    if (node->operands[1]->kind == Kind::Integer && all_of(divisor, isDigit) && !node->operands[1]->source.isInMacro())
+      replaceWord(Typical, divisor, divisor + ".0");
+    else if (mark == "/")
+      replaceWord(Typical, front(text(node->operands[0])), "(double)");
+  }
+  if (node->kind == Kind::Cast)
+    for (const char *type : {"double", "float", "int"})
+      replaceWord(Common, mark, type);
+  if (role == Role::Value && (isArithmetic(node) || node->kind == Kind::Name || node->kind == Kind::Call)) {
+    add(Occasional, text(node), "(double)" + tight(node));
+    add(Rare, text(node), "(int)" + tight(node));
+    add(Rare, text(node), tight(node) + " + 0.5");
+    for (const char *function : {"fabs(", "round(", "ceil(", "floor(", "sqrt("})
+      if (hasMath)
+        add(Rare, text(node), function + text(node) + ")");
+  }
+  if (node->kind != Kind::Floating)
+    return;
+  auto reals = [&](Rarity rarity, std::initializer_list<double> others) {
+    for (double other : others) {
+      // Sums of decimal fractions are not exact, so the last digits are left out.
+      std::string number;
+      raw_string_ostream(number) << llvm::format("%.15g", other);
+      if (std::isfinite(other))
+        replaceWord(rarity, mark, number + (number.find_first_of(".e") == std::string::npos ? ".0" : ""));
+    }
+  };
+  double old = realOf(static_cast<int64_t>(node->value));
+  double digit = std::pow(10, -double(mark.split('.').second.take_while(isDigit).size()));
+  reals(Common, {old, old + 1, old - 1, old * 10, old / 10, -old, 0, 1, old + digit, old - digit});
+  reals(Occasional, {old * 2, old / 2, old * 100, old / 100, 0.5});
+  // Tasks prescribe some number of digits of pi.
+  if (std::abs(old - M_PI) < 0.01)
+    reals(Typical, {3.14, 3.142, 3.1416, 3.14159, 3.141593, M_PI});
+  for (StringRef other : numbers)
+    replaceWord(Occasional, mark, other);
+}
+
 void SlipEditor::literal(const Node *node) {
   StringRef inner = text(node->mark.origin);
   if (!inner.consume_front("\"") || !inner.consume_back("\""))
@@ -677,6 +779,14 @@ void SlipEditor::literal(const Node *node) {
     if (part.starts_with("%")) {
       for (const char *other : {"%d", "%lld", "%llu", "%c", "%s", "%02d"})
         replaceWord(Common, part, other);
+      bool isReal = StringRef("feg").contains(part.back());
+      for (StringRef fraction : fractions)
+        replaceWord(isReal ? Typical : Common, part,
+                    part.drop_back().rtrim("lh").split('.').first + "." + utostr(fraction.size() - 1) +
+                        (isReal && part.contains('l') ? "lf" : "f"));
+      for (const char *other : {"%f", "%lf", "%g", "%e", "%.0f", "%Lf"})
+        if (hasReals)
+          replaceWord(Common, part, other);
       for (const char *gap : {" ", "\\n"}) {
         add(Common, back(part), gap);
         add(Common, front(part), gap);
@@ -714,6 +824,13 @@ void SlipEditor::call(const Node *node) {
     return;
   if (name == "abs")
     replaceWord(Common, name, "llabs");
+  static const std::vector<std::vector<StringRef>> Confused = {
+      {"abs", "fabs"},          {"floor", "ceil", "round", "trunc"}, {"sin", "cos", "tan"},
+      {"asin", "acos", "atan"}, {"log", "log10", "log2", "exp"},     {"sqrt", "cbrt"}};
+  for (const auto &group : Confused)
+    if (hasMath && is_contained(group, name))
+      for (StringRef other : group)
+        replaceWord(Typical, name, other);
   for (auto [other, count] : functions)
     if (count == node->operands.size())
       add(Common, name, other);
@@ -739,7 +856,7 @@ void SlipEditor::value(const Node *node, Role role) {
     add(Occasional, back(place), " + 1");
   if (node->kind == Kind::Address || isArray || role == Role::Target)
     return;
-  bool isLiteral = node->kind == Kind::Integer && !node->source.isInMacro();
+  bool isLiteral = isNumber(node) && !node->source.isInMacro();
   if (!isArithmetic(node)) {
     for (StringRef array : names(true))
       add(isLiteral ? Occasional : Rare, place, array + "[" + (isName ? place : "0") + "]");

@@ -78,10 +78,8 @@ Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
     auto input = readInput((folder + "/" + inputName).str()), output = readInput((folder + "/" + outputName).str());
     if (!input || !output)
       return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) + "'");
-    std::string written = plainTestText((*output)->getBuffer()), expected;
-    for (StringRef line : split(written, '\n'))
-      expected += line.rtrim().str() + '\n';
-    tests.push_back({inputName, plainTestText((*input)->getBuffer()), StringRef(expected).rtrim().str()});
+    std::string written = plainTestText((*output)->getBuffer());
+    tests.push_back({inputName, plainTestText((*input)->getBuffer()), trimmedOutput(written), written});
   }
   if (tests.empty())
     return problem("there are no tests in '" + folder + "': they are pairs like 1.in and 1.out, or input1 and output1");

@@ -62,73 +62,114 @@ private:
   StringMap<unsigned> count;
 };
 
+/// The run in which all inputs are 0. It is the only one if it takes none.
+struct PlainRun : RunObserver {
+  PlainRun(const Program &program, RunOptions options) {
+    // Where undefined behavior is ignored, a variable without a value is an input. That matters only if it is read.
+    options.checkUnset = program.floating.isValid();
+    outcome = Interpreter(program).run({}, options, Substitution(), {}, this);
+    hasTaken |= options.checkUnset && !options.checkUndefined && outcome.kind == Outcome::Kind::Undefined;
+  }
+  void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
+
+  Outcome outcome;
+  bool hasTaken = false;
+};
+
+RunOptions unboundedRun(const BoundedOptions &options) {
+  RunOptions running{NoBound, options.checkBounds};
+  running.checkUndefined = options.checkUndefined;
+  return running;
+}
+
+/// What the checks with smaller bounds have found out.
+struct EarlierChecks {
+  std::optional<PlainRun> plain;
+  uint64_t steps = 0;     ///< Of the largest formula.
+  bool isEndless = false; ///< Constants keep some loop going for too long.
+};
+
+/// The check with one bound.
 class BoundedCheck {
 public:
   BoundedCheck(const Program &sequential, const SourceMgr &sourceManager, const BoundedOptions &checkOptions,
-               const Budget &runBudget)
-      : program(sequential), sources(sourceManager), options(checkOptions), budget(runBudget), smt(terms),
+               unsigned ownBound, EarlierChecks &earlierChecks, const Budget &runBudget)
+      : program(sequential), sources(sourceManager), options(checkOptions), bound(ownBound), earlier(earlierChecks),
+        budget(runBudget), smt(terms),
         solver(smt, ~uint64_t(0), program.isMath ? SmtTheory::General : SmtTheory::Bits) {}
 
-  Answer run() {
-    Stopwatch watch;
-    result.kind = CheckKind::Safety;
-    result.method = "bounded";
-    result.system = program.functions[program.entry].name;
-    // Most errors are within the bound, and are found sooner there.
-    if (hasSolver())
-      decide(/*followsConstants=*/false);
-    else if (!runsWithoutInputs())
-      unknown(needsSolver());
-    if (isCut && (hasInputs || !runsWithoutInputs()))
-      decide(/*followsConstants=*/true);
-    result.seconds = watch.seconds();
+  /// Gives up if the formula has more steps than `most`.
+  std::optional<Answer> run(std::optional<uint64_t> most) {
+    if (hasSolver() && !program.floating.isValid()) {
+      // Most errors are within the bound, and are found sooner there.
+      if (!decide(/*followsConstants=*/false, most))
+        return std::nullopt;
+      if (isCut && (hasInputs || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
+        decide(/*followsConstants=*/true, std::nullopt);
+      if (result.verdict == Verdict::Unknown && !cutOff.empty() && isRunTooLong())
+        unknown(LongRun + ("; the " + cutOff + " can go on"));
+    } else if (!runsWithoutInputs()) {
+      std::string place = placeOf(sources, program.floating);
+      unknown(isRunTooLong() ? LongRun
+              : place.empty()
+                  ? needsSolver()
+                  : "the run does not decide, and proofs cannot use the floating point numbers at " + place);
+    }
     return result;
   }
 
 private:
+  static constexpr const char *LongRun =
+      "no violation in the first ten million operations, which are the limit of a run";
+
+  bool isLast() const { return bound == options.bound; }
+  bool isRunTooLong() const {
+    return earlier.plain && !earlier.plain->hasTaken && earlier.plain->outcome.steps > RunOptions().maxSteps;
+  }
   void unknown(const Twine &reason) {
     result.verdict = Verdict::Unknown;
     result.reason = reason.str();
   }
 
-  RunOptions unbounded() const {
-    RunOptions running{NoBound, options.checkBounds};
-    running.checkUndefined = options.checkUndefined;
-    return running;
-  }
-
   /// A program that takes no input has one execution, which decides if it ends soon enough.
   bool runsWithoutInputs() {
-    struct Watcher : RunObserver {
-      bool hasTaken = false;
-      void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
-    } watcher;
-    Outcome outcome = Interpreter(program).run({}, unbounded(), Substitution(), {}, &watcher);
-    if (watcher.hasTaken || (!outcome.isError() && outcome.kind != Outcome::Kind::Finished))
+    const PlainRun &run = earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options));
+    if (run.hasTaken || is_contained({Outcome::Kind::BoundReached, Outcome::Kind::StepsExhausted}, run.outcome.kind))
       return false;
-    if (outcome.isError())
+    if (run.outcome.isError())
       replay({}, {});
     else
       proven();
     return true;
   }
 
-  void decide(bool followsConstants) {
+  bool decide(bool followsConstants, std::optional<uint64_t> most) {
     UnwindOptions unwinding;
-    unwinding.bound = options.bound;
+    unwinding.bound = bound;
     unwinding.checkBounds = options.checkBounds;
     unwinding.checkUndefined = options.checkUndefined;
     unwinding.followsConstants = followsConstants;
+    unwinding.maxSteps = std::min(most.value_or(UINT64_MAX), unwinding.maxSteps);
     UnwoundFormula formula(program, terms, unwinding, budget);
-    if (followsConstants && (formula.rounds().empty() || formula.limit() != Budget::Limit::None))
-      return;
+    if (most && formula.limit() == Budget::Limit::States)
+      return false;
+    if (followsConstants && (formula.rounds().empty() || formula.limit() != Budget::Limit::None)) {
+      earlier.isEndless = formula.limit() != Budget::Limit::None;
+      return true;
+    }
+    earlier.steps = std::max(earlier.steps, formula.steps());
+    solve(formula, followsConstants);
+    return true;
+  }
+
+  void solve(const UnwoundFormula &formula, bool followsConstants) {
     hasInputs = !formula.inputs().empty();
     // The names of the two formulas are the same, so what is assumed of them must not stay.
     if (followsConstants)
       solver.pop();
     solver.push();
     if (formula.limit() == Budget::Limit::States)
-      return unknown("the program is too large when it is unwound " + Twine(options.bound) +
+      return unknown("the program is too large when it is unwound " + Twine(bound) +
                      " times; a smaller --unwind is needed");
     if (formula.limit() != Budget::Limit::None)
       return unknown(budget.describe(formula.limit()));
@@ -171,7 +212,8 @@ private:
     for (const Cut &cut : formula.cuts()) {
       std::string place = placeOf(sources, cut.range);
       auto &places = cut.loop == None ? recursions : program.stmts[cut.loop].kind == StmtKind::Loop ? loops : others;
-      if (is_contained(places, place))
+      // A larger bound will say which loops can go on.
+      if (is_contained(places, place) || (!isLast() && !(loops.empty() && recursions.empty())))
         continue;
       switch (check(cut.condition)) {
       case SmtAnswer::Satisfiable:
@@ -189,11 +231,11 @@ private:
       return unknown("the call at " + others.front() + " can have arguments that are outside the subset of C");
     if (!isCut)
       return proven();
-    std::string what = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");
+    cutOff = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");
     if (!recursions.empty())
-      what += (loops.empty() ? "recursion at " : " and the recursion at ") + join(recursions, ", ");
+      cutOff += (loops.empty() ? "recursion at " : " and the recursion at ") + join(recursions, ", ");
     unknown("no violation where loops " + Twine(recursions.empty() ? "" : "and recursions ") + "are entered at most " +
-            Twine(options.bound) + (options.bound == 1 ? " time" : " times") + "; the " + what +
+            Twine(bound) + (bound == 1 ? " time" : " times") + "; the " + cutOff +
             " can go on: --unwind raises the bound");
   }
 
@@ -223,7 +265,7 @@ private:
   void replay(const InputValues &values, std::vector<Valuation> listed) {
     Outcome outcome;
     result.counterexample =
-        describeRun(program, sources, values, unbounded(), Substitution(), std::move(listed), outcome);
+        describeRun(program, sources, values, unboundedRun(options), Substitution(), std::move(listed), outcome);
     if (!outcome.isError()) {
       result.counterexample.reset();
       return unknown("internal error: the counterexample does not fail when it is replayed");
@@ -265,6 +307,8 @@ private:
   const Program &program;
   const SourceMgr &sources;
   const BoundedOptions &options;
+  unsigned bound;
+  EarlierChecks &earlier;
   const Budget &budget;
   TermContext terms;
   SmtContext smt;
@@ -272,6 +316,7 @@ private:
   Answer result;
   bool hasInputs = false; ///< Some are taken within the bound.
   bool isCut = false;     ///< Nothing fails within the bound, but some execution goes beyond it.
+  std::string cutOff;     ///< The loops and recursions at which that happens.
 };
 
 } // namespace
@@ -302,7 +347,49 @@ InputValues inputsOf(const Program &program, const UnwoundFormula &formula, cons
 
 Answer checkBounded(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget) {
-  return BoundedCheck(program, sources, options, budget).run();
+  // Each formula may be a few times as large as the last. So a hard one never comes before an easy one, and
+  // the smaller ones add little to the cost of the last. A bound whose formula is too large gives way to the one that
+  // is a quarter as far ahead.
+  constexpr uint64_t FirstSteps = 4096, Growth = 8;
+  Stopwatch watch;
+  EarlierChecks earlier;
+  bool isOnlyRun = !hasSolver() || program.floating.isValid();
+  for (unsigned done = 0, bound = std::min(options.bound, BoundedOptions().bound);;) {
+    std::optional<uint64_t> most;
+    if (bound > done + 1)
+      most = done ? Growth * earlier.steps : FirstSteps;
+    std::optional<Answer> answer = BoundedCheck(program, sources, options, bound, earlier, budget).run(most);
+    if (!answer) {
+      bound = done + std::max(1U, (bound - done) / 4);
+      continue;
+    }
+    bool isOver = budget.exceeded() != Budget::Limit::None || earlier.steps > UnwindOptions().maxSteps;
+    if (answer->verdict == Verdict::Unknown && bound < options.bound && !isOnlyRun) {
+      if (!isOver) {
+        done = std::exchange(bound, options.bound);
+        continue;
+      }
+      if (budget.exceeded() != Budget::Limit::None)
+        answer->reason = budget.describe(budget.exceeded());
+    }
+    answer->kind = CheckKind::Safety;
+    answer->method = "bounded";
+    answer->system = program.functions[program.entry].name;
+    answer->seconds = watch.seconds();
+    return *answer;
+  }
+}
+
+bool refuseFloating(const Program &program, bool isForRepair, bool checkUndefined, DiagnosticEngine &diagnostics) {
+  if (!program.floating.isValid() ||
+      (!isForRepair && !PlainRun(program, unboundedRun({.checkUndefined = checkUndefined})).hasTaken))
+    return false;
+  diagnostics
+      .error(program.floating, "floating point numbers are outside the subset of C in " +
+                                   Twine(isForRepair ? "repairs by assertions" : "proofs over arbitrary inputs"))
+      .note("they work where a program is simply run: in `repair --tests`, and in `check` if it takes no input, or "
+            "only that of `tenon_input`");
+  return true;
 }
 
 } // namespace tenon::seq

@@ -2,6 +2,8 @@
 
 #include "tenon/CProgram/BoundedChecker.h"
 
+#include "tenon/CProgram/FloatingPoint.h"
+
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
 
@@ -27,6 +29,21 @@ std::string textOf(SMRange range) {
   return join(words, " ");
 }
 
+/// The shortest decimal number that stands for a floating value, unless that is infinite or NaN.
+static std::optional<Rational> decimalOf(ScalarType type, int64_t value) {
+  std::string text = printFloating(type, value);
+  if (!isDigit(text.back()))
+    return std::nullopt;
+  auto [digits, exponent] = StringRef(text).split('e');
+  int power = std::atoi(exponent.str().c_str()) - static_cast<int>(digits.split('.').second.size());
+  Number number(0), scale(1);
+  for (char c : make_filter_range(digits, isDigit))
+    number = number * 10 + (digits.front() == '-' ? '0' - c : c - '0');
+  for (int i = 0; i < std::abs(power); ++i)
+    scale *= 10;
+  return power < 0 ? Rational(number, scale) : Rational(number * scale);
+}
+
 namespace {
 
 /// A step for each assignment and decision; those of one place follow each other in one step.
@@ -45,15 +62,16 @@ public:
       range = program.exprs[calls[i]].source.range;
     std::string name = variable != None ? program.cellName(program.variables[variable], static_cast<int64_t>(element))
                                         : StringRef(textOf(range)).split('=').first.trim(" +-").str();
-    record(range, "", node.type.isPointer() ? "" : name, value);
+    record(range, "", node.type.isPointer() ? "" : name, value, node.type);
   }
   void passed(ExprId call, VarId variable, const Number &value) override {
     if (!program.variables[variable].type.isPointer() && !program.functions[functions.back()].isLibrary)
-      record(program.exprs[call].source.range, "", program.variables[variable].name, value);
+      record(program.exprs[call].source.range, "", program.variables[variable].name, value,
+             program.variables[variable].type);
   }
   void returned(StmtId id, const Number &value) override {
-    bool isPointer = program.variables[program.stmts[id].variable].type.isPointer();
-    record(program.stmts[id].range, "", isPointer ? "" : functionName() + "()", value);
+    ScalarType type = program.variables[program.stmts[id].variable].type;
+    record(program.stmts[id].range, "", type.isPointer() ? "" : functionName() + "()", value, type);
   }
   void decided(StmtId id, bool isTrue) override {
     const Stmt &statement = program.stmts[id];
@@ -98,7 +116,7 @@ public:
   }
 
 private:
-  void record(SMRange range, std::string text, const std::string &name, const Number &value) {
+  void record(SMRange range, std::string text, const std::string &name, const Number &value, ScalarType type = {}) {
     if (!range.isValid())
       return;
     std::string place = placeOf(sources, range);
@@ -112,8 +130,9 @@ private:
       steps.push_back(step);
     }
     lastName = name;
-    if (!name.empty())
-      steps.back().values.push_back({name, DataValue{Sort::integer(), {Rational(value)}}});
+    std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
+    if (!name.empty() && shown)
+      steps.back().values.push_back({name, DataValue{type.isFloat ? Sort::real() : Sort::integer(), {*shown}}});
   }
 
   const Program &program;
@@ -147,7 +166,8 @@ Run describeRun(const Program &program, const SourceMgr &sources, const InputVal
 
 std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
   if (outcome.kind == Outcome::Kind::AssertionFailed)
-    return "assertion fails at " + placeOf(sources, program.stmts[outcome.statement].range);
+    return "assertion fails at " + placeOf(sources, outcome.expr == None ? program.stmts[outcome.statement].range
+                                                                         : program.exprs[outcome.expr].source.range);
   std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
   return outcome.what + (place.empty() ? "" : " at " + place) + (outcome.detail.empty() ? "" : ": " + outcome.detail);
 }

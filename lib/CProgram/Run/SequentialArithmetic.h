@@ -5,7 +5,7 @@
 
 #include "tenon/Support/Numbers.h"
 
-#include "tenon/CProgram/SequentialProgram.h"
+#include "tenon/CProgram/FloatingPoint.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
 
@@ -13,7 +13,10 @@ namespace tenon::seq {
 
 /// The value of a cell all of whose bytes are this one.
 inline int64_t filledWith(ScalarType type, int64_t byte) {
-  return Program::normalize(type, static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U));
+  uint64_t bytes = static_cast<uint64_t>(byte) * 0x0101010101010101U;
+  if (type == ScalarType::floating(32))
+    return bitsOf(std::bit_cast<float>(static_cast<uint32_t>(bytes)));
+  return Program::normalize(type, static_cast<int64_t>(bytes));
 }
 
 /// The type that the cells of a Fill or a Copy must have; none if they are those of structs.

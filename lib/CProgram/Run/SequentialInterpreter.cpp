@@ -5,7 +5,9 @@
 #include "SequentialMemory.h"
 #include "tenon/CProgram/CLibraryFaults.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
+#include "llvm/Support/Format.h"
 
 #include <algorithm>
 
@@ -53,12 +55,13 @@ public:
     depths.assign(program.functions.size(), 0);
     depths[program.entry] = 1;
     stackBase = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
-    textPointer = 0;
+    textPointer = digitsPointer = 0;
     stopped = false;
     taken.assign(program.inputs.size(), 0);
     inputs = &values;
     options = runOptions;
     options.checkBounds |= options.checkUndefined;
+    options.checkUnset |= options.checkUndefined;
     unknowns = unknownValues;
     observer = runObserver;
     steps = 0;
@@ -104,7 +107,8 @@ private:
 
   //===-- Memory ----------------------------------------------------------===//
 
-  int64_t addressOf(VarId variable) const { return Arithmetic::toIndex(ScalarType::wide(), slots[variable].value); }
+  static int64_t asInteger(const Value &value) { return Arithmetic::toIndex(ScalarType::wide(), value); }
+  int64_t addressOf(VarId variable) const { return asInteger(slots[variable].value); }
   /// The value of an index, a count or a pointer.
   int64_t integer(ExprId site) { return Arithmetic::toIndex(program.exprs[resolved[site]].type, value(site)); }
 
@@ -200,7 +204,7 @@ private:
   }
 
   /// What new memory holds that takes no arbitrary values.
-  int blank() const { return options.checkUndefined || !options.input ? Memory::Unset : 0; }
+  int blank() const { return options.checkUnset || !options.input ? Memory::Unset : 0; }
 
   void fillOrCopy(ExprId site, const Expr &node, int64_t to, int64_t from, int64_t count) {
     bool isFill = static_cast<Primitive>(node.constant) == Primitive::Fill;
@@ -219,8 +223,34 @@ private:
     }
   }
 
+  /// The object is never written to, so its length may change.
+  int64_t digitsOf(const Expr &node, double real, char letter, int precision, bool hasPoint) {
+    std::string format = (hasPoint ? "%#.*" : "%.*") + std::string(1, letter), printed;
+    llvm::raw_string_ostream(printed) << llvm::format(format.c_str(), precision, real);
+    digits.assign(printed.begin(), printed.end());
+    if (!digitsPointer)
+      digitsPointer = memory.create(None, node.type.pointee, 0, 0);
+    memory.at(digitsPointer).initial = digits;
+    memory.at(digitsPointer).count = std::ssize(digits) + 1;
+    return digitsPointer;
+  }
+
+  /// The length and the value of the number with which a string begins.
+  std::pair<int64_t, double> readReal(ExprId site, int64_t pointer, int64_t most, bool isFloat) {
+    std::string word;
+    for (int64_t i = 0; i < most && spend(1); ++i) {
+      auto c = static_cast<char>(asInteger(load(site, pointer, cellOf(pointer) + i, ScalarType::character())));
+      if (!llvm::isAlnum(c) && !llvm::StringRef("+-.").contains(c))
+        break;
+      word += c;
+    }
+    char *end = nullptr;
+    double real = isFloat ? std::strtof(word.c_str(), &end) : std::strtod(word.c_str(), &end);
+    return {end - word.c_str(), real};
+  }
+
   LLVM_ATTRIBUTE_NOINLINE int64_t primitive(ExprId site, const Expr &node) {
-    int64_t given[3] = {};
+    int64_t given[4] = {};
     for (size_t i = 0; i < node.operands.size(); ++i)
       given[i] = integer(node.operands[i]);
     if (!spend(0))
@@ -259,6 +289,12 @@ private:
         memory.at(textPointer).initial = text;
       }
       return textPointer;
+    case Primitive::Digits:
+      return digitsOf(node, realOf(given[0]), static_cast<char>(given[1]), static_cast<int>(given[2]), given[3]);
+    case Primitive::Span:
+      return readReal(site, given[0], given[1], false).first;
+    case Primitive::Real:
+      return bitsOf(readReal(site, given[0], given[1], given[2]).second);
     case Primitive::Put:
       if (options.output && !options.output(static_cast<char>(given[0])))
         stop(Outcome::Kind::WrongOutput, None, site, "wrong output");
@@ -306,8 +342,8 @@ private:
 
   LLVM_ATTRIBUTE_NOINLINE void declare(const Stmt &statement) {
     const Variable &variable = program.variables[statement.variable];
-    bool isArbitrary = !options.checkUndefined && statement.input != None;
-    slots[statement.variable] = {Value(0), !options.checkUndefined, variable.isObject()};
+    bool isArbitrary = !options.checkUnset && statement.input != None;
+    slots[statement.variable] = {Value(0), !options.checkUnset, variable.isObject()};
     if (variable.isObject()) {
       int64_t count = statement.expr == None ? variable.cells() : integer(statement.expr);
       if (count < 1 || count > MostCells) {
@@ -337,7 +373,21 @@ private:
                                     : left + Signs[static_cast<int>(node.op) - static_cast<int>(Op::Add)] + right);
   }
 
+  LLVM_ATTRIBUTE_NOINLINE Value floating(ExprId site, const Expr &node) {
+    ScalarType from = program.exprs[resolved[node.operands[0]]].type;
+    int64_t a = asInteger(value(node.operands[0])),
+            b = node.operands.size() > 1 ? asInteger(value(node.operands[1])) : 0;
+    FloatingResult result = computeFloating(node, from, a, b);
+    if (!result.isDefined)
+      undefined(site, "conversion out of range",
+                printFloating(from, a) + " does not fit into " + (node.type.isSigned ? "a signed" : "an unsigned") +
+                    " integer of " + llvm::Twine(unsigned(node.type.width)) + " bits");
+    return Value(result.value);
+  }
+
   Value arithmetic(ExprId site, const Expr &node) {
+    if (node.type.isFloat)
+      return floating(site, node);
     Value a = node.op == Op::Negate ? Value(0) : value(node.operands[0]), b = value(node.operands.back());
     if (const char *what = options.checkUndefined ? Arithmetic::fault(node, a, b) : nullptr)
       reportArithmetic(site, node, what, a, b);
@@ -346,6 +396,8 @@ private:
 
   Value compare(ExprId site, const Expr &node) {
     ScalarType type = program.exprs[resolved[node.operands[0]]].type;
+    if (type.isFloat)
+      return floating(site, node);
     bool isOrder = type.isPointer() && node.op < Op::Equal;
     Value a = isOrder ? Value(distance(site, node)) : value(node.operands[0]),
           b = isOrder ? Value(0) : value(node.operands[1]);
@@ -419,6 +471,9 @@ private:
     if (isStopped() && callee.isLibrary && outcome.isUndefined() && outcome.expr != None &&
         !program.exprs[outcome.expr].source.range.isValid())
       outcome.expr = id;
+    if (isStopped() && callee.isLibrary && outcome.kind == Outcome::Kind::AssertionFailed && outcome.expr == None &&
+        !program.stmts[outcome.statement].range.isValid())
+      outcome.expr = id;
     Slot result = callee.result ? slots[callee.resultVariable] : Slot();
     if (--depths[node.callee] > 0)
       for (VarId local : llvm::reverse(localsOf[node.callee]))
@@ -472,6 +527,8 @@ private:
     case Op::Complement:
       return Arithmetic::complement(node.type, value(node.operands[0]));
     case Op::Convert:
+      if (node.type.isFloat || program.exprs[node.operands[0]].type.isFloat)
+        return floating(site, node);
       return Arithmetic::normalize(node.type, value(node.operands[0]));
     case Op::Less:
     case Op::LessEqual:
@@ -617,8 +674,9 @@ private:
   std::vector<unsigned> depths;     ///< How many calls of each function have not returned.
   llvm::SmallVector<Slot, 0> aside; ///< The locals of all but the last of them.
   uintptr_t stackBase = 0;
-  std::vector<int64_t> text; ///< The standard input.
-  int64_t textPointer = 0;
+  std::vector<int64_t> text;   ///< The standard input.
+  std::vector<int64_t> digits; ///< What Primitive::Digits has given last.
+  int64_t textPointer = 0, digitsPointer = 0;
   StmtId label = None; ///< Of Flow::Goto.
   bool stopped = false;
   std::vector<ExprId> resolved; ///< What stands at each site.

@@ -25,6 +25,7 @@ public:
 
   Term valueOf(const Definition &definition, const Substitution &mutants);
   Term unknown(size_t number, ScalarType type);
+  uint64_t size() const { return steps + slots.time; }
 
   const Program &program;
   ScalarTerms scalars;
@@ -150,6 +151,7 @@ UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context
 }
 
 void UnwoundFormula::Builder::run() {
+  assert(!program.floating.isValid() && "terms have no floating point numbers");
   depths[program.entry] = 1;
   execute(program.start);
   executeBody(program.functions[program.entry]);
@@ -177,7 +179,7 @@ Term UnwoundFormula::Builder::unknown(size_t number, ScalarType type) {
 
 bool UnwoundFormula::Builder::outOfBudget() {
   if (limit == Budget::Limit::None && ++steps % 256 == 0)
-    limit = steps + slots.time > options.maxSteps ? Budget::Limit::States : budget.exceeded();
+    limit = size() > options.maxSteps ? Budget::Limit::States : budget.exceeded();
   return limit != Budget::Limit::None;
 }
 
@@ -484,6 +486,9 @@ llvm::ArrayRef<Term> UnwoundFormula::assumptions() const {
 }
 const LoopRounds &UnwoundFormula::rounds() const {
   return builder->rounds;
+}
+uint64_t UnwoundFormula::steps() const {
+  return builder->size();
 }
 Budget::Limit UnwoundFormula::limit() const {
   return builder->limit;

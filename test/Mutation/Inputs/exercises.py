@@ -1,9 +1,10 @@
 """Repairs the exercises by their tests, and lets the C compiler judge the first three repairs of each.
 
-usage: exercises.py TENON FOLDER INPUTS [NAME...]
+usage: exercises.py TENON FOLDER INPUTS [--few | --reference] [NAME...]
 
 Every repair has to pass the tests. One is right if it also prints what the program without the slip does on so many
 random inputs. Four of five exercises need a right one.
+With --few there are only three tests, and only the repair of --first is judged. --reference also gives the right program.
 """
 import json
 import pathlib
@@ -13,7 +14,8 @@ import subprocess
 import sys
 
 tenon, work, count, *chosen = sys.argv[1:]
-HEADERS = "#include <stdio.h>\n#include <stdlib.h>\n#include <string.h>\n"
+mode = chosen.pop(0) if chosen and chosen[0].startswith("--") else None
+HEADERS = "#include <math.h>\n#include <stdio.h>\n#include <stdlib.h>\n#include <string.h>\n"
 DRAWS = {
     "r": random.randint,
     "pick": random.choice,
@@ -28,7 +30,7 @@ def flat(value):
 
 def outputs(source, inputs):
     binary = source.with_suffix("")
-    subprocess.run(["cc", "-w", "-fsanitize=undefined", "-fsanitize-undefined-trap-on-error", source, "-o", binary], check=True)
+    subprocess.run(["cc", "-w", "-fsanitize=undefined", "-fsanitize-undefined-trap-on-error", source, "-o", binary, "-lm"], check=True)
     for text in inputs:
         run = subprocess.run([binary], input=text, capture_output=True, text=True, timeout=60)
         yield "\n".join(map(str.rstrip, run.stdout.rstrip().split("\n"))) if run.returncode >= 0 else None
@@ -42,13 +44,14 @@ def rank(name, draw, text):
     for file, part in (right, r"\1"), (slip, r"\2"):
         file.write_text(HEADERS + re.sub("«(.*?)¦(.*?)»", part, text))
     inputs = [flat(eval(draw, DRAWS)) + "\n" for _ in range(20 + int(count))]
-    tests = set(inputs[:20])
+    tests = set(inputs[: 3 if mode else 20])
     inputs = list(dict.fromkeys(inputs))
     wanted = list(outputs(right, inputs))
+    options = ["--first"] * bool(mode) + ["--reference", right] * (mode == "--reference")
     for i in range(len(tests)):
         (folder / f"{i}.in").write_text(inputs[i])
         (folder / f"{i}.out").write_text(wanted[i] + "\n")
-    run = subprocess.run([tenon, "repair", slip, "--tests", folder, "--format=json"], capture_output=True, text=True)
+    run = subprocess.run([tenon, "repair", slip, "--tests", folder, "--format=json", *options], capture_output=True, text=True)
     assert run.returncode in (0, 1), (name, run.stdout, run.stderr)
     found = None
     for number, repair in enumerate(json.loads(run.stdout)["results"][0]["repairs"][:3], 1):
@@ -64,4 +67,4 @@ def rank(name, draw, text):
 parts = re.split(r"=== (\w+): (.*)\n", pathlib.Path(__file__).with_suffix(".txt").read_text(encoding="utf-8"))[1:]
 ranks = [rank(*parts[i : i + 3]) for i in range(0, len(parts), 3) if not chosen or parts[i] in chosen]
 print(f"{len(ranks) - ranks.count(None)} of {len(ranks)} are repaired, {ranks.count(1)} by the first repair")
-sys.exit(5 * ranks.count(None) > len(ranks))
+sys.exit(mode != "--few" and 5 * ranks.count(None) > len(ranks))

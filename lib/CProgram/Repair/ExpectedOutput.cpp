@@ -1,0 +1,90 @@
+//===- ExpectedOutput.cpp - Comparing what a program prints ---------------===//
+
+#include "ExpectedOutput.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <cmath>
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+std::string trimmedOutput(StringRef output) {
+  std::string lines;
+  for (StringRef line : split(output, '\n'))
+    lines += line.rtrim().str() + '\n';
+  return StringRef(lines).rtrim().str();
+}
+
+bool OutputMatcher::operator()(char c) {
+  if (c == '\n' && !isExact)
+    blanks.resize(blanks.rfind('\n') + 1);
+  blanks += c;
+  return (isSpace(c) && !isExact) || rest.consume_front(std::exchange(blanks, {}));
+}
+
+bool isSameButRounding(StringRef got, StringRef wanted) {
+  auto number = [](StringRef text) {
+    size_t point = text.find_first_not_of("0123456789", text.starts_with("-"));
+    return text.substr(point).starts_with(".") ? text.substr(0, text.find_first_not_of("0123456789", point + 1)) : "";
+  };
+  while (!got.empty() && !wanted.empty()) {
+    StringRef a = number(got), b = number(wanted);
+    size_t decimals = a.split('.').second.size(), same = std::max<size_t>(1, got.take_while(isDigit).size());
+    double x = 0, y = 0;
+    if (decimals && decimals == b.split('.').second.size() && to_float(a, x) && to_float(b, y)) {
+      if (std::abs(x - y) > 1.5 * std::pow(10, -double(decimals)) + 1e-6 * std::abs(y))
+        return false;
+      got = got.drop_front(a.size());
+      wanted = wanted.drop_front(b.size());
+    } else if (wanted.consume_front(got.take_front(same))) {
+      got = got.drop_front(same);
+    } else {
+      return false;
+    }
+  }
+  return got == wanted;
+}
+
+/// A part of a text in quotes, with dots where the text goes on.
+static std::string excerptOf(StringRef text, size_t begin, size_t width) {
+  std::string shown = begin ? "...\"" : "\"";
+  raw_string_ostream(shown).write_escaped(text.substr(begin, width)) << (text.size() > begin + width ? "\"..." : "\"");
+  return shown;
+}
+
+std::string describeDifference(StringRef written, const ProgramTest &test, bool isExact) {
+  constexpr size_t Width = 60, Context = 30;
+  std::string trimmed = trimmedOutput(written);
+  StringRef got = isExact ? written : trimmed, wanted = isExact ? test.exactOutput : test.output;
+  auto takeLine = [&](StringRef &text) {
+    StringRef line = text.take_front(text.split('\n').first.size() + 1);
+    text = text.drop_front(line.size());
+    return isExact ? line : line.rtrim('\n');
+  };
+  StringRef a, b;
+  size_t line = 0;
+  for (; a == b && !(got.empty() && wanted.empty()); ++line) {
+    a = takeLine(got);
+    b = takeLine(wanted);
+  }
+  if (a == b)
+    return "the program stops before its end";
+  auto column = static_cast<size_t>(std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin());
+  size_t begin = std::max(a.size(), b.size()) <= Width || column <= Context ? 0 : column - Context;
+  auto printed = [](std::string text) {
+    erase_if(text, isSpace);
+    return text;
+  };
+  return "line " + utostr(line) + " of the output is " + excerptOf(a, begin, Width) + " instead of " +
+         excerptOf(b, begin, Width) + (begin ? " (column " + utostr(column + 1) + ")" : "") +
+         (printed(trimmed) == printed(test.output) ? "; only white space differs" : "");
+}
+
+std::string nameOfTest(const ProgramTest &test) {
+  constexpr size_t Width = 400;
+  return test.name.empty() ? "input " + excerptOf(test.input, 0, Width) : test.name;
+}
+
+} // namespace tenon::seq
