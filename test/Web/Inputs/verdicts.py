@@ -24,7 +24,8 @@ for path in sorted(pathlib.Path(sys.argv[1]).resolve().iterdir()):
         continue
     for native, web in zip(json.loads(run.stdout)["results"], json.loads(page)["results"], strict=True):
         if web["verdict"] == "unknown" and "the installed program" in web["reason"]:
-            assert re.search(r"\b(int|real|nat)\b", text), f"{path} has finite data: {web}"
+            assert re.search(r"\b(int|real|nat|bits\[(32|64))\b", text), f"{path} has few values: {web}"
+            print(path.name, web["system"], web["kind"], "needs the solver")
             open_goals += 1
             continue
         for member in ("kind", "system", "property", "verdict", "as_wanted"):
