@@ -45,8 +45,8 @@ target_include_directories(tenonOptions SYSTEM INTERFACE ${LLVM_INCLUDE_DIRS})
 separate_arguments(TENON_LLVM_DEFINITIONS NATIVE_COMMAND "${LLVM_DEFINITIONS}")
 target_compile_options(tenonOptions INTERFACE ${TENON_LLVM_DEFINITIONS})
 target_compile_options(tenonOptions INTERFACE -Wall -Wextra -Wpedantic -Wno-error=deprecated-declarations)
-# A constructor's parameter may have the name of the member that it initializes.
-target_compile_options(tenonOptions INTERFACE $<IF:$<CXX_COMPILER_ID:GNU>,-Wshadow=local,-Wshadow>)
+# Only GCC can leave out members, and the private names of the other files that are compiled in the same unit.
+target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
 # The optimizer of GCC 12 reports these inside library headers it has inlined.
 target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-restrict
                        -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds>)

@@ -61,8 +61,10 @@ static std::string titleOf(const Answer &result) {
     title += ", as expected";
   else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
     title += ", but expected: violated";
-  if (result.counterexample)
-    title += " after " + countOf(result.counterexample->trace.size(), "step");
+  if (const std::optional<Run> &run = result.counterexample; run && run->trace.empty() && !run->cycle.empty())
+    title += " in a cycle of " + countOf(run->cycle.size(), "step");
+  else if (run)
+    title += " after " + countOf(run->trace.size(), "step");
   return title;
 }
 
@@ -147,7 +149,10 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
 
 static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers) {
   ModelPageOptions options;
-  options.withRepairs = false; // They take long, and the editor has a command for them.
+  // The page is made after each edit, so it leaves out what takes long. The editor has a command for repairs.
+  options.maxDrawnStates = 30;
+  options.maxPartTransitions = 100'000;
+  options.withRepairs = false;
   std::optional<Page> page = modelPage(workspace, snapshot.document.path, answers, options);
   if (!page)
     return nullptr;

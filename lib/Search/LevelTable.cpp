@@ -58,7 +58,7 @@ inline void LevelTable::Segment::flip(const Slot &slot, uint64_t bits) const {
 /// The hash is read as a fraction and multiplied by the number of buckets. The remainder has just enough of the digits
 /// behind the point to tell neighboring hashes apart.
 inline LevelTable::Segment::Place LevelTable::Segment::placeOf(uint64_t key) const {
-  Wide scaled = Wide(key * KeyFactor << (64 - keyBits)) * buckets;
+  Wide scaled = wideProduct(key * KeyFactor << (64 - keyBits), buckets);
   return {static_cast<uint64_t>(scaled >> 64), static_cast<uint64_t>(scaled) >> (64 - remainderBits)};
 }
 

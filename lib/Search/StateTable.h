@@ -34,6 +34,17 @@ namespace tenon::detail {
 
 __extension__ using Wide = unsigned __int128;
 
+/// The whole product. WebAssembly has no instruction for it, and would call a function in the innermost loop.
+inline Wide wideProduct(uint64_t a, uint64_t b) {
+#ifdef __wasm__
+  uint64_t aLow = a & UINT32_MAX, aHigh = a >> 32, bLow = b & UINT32_MAX, bHigh = b >> 32;
+  uint64_t middle = aHigh * bLow + (aLow * bLow >> 32), other = aLow * bHigh + (middle & UINT32_MAX);
+  return Wide(aHigh * bHigh + (middle >> 32) + (other >> 32)) << 64 | Wide(a * b);
+#else
+  return Wide(a) * b;
+#endif
+}
+
 /// What an insertion needs before it can go on.
 enum class Room { Enough, Grow, OutOfMemory };
 
@@ -107,12 +118,12 @@ public:
   uint64_t hash(const uint64_t *vector) const {
     uint64_t h = 0;
     for (unsigned w = 0; w < words(); ++w) {
-      Wide product = Wide((h ^ vector[w]) ^ 0x9e3779b97f4a7c15u) * 0xd6e8feb86659fd93u;
+      Wide product = wideProduct((h ^ vector[w]) ^ 0x9e3779b97f4a7c15u, 0xd6e8feb86659fd93u);
       h = static_cast<uint64_t>(product) ^ static_cast<uint64_t>(product >> 64);
     }
     return h;
   }
-  uint32_t home(uint64_t hash) const { return static_cast<uint32_t>((Wide(hash) * capacity) >> 64); }
+  uint32_t home(uint64_t hash) const { return static_cast<uint32_t>(wideProduct(hash, capacity) >> 64); }
   void prefetchSlot(uint32_t slot) const { __builtin_prefetch(slots.template as<uint32_t>() + slot); }
 
   /// Goes on from `slot` to the first one that is empty or has the tag of `hash`, and prefetches the vector of the

@@ -143,12 +143,12 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
 
 /// What gets no drawing here is laid out in the browser, when somebody looks at it.
 std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
-  constexpr size_t MaxStates = 400, MaxDrawnTransitions = 20'000;
+  constexpr size_t MaxDrawnTransitions = 20'000;
   size_t next = texts.size();
   std::optional<size_t> number = addText(std::move(text), lts.transitionCount());
   if (number != next)
     return number;
-  if (lts.stateCount() <= MaxStates && drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
+  if (lts.stateCount() <= maxDrawnStates && drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
     drawnTransitions += lts.transitionCount();
     addMember(next, "drawing", object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); }));
   }

@@ -34,7 +34,8 @@ std::vector<LabelId> alphabetOf(const Program &program);
 ///   drawing               of a small LTS: see Emit/Drawing.h
 class Automata {
 public:
-  Automata(Lowering &lowering, uint64_t transitionLimit) : lowering(lowering), maxTransitions(transitionLimit) {}
+  Automata(Lowering &lowering, uint64_t transitionLimit, uint64_t maxDrawnStates)
+      : lowering(lowering), maxTransitions(transitionLimit), maxDrawnStates(maxDrawnStates) {}
 
   /// Nullopt if the page is full.
   std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<std::string> locals = {});
@@ -55,7 +56,7 @@ private:
   void addMember(size_t number, llvm::StringRef key, llvm::StringRef value);
 
   Lowering &lowering;
-  uint64_t maxTransitions, transitionCount = 0, drawnTransitions = 0;
+  uint64_t maxTransitions, maxDrawnStates, transitionCount = 0, drawnTransitions = 0;
   Work minimizing = 0; ///< What that has cost so far.
   std::vector<std::string> texts;
   llvm::StringMap<size_t> numbers;

@@ -21,7 +21,7 @@ class ModelPageWriter {
 public:
   ModelPageWriter(Workspace &workspace, StringRef fileName, const ModelPageOptions &wanted)
       : workspace(workspace), frontend(workspace.frontend()), lowering(workspace.lowering()), file(fileName),
-        options(wanted), automata(lowering, wanted.maxTransitions),
+        options(wanted), automata(lowering, wanted.maxTransitions, wanted.maxDrawnStates),
         systems(lowering, automata, wanted, workspace.options().check.meaning.reading) {}
 
   std::string data(ArrayRef<Answer> results);

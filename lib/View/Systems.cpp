@@ -22,8 +22,14 @@ namespace tenon {
 // Lowering
 //===----------------------------------------------------------------------===//
 
+bool Systems::hasLargeParts(const SystemModel &data) {
+  return options.maxPartTransitions && !prefersLabels(data, lowering) &&
+         !lowering.hasSmallParts(data, *options.maxPartTransitions);
+}
+
 std::optional<Network> Systems::network(StringRef name) {
-  if (const SystemModel *data = model().findSystem(name); data && !whyInfinite(*data).empty())
+  const SystemModel *data = model().findSystem(name);
+  if (data && (!whyInfinite(*data).empty() || hasLargeParts(*data)))
     return std::nullopt;
   return lowering.networkNamed(name);
 }
@@ -270,7 +276,8 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     if (parts && !parts->components.empty())
       writePlace(composition(name, *parts), json);
     else if (const SystemModel *system = model().findSystem(name))
-      json.attribute("reason", whyInfinite(*system));
+      json.attribute("reason",
+                     whyInfinite(*system).empty() ? "its components have too many states" : whyInfinite(*system));
   });
 }
 

@@ -37,6 +37,7 @@ public:
   const ModelPageOptions &theOptions() const { return options; }
 
 private:
+  bool hasLargeParts(const SystemModel &data);
   struct Place {
     std::optional<size_t> automaton;
     std::string reason; ///< Why there is none.

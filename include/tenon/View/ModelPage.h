@@ -14,6 +14,11 @@ namespace tenon {
 struct ModelPageOptions {
   /// A transition system with more states is left out of the page, which says so.
   uint64_t maxStates = DefaultStates;
+  /// A larger automaton is laid out by the browser when somebody opens it. A drawing takes time quadratic in its
+  /// states.
+  uint64_t maxDrawnStates = 400;
+  /// If set, a system with data has no graph of the whole when one of its components by itself has more transitions.
+  std::optional<uint64_t> maxPartTransitions;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
   std::string system;      ///< If set, the results are the default checks of this definition.

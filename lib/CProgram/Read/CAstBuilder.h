@@ -19,8 +19,8 @@ namespace tenon {
 
 class CAstBuilder {
 public:
-  CAstBuilder(CTokenBuffer &buffer, ast::AstContext &astContext, DiagnosticEngine &diagnosticEngine)
-      : tokens(buffer), context(astContext), diagnostics(diagnosticEngine) {}
+  CAstBuilder(ast::AstContext &astContext, DiagnosticEngine &diagnosticEngine)
+      : context(astContext), diagnostics(diagnosticEngine) {}
 
   /// Adds what it defines and declares.
   void external(grammar::TenonCParser::ExternalContext *rule, std::vector<ast::CExternal> &items);
@@ -116,7 +116,6 @@ private:
   static llvm::SMRange range(const Rule *rule) { return span(rule).range; }
   static ast::CName name(const antlr4::Token *t) { return {token(t).text, span(t)}; }
 
-  CTokenBuffer &tokens;
   ast::AstContext &context;
   DiagnosticEngine &diagnostics;
   std::vector<TypeScope> scopes = std::vector<TypeScope>(1); ///< The innermost is last.

@@ -14,7 +14,7 @@ class CFileParser {
 public:
   CFileParser(CTokenBuffer &buffer, ast::AstContext &context, DiagnosticEngine &diagnosticEngine, ast::CFile &result)
       : tokens(buffer), diagnostics(diagnosticEngine), file(result), parser(&buffer),
-        builder(buffer, context, diagnosticEngine) {
+        builder(context, diagnosticEngine) {
     parser.removeErrorListeners();
     parser.setErrorHandler(std::make_shared<StopAtError>());
     parser.setBuildParseTree(false);

@@ -80,7 +80,7 @@ TEST(Automata, AreKeptOnceAndWithinTheLimit) {
   Model model(table);
   Budget budget;
   Lowering lowering(model, frontend.diagnosticEngine(), budget, {});
-  Automata automata(lowering, 2);
+  Automata automata(lowering, 2, /*maxDrawnStates=*/10);
   EXPECT_EQ(automata.add(loop("a")), std::optional<size_t>(0));
   EXPECT_EQ(automata.add(loop("a")), std::optional<size_t>(0));
   EXPECT_EQ(automata.add(loop("b")), std::optional<size_t>(1));

@@ -34,7 +34,7 @@ type Post = (message: FromThread, transfer?: ArrayBuffer[]) => void;
 /** The memory of an instance never shrinks, so one that has grown beyond this is not used again. */
 const mostKeptBytes = 128 << 20;
 
-const outOfMemory = 'it needs more than the 2 GiB of memory that it can have here; the installed program tenon has no such limit';
+const outOfMemory = 'it needs more memory than it gets here, which is at most 2 GiB; the installed program tenon can use more';
 
 function reasonOf(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
