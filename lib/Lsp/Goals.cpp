@@ -175,7 +175,7 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
                                    question.goal ? GoalPlace{definitionAt(snapshot.parsed, range), range}
                                                  : placeOf(snapshot.parsed, answer)));
       if (withPage)
-        tell(json::Object{{"index", results.size() - 1}, {"result", results.back()}});
+        tell(json::Object{{"result", results.back()}});
     }
   };
   if (wanted && !workspace->model().goals.empty()) {

@@ -2,7 +2,7 @@
 //
 // Each runs in a process of its own (Support/Host/Worker.h), on a copy of the document, and answers with JSON. A model
 // is analyzed at most once there: its diagnostics are added to those of the parse. Ahead of its answer, a worker may
-// report `{"message"}` with its progress, `{"index", "result"}` with a verdict, or `{"failure"}` before it breaks down.
+// report `{"message"}` with its progress, `{"result"}` with a verdict, or `{"failure"}` before it breaks down.
 //
 //===----------------------------------------------------------------------===//
 

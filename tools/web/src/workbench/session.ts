@@ -7,7 +7,7 @@ import { RequestError, requestCancelled, type Problem, type Result } from './pro
 
 interface Notifications {
   'textDocument/publishDiagnostics': { version?: number; diagnostics: Problem[] };
-  'tenon/result': { version: number; index: number; result: Result };
+  'tenon/result': { version: number; result: Result };
   '$/progress': { value: { message?: string } };
 }
 

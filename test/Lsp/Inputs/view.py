@@ -1,4 +1,6 @@
-"""The server as WebAssembly outlives a check that is stopped or runs out of memory, and it repairs."""
+"""The command for the page, on a check that does not end, on deep nesting, and before and after a repair."""
+
+import json
 
 from client import Client, apply_edits
 
@@ -19,7 +21,6 @@ component C {
 """
 
 client = Client()
-client.may_break = True
 client.open(URI, "")
 
 
@@ -29,7 +30,8 @@ def start(text, command="tenon.view"):
 
 
 def verdicts(text):
-    return [result["verdict"] for result in client.reply(start(text), timeout=600)["result"]["results"]]
+    page = json.loads(client.reply(start(text), timeout=600)["result"]["page"])
+    return [result["verdict"] for result in page["results"]]
 
 
 number = start(COUNTERS + "check deadlockfree D;\ncheck stuckfree S;\n")
