@@ -358,14 +358,6 @@ bool GradedSystem::counts(LabelId label) const {
   return listed.matches(label) || families.contains(familyOf(labels->text(label)));
 }
 
-double GradedSystem::shareOfActions(const SystemVersion &version) const {
-  Alphabet all = version.network.visibleAlphabet();
-  return reference.shown.empty()
-             ? 1
-             : double(count_if(reference.shown.labels(), [&](LabelId label) { return all.contains(label); })) /
-                   reference.shown.size();
-}
-
 Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
   std::vector<LabelId> counted = all.labels(), shown = counted;
   erase_if(counted, [&](LabelId label) { return !counts(label); });

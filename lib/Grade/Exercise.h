@@ -16,8 +16,6 @@ struct GradedSystem {
   bool counts(LabelId label) const;
   /// The labels that count, and those below them.
   Alphabet visiblePart(const Alphabet &all) const;
-  /// The share of the graded actions of the reference that a version has.
-  double shareOfActions(const SystemVersion &version) const;
 
   std::string name;
   /// What the submission that is being graded calls it, and which definition has it with the actions of the exercise.
@@ -59,7 +57,6 @@ public:
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
-  bool defines(llvm::StringRef name) const { return written->theModel().findDefinition(name).has_value(); }
 
   const GradeOptions &options;
   GradeModes modes = options.modes;

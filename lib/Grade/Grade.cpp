@@ -8,8 +8,6 @@
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Host/Worker.h"
 
-#include "llvm/Support/FileSystem.h"
-
 #include <ctime>
 #include <future>
 
@@ -165,38 +163,19 @@ static Error addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vecto
   return Error::success();
 }
 
-/// Of a student's several models, the best counts.
-static std::vector<Submission> withOwners(ArrayRef<HandedFile> files, std::vector<Submission> all) {
-  std::vector<Submission> kept;
-  auto rank = [](const Submission &one) {
-    return std::tuple(one.status == "passed", one.status == "undecided", one.points);
-  };
-  for (auto [number, file, submission] : enumerate(files, all)) {
-    submission.file = file.path;
-    submission.student = file.student;
-    submission.id = file.id;
-    append_range(submission.remarks, file.remarks);
-    if (file.student.empty() || number == 0 || files[number - 1].own != file.own)
-      kept.push_back(std::move(submission));
-    else if (rank(submission) > rank(kept.back()))
-      kept.back() = std::move(submission);
-  }
-  return kept;
-}
-
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
-  auto identityOf = [](const Submission &one) { return sys::fs::exists(one.file) ? realPathOf(one.file) : one.file; };
   StringMap<std::string> includers;
   // A system under another name counts only in a file that is itself included by none.
   for (bool isNamed : {true, false})
     for (const Submission &submission : all)
-      if (isNamed ? !submission.lacksSystem : !submission.marks.empty() && !includers.contains(identityOf(submission)))
+      if (isNamed ? !submission.lacksSystem
+                  : !submission.marks.empty() && !includers.contains(realPathOf(submission.file)))
         for (const std::string &part : submission.includes)
           includers.try_emplace(part, submission.file);
   StringMap<size_t> numbers;
   for (Submission &submission : all) {
-    if (std::string includer = includers.lookup(identityOf(submission));
-        submission.lacksSystem && !book.modes.byStudent && !includer.empty()) {
+    if (std::string includer = includers.lookup(realPathOf(submission.file));
+        submission.lacksSystem && !includer.empty()) {
       book.skipped[submission.file] = "it has no " + book.system + ", and is included by " + includer;
       continue;
     }
@@ -219,21 +198,26 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   Exercise exercise(options);
   if (Error error = exercise.load(exerciseFile, loading))
     return error;
+  exercise.modes.byStudent |= paths.size() == 1 && isArchiveName(paths.front());
   Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {},
                  exercise.notes,     exercise.modes};
   std::vector<HandedFile> files;
-  if (Error error =
-          (book.modes.byStudent ? findStudents : findSubmissions)(paths, exercise.files, book).moveInto(files))
+  if (Error error = findSubmissions(paths, exercise.files, book).moveInto(files))
+    return error;
+  if (Error error = book.modes.byStudent ? findStudents(files, paths, book).moveInto(files) : Error::success())
     return error;
   for (const HandedFile &file : files)
-    if (!file.saved)
-      exercise.handedIn.push_back(realPathOf(file.path));
+    exercise.handedIn.push_back(realPathOf(file.path));
   std::vector<Submission> all;
   if (Error error = markApart(exercise, files, std::min(options.hints, HintLevel::Run), budget).moveInto(all))
     return error;
   if (Error error = addHints(exercise, files, all, budget))
     return error;
-  formGroups(withOwners(files, std::move(all)), book);
+  for (auto [file, submission] : zip(files, all)) {
+    std::tie(submission.file, submission.student, submission.id) = std::tie(file.path, file.student, file.id);
+    append_range(submission.remarks, file.remarks);
+  }
+  formGroups(std::move(all), book);
   return book;
 }
 

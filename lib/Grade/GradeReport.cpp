@@ -12,6 +12,7 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 #include "llvm/Support/ScopedPrinter.h"
 
 using namespace llvm;
@@ -37,13 +38,16 @@ static double mostPoints(const Gradebook &book) {
   return sum;
 }
 
+static std::string outcomeOf(const Gradebook &book, const Submission &submission) {
+  return submission.marks.empty() && submission.points == 0 ? submission.status
+                                                            : submission.status + ", " + pointsText(submission.points) +
+                                                                  " of " + pointsText(mostPoints(book)) + " points";
+}
+
 static std::string groupTitle(const Gradebook &book, size_t number) {
-  const Submission &first = book.groups[number].front();
-  std::string title =
-      formatv("group {0}: {1}, {2}", number + 1, countOf(book.groups[number].size(), "submission"), first.status);
-  return first.marks.empty() && first.points == 0
-             ? title
-             : title + ", " + pointsText(first.points) + " of " + pointsText(mostPoints(book)) + " points";
+  const std::vector<Submission> &group = book.groups[number];
+  return formatv("group {0}: {1}, {2}", number + 1, countOf(group.size(), "submission"),
+                 outcomeOf(book, group.front()));
 }
 
 static std::string runText(const Mark &mark) {
@@ -313,64 +317,46 @@ static Error writeGradePage(const std::string &path, const std::string &title, f
   });
 }
 
-/// A student's page has neither a link to another one nor the group, so that it can be sent as it is.
-static Error writeStudentPages(const Gradebook &book, StringRef folder) {
-  constexpr size_t MaxNameLength = 60;
-  std::string index;
-  StringSet<> names;
-  for (auto [number, group] : enumerate(book.groups)) {
-    index += "<h2>" + groupTitle(book, number) + "</h2>\n";
-    for (const Submission &submission : group) {
-      // The name comes from an archive, so only its plain letters and digits reach the disk.
-      SmallVector<StringRef> words;
-      std::string plain = (submission.id + " " + submission.student).substr(0, MaxNameLength);
-      std::ranges::replace_if(plain, std::not_fn(isAlnum), ' ');
-      SplitString(plain, words);
-      std::string stem = "student-" + join(words, "-"), name = stem + ".html";
-      for (unsigned count = 2; !names.insert(StringRef(name).lower()).second; ++count)
-        name = stem + "_" + std::to_string(count) + ".html";
-      std::string title = formatv("{0}, {1}: {2}", book.system, whose(submission), submission.status);
-      if (submission.status != "undecided")
-        title += ", " + pointsText(submission.points) + " of " + pointsText(mostPoints(book)) + " points";
-      if (Error error = writeGradePage((folder + "/" + name).str(), title,
-                                       [&](raw_ostream &os) { writeMember(book, submission, 0, os); }))
-        return error;
-      index += formatv("<p><a href=\"{0}\">{1}</a></p>\n", name, html(whose(submission)));
-    }
-  }
-  return writeGradePage((folder + "/index.html").str(), book.system, [&](raw_ostream &os) { os << index; });
+/// The name comes from an archive, so only its plain letters and digits reach the disk.
+static std::string pageNameOf(const Submission &submission, StringSet<> &taken) {
+  constexpr size_t MaxLength = 60;
+  std::string stem = StringRef(submission.id + " " + submission.student).trim().take_front(MaxLength).str();
+  std::ranges::replace_if(stem, std::not_fn(isAlnum), '-');
+  stem.erase(llvm::unique(stem, [](char a, char b) { return a == '-' && b == '-'; }), stem.end());
+  while (!taken.insert(StringRef(stem).lower()).second)
+    stem += '_';
+  return "student-" + stem + ".html";
 }
 
 Error writeGradePages(const Gradebook &book, StringRef folder) {
   if (std::error_code error = sys::fs::create_directories(folder))
     return problem("cannot write '" + folder + "': " + error.message());
-  auto pathOf = [&](size_t number) { return formatv("{0}/group-{1}.html", folder, number + 1).str(); };
   // A page that is left over could hold hints of a higher level.
-  std::vector<std::string> old;
-  for (size_t number = book.modes.byStudent ? 0 : book.groups.size(); isGradePage(pathOf(number)); ++number)
-    old.push_back(pathOf(number));
+  static const Regex PageName("^(group-[0-9]+|student-.*)[.]html$");
   std::error_code unread;
   for (sys::fs::directory_iterator entry(folder, unread), end; !unread && entry != end; entry.increment(unread))
-    if (sys::path::filename(entry->path()).starts_with("student-") && isGradePage(entry->path()))
-      old.push_back(entry->path());
-  for (const std::string &path : old)
-    if (std::error_code error = sys::fs::remove(path))
-      return problem("cannot remove '" + path + "': " + error.message());
-  if (book.modes.byStudent)
-    return writeStudentPages(book, folder);
-  for (size_t number = 0; number < book.groups.size(); ++number) {
-    auto members = [&](raw_ostream &os) {
-      for (auto [member, submission] : enumerate(book.groups[number]))
-        writeMember(book, submission, member, os);
-    };
-    if (Error error = writeGradePage(pathOf(number), book.system + ", " + groupTitle(book, number), members))
-      return error;
-  }
-  return writeGradePage((folder + "/index.html").str(), book.system, [&](raw_ostream &os) {
-    for (auto [number, group] : enumerate(book.groups))
-      os << formatv("<h2><a href=\"group-{0}.html\">{1}</a></h2><p>{2}</p>\n", number + 1, groupTitle(book, number),
-                    html(join(map_range(group, std::mem_fn(&Submission::file)), ", ")));
-  });
+    if (PageName.match(sys::path::filename(entry->path())) && isGradePage(entry->path()))
+      if (std::error_code failure = sys::fs::remove(entry->path()))
+        return problem("cannot remove '" + entry->path() + "': " + failure.message());
+  std::string index;
+  StringSet<> taken;
+  // A student's page has neither a link to another one nor the group, so that it can be sent as it is.
+  for (auto [number, group] : enumerate(book.groups))
+    for (ArrayRef<Submission> rest = group; !rest.empty();) {
+      bool isOne = book.modes.byStudent;
+      ArrayRef<Submission> members = isOne ? rest.take_front() : rest;
+      rest = rest.drop_front(members.size());
+      std::string name = isOne ? pageNameOf(members[0], taken) : formatv("group-{0}.html", number + 1).str();
+      std::string title = isOne ? whose(members[0]) + ": " + outcomeOf(book, members[0]) : groupTitle(book, number);
+      index += formatv("<h2><a href=\"{0}\">{1}</a></h2><p>{2}</p>\n", name, html(title),
+                       html(join(map_range(members, std::mem_fn(&Submission::file)), ", ")));
+      if (Error error = writeGradePage((folder + "/" + name).str(), book.system + ", " + title, [&](raw_ostream &os) {
+            for (auto [member, submission] : enumerate(members))
+              writeMember(book, submission, member, os);
+          }))
+        return error;
+    }
+  return writeGradePage((folder + "/index.html").str(), book.system, [&](raw_ostream &os) { os << index; });
 }
 
 } // namespace tenon

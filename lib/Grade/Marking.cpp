@@ -4,7 +4,6 @@
 
 #include "Hints.h"
 #include "Readings.h"
-#include "Renaming.h"
 
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Formats/Formats.h"
@@ -120,33 +119,29 @@ private:
   std::string readSaved(StringRef path) {
     SmallString<128> plain = path;
     sys::path::remove_dots(plain, /*remove_dot_dot=*/true);
-    const SavedFile *found = nullptr;
     StringRef name = sys::path::filename(path, sys::path::Style::windows);
-    auto isAt = [&](const SavedFile *one) { return one && sys::path::remove_leading_dotslash(one->path) == plain; };
-    for (const SavedFile &one : *file.own)
-      if (isAt(&one) ||
-          (exercise.modes.byStudent && !isAt(found) && (name.equals_insensitive(one.name) || name == one.alias)))
-        found = &one;
-    // The front end reads a file once for each path, and many paths lead to it here.
-    if (found == file.saved || (found && paths.try_emplace(found, plain).first->second != plain))
-      return "//";
-    if (!found || found->text.empty() || file.isLoose || (!exercise.modes.byStudent && definesSystem(found->text))) {
-      leftOut.push_back(path.str());
+    auto found =
+        find_if(file.own, [&](const SavedFile &one) { return sys::path::remove_leading_dotslash(one.path) == plain; });
+    if (found == file.own.end())
+      found = find_if(file.own, [&](const SavedFile &one) {
+        return name.equals_insensitive(one.name) ||
+               (one.upload && one.path.ends_with(std::to_string(one.upload) + "_" + name.str()));
+      });
+    if (found == file.own.end() || found->text.empty()) {
+      leftOut.insert("'" + name.str() + "' is left out, because it is no handout and none of this student's files");
       return "//";
     }
-    if (!is_contained(result.includes, found->path))
-      result.includes.push_back(found->path);
-    return found->text;
+    // The front end reads a file once for each path, and many paths lead to it here.
+    return found->path != file.path && paths.try_emplace(found->path, plain).first->second == plain ? found->text
+                                                                                                    : "//";
   }
 
   /// A file that may not be read is replaced by a comment, so that no message can quote it.
   std::optional<std::string> readIncluded(StringRef path) {
-    if (auto blanked = reading.included.find(path.str()); blanked != reading.included.end())
-      return blanked->second;
     if (auto handout = exercise.handouts.find(sys::path::filename(path, sys::path::Style::windows));
         handout != exercise.handouts.end())
       return handout->second;
-    if (file.saved)
+    if (!file.own.empty())
       return readSaved(path);
     std::string real = realPathOf(path);
     if (real.empty() && !sys::fs::exists(path))
@@ -177,9 +172,7 @@ private:
                                             : StringRef(result.text).contains(exercise.mainSystem()));
     bool isMissing = loaded->isGood() && !loaded->theModel().findDefinition(exercise.systems.front().own);
     if (!loaded->isGood() || isMissing)
-      for (const std::string &path : std::set(leftOut.begin(), leftOut.end()))
-        result.remarks.push_back("'" + sys::path::filename(path).str() +
-                                 "' is left out, because it is no handout and none of this student's files");
+      append_range(result.remarks, leftOut);
     if (!refused.empty())
       reportRefused();
     else if (isMissing)
@@ -295,18 +288,14 @@ private:
                                            applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
   }
 
-  /// The mean over the systems. Where one is too large to compose, only the actions and the sizes are compared.
+  /// The mean over the systems. One that is too large to compose is no stub, and a small one is far from a large one.
   double closeness() {
     double sum = 0;
-    for (auto [system, version] : zip(exercise.systems, versions)) {
-      SystemVersion reference = system.reference;
+    for (auto [system, version] : zip(exercise.systems, versions))
       if (version && !version->compose(FewStates, *unwatched))
-        sum += system.shareOfActions(*version);
-      else if (version && !reference.compose(ManyStates, *unwatched))
-        sum += system.shareOfActions(*version) * version->visible->stateCount() / ManyStates;
-      else if (version)
+        sum += 1;
+      else if (SystemVersion reference = system.reference; version && reference.compose(ManyStates, *unwatched))
         sum += closenessOf(*version->visible, *reference.visible);
-    }
     return sum / double(versions.size());
   }
 
@@ -335,8 +324,9 @@ private:
   Budget limits;
   Reading reading;
   std::unique_ptr<LoadedModel> loaded;
-  std::vector<std::string> refused, leftOut;
-  std::map<const SavedFile *, std::string> paths; ///< By which each was first included.
+  std::vector<std::string> refused;
+  std::set<std::string> leftOut;
+  StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.
   std::optional<Lowering> unwatched;
   SystemVersions versions;
   std::optional<MendedText> mended;
@@ -357,16 +347,14 @@ static Submission markText(Exercise &exercise, const HandedFile &file, const std
   if (exercise.modes.lenient && best->result.status != "passed") {
     Marking scratch(exercise, file, level, budget);
     auto load = [&](const Reading &reading) -> LoadedModel & { return scratch.compile(reading); };
-    for (std::vector<Reading> readings = lenientReadings(exercise, text, load, gaveUp);
-         const Reading &reading : readings) {
+    for (auto [rank, reading] : enumerate(lenientReadings(exercise, text, load, gaveUp))) {
       if (best->result.status == "passed" || reading.assumed.empty())
         continue;
       std::unique_ptr<Marking> next = mark(reading);
-      next->result.includes = best->result.includes;
       bool isBetter = next->result.status == "error"
                           ? best->result.status == "error" && reading.renamings.empty()
                           : next->result.points >= best->result.points || exercise.modes.partialCredit;
-      if (next->result.status == "passed" || (&reading == &readings.front() && isBetter))
+      if (next->result.status == "passed" || (rank == 0 && isBetter))
         best = std::move(next);
     }
   }
@@ -376,36 +364,23 @@ static Submission markText(Exercise &exercise, const HandedFile &file, const std
   return best->finish(level >= HintLevel::Place, slips);
 }
 
-/// A text with errors stays one, but earns what it would with one of the first few corrections that compile.
+/// A text with errors stays one, but earns what it would with the best correction of one word or sign.
 static void creditSlip(Submission &result, Exercise &exercise, const HandedFile &file, HintLevel level,
                        const Budget &budget) {
-  constexpr unsigned MaxTexts = 4;
-  auto isError = [](const PlacedDiagnostic &one) { return one.severity == "error"; };
-  auto first = find_if(result.diagnostics, isError);
+  auto first = std::ranges::find(result.diagnostics, "error", &PlacedDiagnostic::severity);
   if (first == result.diagnostics.end() || first->file != file.path)
     return;
-  Marking scratch(exercise, file, level, budget);
-  std::optional<Submission> best;
-  unsigned tried = 0;
-  for (const std::string &text : textsWithoutSlip(result.text, *first, exercise.mainSystem()))
-    if (tried < MaxTexts && !(best && best->status == "passed") && scratch.compile({text}).isGood()) {
-      Submission next = markText(exercise, file, text, 1, HintLevel::Goals, budget);
-      tried += unsigned(!next.marks.empty());
-      if (next.points > (best ? best->points : 0))
-        best = std::move(next);
-    }
-  if (best && best->status == "failed" && level >= HintLevel::Place)
-    best = markText(exercise, file, std::string(best->text), 1, level, budget);
-  if (best && best->points > 0) {
-    result.points = best->points;
-    result.remarks.push_back(best->remarks.back());
-  }
+  for (const std::string &text : textsWithoutSlip(result.text, *first))
+    if (Marking(exercise, file, level, budget).compile({text}).isGood())
+      if (Submission next = markText(exercise, file, text, 1, level, budget); next.points > result.points)
+        std::tie(result.points, result.remarks) = std::tie(next.points, next.remarks);
 }
 
 Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget) {
-  Expected<std::string> text = !file.saved                   ? readSavedText(file.path)
-                               : file.saved->problem.empty() ? Expected<std::string>(file.saved->text)
-                                                             : problem(file.saved->problem);
+  auto saved = std::ranges::find(file.own, file.path, &SavedFile::path);
+  Expected<std::string> text = saved == file.own.end()  ? readSavedText(file.path)
+                               : saved->problem.empty() ? Expected<std::string>(saved->text)
+                                                        : problem(saved->problem);
   Submission result;
   if (!text)
     result.diagnostics.push_back({"error", toString(text.takeError())});

@@ -2,14 +2,11 @@
 
 #include "Readings.h"
 
-#include "Renaming.h"
-
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -19,10 +16,6 @@ void blankOut(std::string &text, size_t offset, size_t size) {
   for (char &c : MutableArrayRef(text.data() + offset, size))
     c = c == '\n' ? c : ' ';
 }
-
-//===----------------------------------------------------------------------===//
-// Errors elsewhere
-//===----------------------------------------------------------------------===//
 
 /// The definition around a place, or else the text between two definitions, and the name that it defines.
 static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast::SourceFile &file, StringRef text) {
@@ -42,37 +35,23 @@ static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast:
   return {gap, ""};
 }
 
-/// Blanks what has errors, and adds its names to `broken`. Returns whether that has changed anything.
-static bool passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
-  const SourceMgr &sources = loaded.frontend().sourceManager();
-  bool isChanged = false;
-  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all())
-    for (const ast::SourceFile &file : loaded.frontend().files()) {
-      if (error.severity != Severity::Error || file.isLibrary ||
-          sources.FindBufferContainingLoc(error.range.Start) != file.bufferId)
-        continue;
-      const MemoryBuffer &buffer = *sources.getMemoryBuffer(file.bufferId);
-      bool isMain = file.bufferId == sources.getMainFileID();
-      std::string &text =
-          isMain ? reading.text
-                 : reading.included.try_emplace(buffer.getBufferIdentifier().str(), buffer.getBuffer()).first->second;
-      auto [piece, name] = pieceAround(error.range.Start.getPointer(), file, buffer.getBuffer());
-      size_t offset = piece.begin() - buffer.getBufferStart();
-      if (StringRef(text).substr(offset, piece.size()).trim().empty())
-        continue;
-      blankOut(text, offset, piece.size());
-      isChanged = true;
-      broken.insert(name);
-      reading.assumed.push_back(formatv(
-          "line {0}{1} does not matter, although it has an error: {2}", sources.FindLineNumber(error.range.Start),
-          isMain ? "" : " of " + sys::path::filename(buffer.getBufferIdentifier()).str(), error.message));
-    }
-  return isChanged;
+/// Blanks what has errors in the file itself, and adds its names to `broken`.
+static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
+  StringRef text = loaded.text();
+  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all()) {
+    const char *place = error.range.Start.getPointer();
+    if (error.severity != Severity::Error || place < text.begin() || place > text.end())
+      continue;
+    auto [piece, name] = pieceAround(place, loaded.frontend().files().back(), text);
+    size_t offset = piece.begin() - text.begin();
+    if (StringRef(reading.text).substr(offset, piece.size()).trim().empty())
+      continue;
+    blankOut(reading.text, offset, piece.size());
+    broken.insert(name);
+    reading.assumed.push_back(formatv("line {0} does not matter, although it has an error: {1}",
+                                      std::count(text.begin(), place, '\n') + 1, error.message));
+  }
 }
-
-//===----------------------------------------------------------------------===//
-// Other names
-//===----------------------------------------------------------------------===//
 
 /// The definitions that could be meant. A part or a specification may be right where the whole is wrong, so it is none
 /// of them, unless its name says so or the exercise asks for several systems.
@@ -105,9 +84,6 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
     return !isAlike(name) &&
            (means.contains(name) || std::ranges::count(exercise.systems, name, &GradedSystem::name) > 0);
   });
-  if (auto isTeachers = [&](StringRef name) { return !isAlike(name) && exercise.defines(name); };
-      !all_of(names, isTeachers))
-    erase_if(names, isTeachers);
   std::stable_partition(names.begin(), names.end(), isAlike);
   names.resize(std::min(names.size(), MaxCandidates));
   return names;
@@ -123,15 +99,14 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
     Lowering lowering = exercise.unwatched(loaded.lowering(), system);
     std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
     lowering.theDiagnostics().takeSince(0);
-    if (version && version->network.components.size() == 1 && system.reference.network.components.size() == 1) {
-      for (Renaming &renaming : findRenamings(exercise, system, *version->network.components[0].lts, gaveUp))
-        all.emplace_back(name, std::move(renaming));
-      continue;
-    }
-    // Without a search, the names of the actions have to be right. Grading tells what is wrong with any other.
-    double share = version ? system.shareOfActions(*version) : 0;
-    all.emplace_back(name, Renaming{.closeness = share, .fits = share == 1});
-    gaveUp |= version && share < 1;
+    std::vector<Renaming> found;
+    if (version)
+      found = findRenamings(exercise, system, version->network, gaveUp);
+    // Without a search, the names of the actions have to be right. Grading tells whether they are.
+    if (found.empty())
+      found.push_back({.fits = version.has_value()});
+    for (Renaming &renaming : found)
+      all.emplace_back(name, std::move(renaming));
   }
   std::ranges::stable_sort(all, std::greater(),
                            [](const NamedRenaming &one) { return std::pair(one.second.fits, one.second.closeness); });
@@ -175,9 +150,12 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
   Reading plain{text};
   StringSet<> broken;
   LoadedModel *loaded = &load(plain);
-  for (size_t round = 0; !loaded->isGood(); ++round, loaded = &load(plain))
-    if (round == MaxRounds || !passOverErrors(*loaded, plain, broken))
+  for (size_t round = 0; !loaded->isGood(); ++round, loaded = &load(plain)) {
+    size_t before = plain.assumed.size();
+    passOverErrors(*loaded, plain, broken);
+    if (round == MaxRounds || plain.assumed.size() == before)
       return {};
+  }
   Mentions mentions(*loaded);
   auto isBroken = [&](StringRef name) { return broken.contains(name); };
   std::vector<std::vector<NamedRenaming>> meanings;
@@ -194,8 +172,8 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
     std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
     // The system may be what has the errors, or be missing. Then a definition that is mostly different is not taken for
     // it.
-    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && own.front().second.closeness < 0.5 &&
-        (!broken.empty() || meanings.size() > 1))
+    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.fits &&
+        own.front().second.closeness < 0.5 && (!broken.empty() || meanings.size() > 1))
       own.clear();
     if (own.empty() && (meanings.size() == 1 || loaded->theModel().findDefinition(system.name)))
       return {};
@@ -210,19 +188,13 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
       assume(system, own.empty() ? NamedRenaming(system.name, {}) : own[mayPass ? rank : 0], loaded->theModel(),
              reading);
     }
-    if ((rank == 0 || isNew) && !reading.assumed.empty())
+    if (rank == 0 || isNew)
       readings.push_back(std::move(reading));
-    else if (rank == 0)
-      readings.push_back(plain);
   }
   return readings;
 }
 
-//===----------------------------------------------------------------------===//
-// Slips of the pen
-//===----------------------------------------------------------------------===//
-
-std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic &error, StringRef system) {
+std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic &error) {
   size_t line = 0;
   for (size_t number = 1; number < error.begin.line; ++number)
     line = text.find('\n', line) + 1;
@@ -233,15 +205,9 @@ std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic
       partition_point(tokens, [&](const TextToken &token) { return offsetOf(token) + 1 < line + error.begin.column; }) -
       tokens.begin();
   std::vector<std::string> texts;
-  if (at < tokens.size()) {
-    StringRef wrong = tokens[at].text,
-              meant = StringRef(error.message).split("did you mean '").second.split('\'').first;
-    std::vector<SourceEdit> everywhere;
-    for (const TextToken &token : tokens)
-      if (token.text == wrong)
-        everywhere.push_back({offsetOf(token), wrong.size(), (meant.empty() ? system : meant).str()});
-    texts.push_back(applyEdits(text, everywhere));
-  }
+  StringRef meant = StringRef(error.message).split("did you mean '").second.split('\'').first;
+  if (at < tokens.size() && !meant.empty())
+    texts.push_back(applyEdits(text, {{offsetOf(tokens[at]), tokens[at].text.size(), meant.str()}}));
   for (size_t i = at - std::min<size_t>(at, 2); i < std::min(at + 1, tokens.size()); ++i)
     for (StringRef sign : {"", ".", ",", "(", ")", "[", "]", "{", "}", "->", "|", "||", "=", "==", ";", ":", ".."}) {
       size_t begin = offsetOf(tokens[i]), size = tokens[i].text.size();
@@ -249,7 +215,6 @@ std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic
       if (!sign.empty())
         texts.push_back(applyEdits(text, {{begin + size, 0, sign.str() + " "}}));
     }
-  texts.push_back(applyEdits(text, {{line, 0, "//"}}));
   return texts;
 }
 

@@ -1,18 +1,19 @@
 //===- Renaming.cpp - Which of a student's actions is which ---------------===//
 //
-// The student's system is followed breadth first beside the deterministic reference. Where an unknown name first
-// occurs, the search tries each name of the reference that is still free, and last takes it for an action of the
-// student's own. A step that the reference lacks ends the attempt. That prunes nearly all: a permutation of names that
-// takes a language into itself leaves it as it is. If no renaming fits, later rounds put up with some wrong actions.
+// Two actions keep an order towards each other, which no other action has a bearing on: whether one can come first, and
+// whether it can come twice without the other. A branch-and-bound search looks for the renamings under which most pairs
+// of actions have the order that they have in the reference. Only these are compared with the reference in full.
 //
 //===----------------------------------------------------------------------===//
 
-#include "Renaming.h"
+#include "Readings.h"
 
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lts/Minimize.h"
 
+#include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/SmallBitVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -26,25 +27,60 @@ static Lts runsOf(const Lts &lts) {
   return cantFail(minimized(plain.build(""), Equivalence::Trace, Budget()));
 }
 
-/// How many steps have each label, apart from those to ERROR.
-static DenseMap<LabelId, double> stepCountsOf(const Lts &lts) {
-  DenseMap<LabelId, double> counts;
-  for (StateId state = 0; state < lts.stateCount(); ++state)
-    for (const Transition &step : lts.successors(state))
-      counts[lts.alphabet().label(step.action)] += double(step.target != ErrorState);
-  return counts;
+double closenessOf(const Lts &own, const Lts &reference) {
+  DenseMap<LabelId, std::array<double, 2>> counts;
+  for (auto [side, lts] : enumerate(std::array{runsOf(own), runsOf(reference)}))
+    for (StateId state = 0; state < lts.stateCount(); ++state)
+      for (const Transition &step : lts.successors(state))
+        counts[lts.alphabet().label(step.action)][side] += double(step.target != ErrorState);
+  double least = 0, most = 0;
+  for (auto [left, right] : make_second_range(counts)) {
+    least += std::min(left, right);
+    most += std::max(left, right);
+  }
+  return most == 0 ? 1 : least / most;
 }
 
-double closenessOf(const Lts &own, const Lts &reference) {
-  DenseMap<LabelId, double> left = stepCountsOf(runsOf(own)), right = stepCountsOf(runsOf(reference));
-  double common = 0, sum = 0;
-  for (auto [label, count] : left) {
-    common += std::min(count, right.lookup(label));
-    sum += count;
+/// For each action, those that a run from one of the states can avoid on its way there. Tau is among them if any run
+/// gets there, since the system is deterministic.
+static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> starts) {
+  SmallBitVector none(runs.alphabet().size() + 1);
+  std::vector<SmallBitVector> before(none.size(), none), at(runs.stateCount(), none);
+  for (StateId state : starts)
+    at[state].set();
+  for (SetVector<StateId> changed(starts.begin(), starts.end()); !changed.empty();)
+    for (StateId state : changed.takeVector())
+      for (auto [action, target] : runs.successors(state))
+        if (SmallBitVector rest = at[state]; target != ErrorState) {
+          before[action] |= rest;
+          if (rest.reset(action).test(at[target]))
+            changed.insert(target);
+          at[target] |= rest;
+        }
+  return before;
+}
+
+/// What an action can do with regard to another one.
+struct ActionOrder {
+  std::array<bool, 3> can = {}; ///< It can come without the other, twice without it, and before it.
+  bool isAdjacent = false;      ///< The other can come right after it. This alone changes if actions are hidden.
+};
+
+static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
+  std::vector<SmallBitVector> first = avoidable(runs, StateId(0));
+  std::vector orders(first.size(), std::vector<ActionOrder>(first.size()));
+  for (Action one : runs.alphabet().actions()) {
+    SetVector<StateId> targets;
+    for (StateId state = 0; state < runs.stateCount(); ++state)
+      for (const Transition &step : runs.successors(state, one))
+        if (step.target != ErrorState && targets.insert(step.target))
+          for (const Transition &next : runs.successors(step.target))
+            orders[one][next.action].isAdjacent |= next.target != ErrorState;
+    std::vector<SmallBitVector> later = avoidable(runs, targets.getArrayRef());
+    for (Action other : runs.alphabet().actions())
+      orders[one][other].can = {first[one][other], later[one][other], later[other][TauAction]};
   }
-  for (auto [label, count] : right)
-    sum += count;
-  return sum == 0 ? 1 : common / (sum - common);
+  return orders;
 }
 
 static SmallVector<StringRef> partsOfLabel(StringRef label) {
@@ -71,304 +107,201 @@ namespace {
 class RenamingSearch {
 public:
   /// `wanted` is the reference with only the actions that are to be found.
-  RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, Lts wanted)
-      : exercise(exercise), system(system), own(own), wanted(std::move(wanted)), runs(runsOf(this->wanted)),
-        images(own.alphabet().size() + 1, TauAction), familyOf(images.size()), isTaken(runs.alphabet().size() + 1) {
-    for (const GradedSystem &one : exercise.systems) {
-      std::vector<LabelId> labels = one.reference.network.visibleAlphabet().labels();
-      append_range(labels, one.watched);
-      for (LabelId label : labels) {
-        knownPatterns.insert(patternOf(system.labels->text(label)));
-        for (StringRef word : partsOfLabel(system.labels->text(label)))
-          knownWords.insert(word);
-      }
-    }
+  RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, const Lts &wanted)
+      : exercise(exercise), system(system), own(own), runs(runsOf(wanted)), ownOrders(ordersOf(runsOf(own))),
+        wantedOrders(ordersOf(runs)), wantedLabels(labelsDoneBy(runs, false)) {
+    StringSet<> knownPatterns;
+    for (const GradedSystem &one : exercise.systems)
+      for (const auto &labels :
+           {one.reference.network.visibleAlphabet().labels(), std::vector(one.watched.begin(), one.watched.end())})
+        for (LabelId label : labels) {
+          knownPatterns.insert(patternOf(system.labels->text(label)));
+          for (StringRef word : partsOfLabel(system.labels->text(label)))
+            knownWords.insert(word);
+        }
     DenseSet<LabelId> done = labelsDoneBy(own, false);
-    familyOf[TauAction] = &families[""];
-    for (Action action : own.alphabet().actions()) {
-      std::string pattern = patternOf(own.alphabet().text(action));
-      Family &family = *(familyOf[action] = &families[pattern]);
-      family.members.push_back(action);
-      family.isOpen = !knownPatterns.contains(pattern);
-      family.done += int(done.contains(own.alphabet().label(action)));
-      spare += int(family.isOpen && done.contains(own.alphabet().label(action)));
-      if (!family.isOpen)
-        setImage(action, imageOf(own.alphabet().text(action)));
+    for (Action action : own.alphabet().actions())
+      if (StringRef label = own.alphabet().text(action); knownPatterns.contains(patternOf(label)))
+        knownLoss += match(action, label);
+      else if (done.contains(own.alphabet().label(action)))
+        unknown[patternOf(label)].push_back(action);
+  }
+
+  /// Returns the closest renamings that it finds. Each round puts up with more, so that good ones are found early.
+  std::vector<Renaming> run(bool &gaveUp) {
+    // At most a few seconds are spent on a renaming without loss, and a few milliseconds on each round that follows.
+    constexpr int64_t ExactWork = 20'000'000, RoundWork = 500'000;
+    for (size_t most = 0; found.empty() && most <= 3 * lossOfAll(wantedLabels.size()); most = 2 * most + 1) {
+      bound = most;
+      work = most == 0 ? ExactWork : RoundWork;
+      search(unknown.begin(), knownLoss);
+      gaveUp |= most == 0 && work <= 0;
     }
-    for (LabelId label : labelsDoneBy(runs, false))
-      if (std::optional<Action> action = runs.alphabet().find(label); action && !isTaken[*action])
-        missing.push_back(*action);
-    spare -= int(missing.size());
+    return found;
   }
-
-  /// Puts up with wrong steps of so many families. Returns false if the work has run out.
-  bool run(int faults, int64_t maxWork) {
-    work = maxWork;
-    isExact = faults == 0;
-    needsResult = faults == AnyFaults && found.empty();
-    pairs.clear();
-    pairs.insert({0, 0});
-    if (!isExact || spare > 0 || (spare == 0 && countSteps()))
-      walk(0, 0, faults, spare);
-    return fits || work > 0;
-  }
-
-  static constexpr int AnyFaults = std::numeric_limits<int>::max();
-  std::vector<Renaming> found;
-  bool fits = false;
+  /// The share of the reference's pairs of actions that have their order under the closest renamings.
+  double agreement() const { return 1 - double(bound) / double(lossOfAll(wantedLabels.size()) + 1); }
 
 private:
-  /// The image of a label that counts, and that the reference never has.
-  static constexpr Action Unwanted = ~Action(0);
+  /// The student's actions that need a name, by their patterns.
+  using Families = std::map<std::string, std::vector<Action>>;
 
-  /// A name that a family may take.
-  struct Choice {
-    std::string pattern;
-    std::vector<Action> images = {}; ///< One for each member.
-    std::vector<std::pair<StringRef, std::string>> words = {};
-    unsigned distance = 0;
-  };
-  /// Labels that differ only in their indices.
-  struct Family {
-    std::vector<Action> members;
-    int done = 0; ///< So many members have transitions.
-    bool isOpen = false, isWrong = false;
-    std::optional<std::vector<Choice>> choices;
-    const Choice *chosen = nullptr;
-  };
-
-  Action imageOf(StringRef label) const {
-    return runs.alphabet().find(label).value_or(system.counts(system.labels->intern(label)) ? Unwanted : TauAction);
+  /// A pair costs 2 if its order differs or an action of it is missing, and 1 if only the student has it adjacent. It
+  /// costs 3 if it differs from the start, because that tells most where a slip spoils all that follows.
+  static size_t lossOf(ActionOrder own, ActionOrder wanted) {
+    return own.can[0] != wanted.can[0] ? 3 : own.can != wanted.can ? 2 : size_t(own.isAdjacent && !wanted.isAdjacent);
   }
-  void setImage(Action action, Action image, bool takes = true) {
-    images[action] = takes ? image : TauAction;
-    if (image != Unwanted && image != TauAction)
-      isTaken[image] = takes;
+  static size_t lossOfAll(size_t actions) { return actions * (actions + 1); }
+
+  /// Takes an action of the student for one of the reference, and returns what its pairs with the earlier ones cost.
+  size_t match(Action action, StringRef name) {
+    std::optional<Action> image = runs.alphabet().find(name);
+    if (!image || !wantedLabels.contains(runs.alphabet().label(*image)))
+      return 0;
+    matches.emplace_back(action, *image);
+    work -= int64_t(matches.size());
+    size_t loss = 0;
+    for (auto [other, itsImage] : matches)
+      loss += std::max(lossOf(ownOrders[action][other], wantedOrders[*image][itsImage]),
+                       lossOf(ownOrders[other][action], wantedOrders[itsImage][*image]));
+    return loss;
   }
 
-  /// Where each unknown label needs a partner, a renaming that fits only permutes the numbers of steps in the least
-  /// automaton. Returns whether the sizes agree.
-  bool countSteps() {
-    Lts least = runsOf(mapLabels(own, [&](LabelId label, SmallVectorImpl<LabelId> &result) {
-      Action action = *own.alphabet().find(label);
-      result.push_back(familyOf[action]->isOpen || images[action] != TauAction ? label : LabelTable::Tau);
-    }));
-    ownCounts = stepCountsOf(least);
-    wantedCounts = stepCountsOf(runs);
-    return least.stateCount() == runs.stateCount() && least.transitionCount() == runs.transitionCount();
-  }
-  bool differInCount(Action action, Action image) const {
-    return isExact && spare == 0 &&
-           ownCounts.lookup(own.alphabet().label(action)) !=
-               (image == Unwanted ? 0 : wantedCounts.lookup(runs.alphabet().label(image)));
-  }
-
-  /// A label without indices may also stand for one with them, as `floor1` does for `floor[1]`.
-  std::vector<Choice> choicesOf(const Family &family) {
-    StringRef first = own.alphabet().text(family.members.front());
-    std::string pattern = patternOf(first);
-    size_t indices = StringRef(pattern).count('#');
-    std::set<std::string> names;
-    for (Action action : missing)
-      names.insert(indices == 0 ? runs.alphabet().text(action).str() : patternOf(runs.alphabet().text(action)));
-    std::vector<Choice> choices;
-    SmallVector<StringRef> from = partsOfLabel(first);
-    auto isKnown = [&](StringRef word) { return !isIndex(word) && knownWords.contains(word); };
-    for (StringRef name : names) {
-      work -= int64_t(100 * family.members.size());
-      SmallVector<StringRef> to = partsOfLabel(name);
-      if (name.count('#') != indices ||
-          any_of(from, [&](StringRef word) { return isKnown(word) && !is_contained(to, word); }))
-        continue;
-      Choice &choice = choices.emplace_back(Choice{name.str()});
-      choice.distance = name.edit_distance_insensitive(pattern);
-      for (Action member : family.members)
-        choice.images.push_back(imageOf(withIndicesOf(own.alphabet().text(member), name)));
-      if (equal(from, to,
-                [&](StringRef a, StringRef b) { return isIndex(a) == (b == "#") && (!isKnown(a) || a == b); }))
-        for (auto [a, b] : zip(from, to))
-          if (!isIndex(a))
-            choice.words.emplace_back(a, b);
+  /// The free names that a pattern may take, the most similar first. A label without indices may also stand for one
+  /// with them, as `floor1` does for `floor[1]`.
+  SmallVector<std::string> namesFor(StringRef pattern) const {
+    std::set<std::pair<unsigned, std::string>> names, taken;
+    for (Action image : runs.alphabet().actions()) {
+      StringRef label = runs.alphabet().text(image);
+      std::string name = pattern.contains('#') ? patternOf(label) : label.str();
+      auto isLost = [&](StringRef word) {
+        return !isIndex(word) && knownWords.contains(word) && !is_contained(partsOfLabel(name), word);
+      };
+      std::pair entry(pattern.edit_distance_insensitive(name), name);
+      if (is_contained(make_second_range(matches), image))
+        taken.insert(entry);
+      else if (StringRef(name).count('#') == pattern.count('#') && none_of(partsOfLabel(pattern), isLost))
+        names.insert(entry);
     }
-    std::ranges::stable_sort(choices, {}, &Choice::distance);
-    return choices;
+    set_subtract(names, taken);
+    return SmallVector<std::string>(make_second_range(names));
   }
 
-  bool isOver() const { return fits || (work <= 0 && !needsResult); }
-
-  /// Goes on from a step of a pair, and leaves all as it was. `slack` labels may yet be the student's own.
-  void walk(size_t at, size_t step, int faults, int slack) {
-    size_t known = pairs.size();
-    SmallVector<Family *> blamed;
-    for (; at < pairs.size() && faults >= 0 && !isOver(); --work) {
-      auto [state, other] = pairs[at];
-      if (step == own.successors(state).size()) {
-        ++at;
-        step = 0;
-        continue;
-      }
-      auto [action, target] = own.successors(state)[step];
-      Family &family = *familyOf[action];
-      if (family.isOpen) {
-        choose(action, other, at, step, faults, slack);
-        break;
-      }
-      ++step;
-      Transition stay{TauAction, other};
-      ArrayRef<Transition> match = images[action] == TauAction ? stay : runs.successors(other, images[action]);
-      bool isRight = !match.empty() && (match[0].target == ErrorState) == (target == ErrorState);
-      if (isRight && target != ErrorState) {
-        pairs.insert({target, match[0].target});
-      } else if (!isRight && !std::exchange(family.isWrong, true)) {
-        blamed.push_back(&family);
-        --faults;
-      }
-    }
-    if (at == pairs.size() && faults >= 0 && !isOver()) {
-      // What comes only after a wrong step has no name yet.
-      auto open = find_if(familyOf, [](const Family *one) { return one->isOpen && one->done > 0; });
-      if (open != familyOf.end())
-        choose(Action(open - familyOf.begin()), 0, at, 0, faults, slack);
-      else if (!isExact || all_of(missing, [&](Action one) { return isTaken[one]; }))
-        weigh();
-    }
-    for (Family *family : blamed)
-      family->isWrong = false;
-    while (pairs.size() > known)
-      pairs.pop_back();
-  }
-
-  /// The names that the reference allows in the state `other` come first.
-  void choose(Action unknown, StateId other, size_t at, size_t step, int faults, int slack) {
-    Family &family = *familyOf[unknown];
-    if (!family.choices)
-      family.choices = choicesOf(family);
-    size_t member = find(family.members, unknown) - family.members.begin();
-    auto tryNames = [&](bool arePossible) {
-      for (const Choice &choice : *family.choices) {
-        work -= int64_t(choice.images.size());
-        if (isOver() || runs.successors(other, choice.images[member]).empty() == arePossible ||
-            differInCount(unknown, choice.images[member]) ||
-            any_of(choice.images, [&](Action image) { return image != Unwanted && isTaken[image]; }) ||
-            any_of(choice.words,
-                   [&](const auto &pair) { return meaningOf(pair.first).value_or(pair.second) != pair.second; }))
-          continue;
-        family.chosen = &choice;
-        append_range(meanings, choice.words);
-        for (auto [action, image] : zip(family.members, choice.images))
-          setImage(action, image);
-        walk(at, step, faults, slack);
-        for (auto [action, image] : zip(family.members, choice.images))
-          setImage(action, image, /*takes=*/false);
-        meanings.resize(meanings.size() - choice.words.size());
-      }
-      family.chosen = nullptr;
+  /// Notes what each word means where two patterns have the same form. Returns false if one has meant something else.
+  bool learnWords(StringRef pattern, StringRef name) {
+    SmallVector<StringRef> from = partsOfLabel(pattern), to = partsOfLabel(name);
+    auto isAlike = [&](StringRef a, StringRef b) {
+      return a == b || (a != "#" && b != "#" && !knownWords.contains(a));
     };
-    family.isOpen = false;
-    tryNames(/*arePossible=*/true);
-    walk(at, step, faults - int(family.done > slack), slack - family.done);
-    if (!isExact)
-      tryNames(/*arePossible=*/false);
-    family.isOpen = true;
+    return !equal(from, to, isAlike) || all_of(zip(from, to), [&](const auto &pair) {
+      return meanings.try_emplace(std::get<0>(pair), std::get<1>(pair)).first->second == std::get<1>(pair);
+    });
   }
 
-  std::optional<StringRef> meaningOf(StringRef word) const {
-    auto found = find_if(meanings, [&](const auto &pair) { return pair.first == word; });
-    return found == meanings.end() ? std::nullopt : std::optional(found->second);
+  /// Tries each name for a family, and last takes it for an action of the student's own. It leaves all as it was.
+  void search(Families::const_iterator family, size_t loss) {
+    size_t known = matches.size(), possible = known, all = wantedLabels.size();
+    for (const auto &[pattern, actions] : make_range(family, unknown.cend()))
+      possible += actions.size();
+    size_t least = loss + lossOfAll(all) - lossOfAll(std::min(possible, all));
+    if (least > bound || work <= 0 || isDone)
+      return;
+    if (family == unknown.end())
+      return weigh(least);
+    const auto &[pattern, actions] = *family;
+    work -= int64_t(20 * runs.alphabet().size());
+    for (StringMap<std::string> before = meanings; const std::string &name : namesFor(pattern)) {
+      size_t more = 0;
+      for (Action action : actions)
+        more += match(action, withIndicesOf(own.alphabet().text(action), name));
+      chosen[pattern] = name;
+      if (learnWords(pattern, name))
+        search(std::next(family), loss + more);
+      matches.resize(known);
+      meanings = before;
+    }
+    chosen.erase(pattern);
+    search(std::next(family), loss);
   }
 
   /// A label that has no partner still counts if its words make it count, so that no wrong step can hide behind it.
-  Renaming current() const {
-    Renaming renaming;
-    for (Action action : own.alphabet().actions()) {
-      StringRef label = own.alphabet().text(action);
-      SmallVector<StringRef> parts = partsOfLabel(label);
-      for (StringRef &part : parts)
-        part = meaningOf(part).value_or(part);
-      const Choice *chosen = familyOf[action]->chosen;
-      std::string name = chosen ? withIndicesOf(label, chosen->pattern) : join(parts, ".");
-      if (LabelId id = system.labels->intern(name); !chosen && !system.counts(id) && !system.watched.contains(id))
-        name = label;
-      renaming.labels[label.str()] = name;
-      if (name != label)
-        renaming.patterns[patternOf(label)] = chosen ? chosen->pattern : patternOf(name);
-    }
-    return renaming;
+  std::string nameOf(StringRef label) const {
+    if (auto name = chosen.find(patternOf(label)); name != chosen.end())
+      return withIndicesOf(label, name->second);
+    SmallVector<StringRef> parts = partsOfLabel(label);
+    for (StringRef &part : parts)
+      if (auto meaning = meanings.find(part); meaning != meanings.end())
+        part = meaning->second;
+    LabelId id = system.labels->intern(join(parts, "."));
+    return system.counts(id) || system.watched.contains(id) ? join(parts, ".") : label.str();
   }
 
-  void weigh() {
-    Renaming renaming = current();
-    work -= int64_t(50 * images.size());
-    if (!seen.insert(renaming.patterns).second)
-      return;
-    Lts visible = mapLabels(own, [&](LabelId label, SmallVectorImpl<LabelId> &result) {
-      const std::string &name = renaming.labels[system.labels->text(label).str()];
-      result.push_back(imageOf(name) == TauAction ? LabelTable::Tau : system.labels->intern(name));
+  void weigh(size_t loss) {
+    work -= int64_t(2000 + 20 * own.transitionCount());
+    Renaming renaming;
+    Lts renamed = mapLabels(own, [&](LabelId id, SmallVectorImpl<LabelId> &result) {
+      std::string label = system.labels->text(id).str(), name = renaming.labels[label] = nameOf(label);
+      if (std::string pattern = patternOf(label); name != label)
+        renaming.patterns[pattern] = chosen.contains(pattern) ? chosen[pattern] : patternOf(name);
+      id = system.labels->intern(name);
+      result.push_back(system.counts(id) || runs.alphabet().contains(id) ? id : LabelTable::Tau);
     });
-    work -= int64_t(1000 + 10 * own.transitionCount());
-    renaming.closeness = closenessOf(visible, runs);
-    fits = renaming.fits = renaming.closeness == 1 && exercise.compare(visible, wanted).holds();
-    renaming.closeness *= 1 - double(count_if(families, [](const auto &one) { return one.second.isWrong; })) /
-                                  double(families.size() + 1);
+    auto graded = [&](const Lts &lts) {
+      return hidden(lts, {LabelMatcher(system.labels, system.visiblePart(lts.alphabet()).labels()), /*expose=*/true});
+    };
+    if (std::exchange(bound, loss) > loss)
+      found.clear();
+    renaming.closeness = closenessOf(renamed, runs) * agreement();
+    renaming.fits = exercise.compare(graded(renamed), graded(*system.reference.network.components[0].lts)).holds();
+    isDone = renaming.fits && renaming.closeness == 1;
     found.push_back(std::move(renaming));
-    needsResult = false;
   }
 
   const Exercise &exercise;
   const GradedSystem &system;
   const Lts &own;
-  const Lts wanted, runs;
-  StringSet<> knownWords, knownPatterns;
-  std::map<std::string, Family> families;
-  std::vector<Action> images; ///< For each action of the student, that of `runs`. It is tau for one that is ignored.
-  std::vector<Family *> familyOf; ///< For each action of the student.
-  std::vector<bool> isTaken;      ///< For each action of `runs`.
-  std::vector<Action> missing;    ///< The student has none of this name.
-  int spare = 0;                  ///< There are so many more unknown labels than missing ones.
-  DenseMap<LabelId, double> ownCounts, wantedCounts;
-  std::vector<std::pair<StringRef, StringRef>> meanings;
-  SetVector<std::pair<StateId, StateId>> pairs;
-  std::set<std::map<std::string, std::string>> seen;
-  int64_t work = 0; ///< So many more steps may be followed.
-  bool isExact = true, needsResult = false;
+  const Lts runs;
+  const std::vector<std::vector<ActionOrder>> ownOrders, wantedOrders;
+  const DenseSet<LabelId> wantedLabels;
+  StringSet<> knownWords;
+  Families unknown;
+  std::vector<std::pair<Action, Action>> matches; ///< Actions of the student, with those of `runs`.
+  std::map<std::string, std::string> chosen;      ///< Patterns of the student, with those of the reference.
+  StringMap<std::string> meanings;                ///< The same for words.
+  std::vector<Renaming> found;                    ///< They all have the loss `bound`.
+  int64_t work = 0;
+  size_t knownLoss = 0, bound = 0;
+  bool isDone = false;
 };
 
 } // namespace
 
-std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem &system, const Lts &own,
+std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem &system, const Network &network,
                                     bool &gaveUp) {
-  // At most a few seconds are spent on a renaming that fits, and a few milliseconds on each round that follows.
-  constexpr int64_t ExactWork = 20'000'000, RoundWork = 200'000;
-  Lts small = cantFail(minimized(own, Equivalence::Branching, Budget()));
+  constexpr size_t MaxOrderWork = 10'000'000;
+  constexpr double SameStructure = 2.0 / 3;
+  auto isSmall = [](const Network &one) {
+    const Lts &lts = *one.components[0].lts;
+    return one.components.size() == 1 && lts.alphabet().size() * lts.transitionCount() <= MaxOrderWork;
+  };
+  if (!isSmall(network) || !isSmall(system.reference.network)) {
+    gaveUp |= system.visiblePart(network.visibleAlphabet()).size() < system.reference.shown.size();
+    return {};
+  }
+  Lts own = cantFail(minimized(*network.components[0].lts, Equivalence::Branching, Budget()));
   const Lts &whole = *system.reference.network.components[0].lts;
-  // The goals and the surroundings may use actions that are not graded, so these are matched, too, where they can be.
   std::vector<LabelId> all = whole.alphabet().labels(), watched = all, shown = system.reference.shown.labels();
   erase_if(watched,
            [&](LabelId label) { return !system.watched.contains(label) && !system.reference.shown.contains(label); });
-  auto searchFor = [&](const std::vector<LabelId> &labels) {
-    return RenamingSearch(exercise, system, small,
-                          hidden(whole, {LabelMatcher(system.labels, labels), /*expose=*/true}));
-  };
-  std::vector<Renaming> found;
-  auto tryExactly = [&](const std::vector<LabelId> &labels) {
-    if (labels == watched)
-      return;
-    RenamingSearch search = searchFor(labels);
-    if (search.run(0, ExactWork / 4) && search.fits)
-      found.push_back(search.found.back());
-  };
-  tryExactly(all);
-  RenamingSearch search = searchFor(watched);
-  gaveUp |= !search.run(0, ExactWork);
-  for (int faults : {1, 2, 3, RenamingSearch::AnyFaults})
-    if (!search.fits)
-      search.run(faults, RoundWork);
-  append_range(found, search.found);
-  if (!search.fits)
-    tryExactly(shown);
-  std::ranges::stable_sort(found, std::greater(),
-                           [](const Renaming &one) { return std::pair(one.fits, one.closeness); });
-  return found;
+  // A system with about the structure of the whole reference has its ungraded actions, too, and none of these may take
+  // the place of a graded one. Any other system needs only the actions of the goals, or only the graded ones.
+  for (const std::vector<LabelId> &labels : {all, watched, shown}) {
+    RenamingSearch search(exercise, system, own, hidden(whole, {LabelMatcher(system.labels, labels), /*expose=*/true}));
+    if (std::vector<Renaming> found = search.run(gaveUp);
+        labels.size() == shown.size() || (!found.empty() && search.agreement() > SameStructure))
+      return found;
+  }
+  llvm_unreachable("the last labels are the graded ones");
 }
 
 } // namespace tenon

@@ -3,7 +3,6 @@
 #include "SavedFiles.h"
 
 #include "tenon/Support/Problem.h"
-#include "tenon/Syntax/Tokens.h"
 
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
@@ -45,6 +44,8 @@ Expected<std::string> readSavedText(StringRef path) {
 
 Expected<std::string> savedText(std::string bytes) {
   std::string saved = asUtf8(std::move(bytes)), text;
+  if (saved.starts_with("PK\3\4"))
+    return problem("a ZIP file is read only with --by-student, or if nothing else is named");
   if (saved.starts_with("{\\rtf") || saved.starts_with("%PDF") || StringRef(saved).contains('\0'))
     return problem("the file was not saved as plain text");
   for (size_t i = 0; i < saved.size(); ++i)
@@ -54,32 +55,18 @@ Expected<std::string> savedText(std::string bytes) {
 }
 
 bool isLitter(StringRef name) {
-  return name.starts_with(".") || name == "__MACOSX" || name.equals_insensitive("Thumbs.db") ||
-         name.equals_insensitive("desktop.ini");
+  return name.starts_with(".") || name == "__MACOSX";
 }
 
-static bool isModelName(StringRef path) {
+bool isModelName(StringRef path) {
   return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
-}
-constexpr const char *IsNoModelName = "it does not end in .fsp, .lts or .txt";
-
-bool isWorthReading(StringRef path) {
-  return isModelName(path) || path.ends_with(".aut") || path.ends_with("text.html");
-}
-
-bool seemsToDefine(StringRef text, StringRef name) {
-  std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
-  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
-  auto is = [&](size_t i, StringRef word) { return i < tokens.size() && tokens[i].text == word; };
-  for (size_t i = 0; i < tokens.size(); ++i)
-    if (is(i, name) && (is(i + 1, "=") || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
-      return true;
-  return false;
 }
 
 /// Each folder right below the one that was named is the home of all that it holds.
 static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
                       Gradebook &book, std::vector<HandedFile> &found) {
+  if (book.modes.byStudent)
+    found.push_back({StringRef(folder).rtrim('/').str()});
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     const std::string &path = entry->path();
@@ -91,39 +78,13 @@ static void addFolder(const std::string &folder, const std::string &home, ArrayR
       addFolder(path, home.empty() ? realPathOf(path) : home, ofExercise, book, found);
     else if (is_contained(ofExercise, realPathOf(path)))
       book.skipped[path] = "it belongs to the exercise";
-    else if (!isModelName(path))
-      book.skipped[path] = IsNoModelName;
+    else if (!isModelName(path) && !book.modes.byStudent)
+      book.skipped[path] = "it does not end in .fsp, .lts or .txt";
     else
       found.push_back({path, home.empty() ? realPathOf(folder) : home, home.empty()});
   }
   if (error)
     book.skipped[folder] = error.message();
-}
-
-/// As on the disk, each folder right below the top is the home of all that it holds, and the top is a home only if one
-/// file there defines the system. An archive that cannot be read is a submission with an error, unless it `isAll`.
-static Error addArchive(const std::string &path, bool isAll, Gradebook &book, std::vector<HandedFile> &found) {
-  std::vector<SavedFile> files;
-  if (Error error = readArchive(path, /*isNamed=*/true).moveInto(files)) {
-    if (isAll)
-      return problem("cannot read '" + path + "': " + toString(std::move(error)));
-    files.emplace_back(SavedFile{path}).fail(std::move(error));
-  }
-  std::map<std::string, std::vector<SavedFile>> homes;
-  for (SavedFile &file : files)
-    if (size_t end = file.path.find('/', path.size() + 1); !file.isFolder)
-      homes[end == std::string::npos ? "" : file.path.substr(0, end)].push_back(std::move(file));
-  for (auto &[home, all] : homes) {
-    auto own = std::make_shared<const std::vector<SavedFile>>(std::move(all));
-    bool isLoose =
-        home.empty() && count_if(*own, [&](const SavedFile &one) { return seemsToDefine(one.text, book.system); }) != 1;
-    for (const SavedFile &file : *own)
-      if (isModelName(file.path) || file.path == path)
-        found.push_back({file.path, "", isLoose, &file, own});
-      else
-        book.skipped[file.path] = file.problem.empty() ? IsNoModelName : file.problem;
-  }
-  return Error::success();
 }
 
 std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
@@ -138,7 +99,7 @@ std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::st
 /// A shell expands `class/*` to whatever students have handed in, so a path of the command line is not trusted either.
 /// The teacher's own links to folders lie beside the exercise or on the way to it, or lead to some other place than
 /// that of the exercise or of the submissions.
-bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
+static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
   std::string solution = realPathOf(exercise);
   for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {
     if (!sys::fs::is_symlink_file(link) || isWithin(exercise, link))
@@ -172,15 +133,12 @@ Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, A
       return problem("cannot read '" + path + "': " + error.message());
     if (sys::fs::is_directory(path))
       addFolder(path, "", ofExercise, book, found);
-    else if (!isArchiveName(path) || !sys::fs::is_regular_file(path))
+    else
       found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*isLoose=*/true});
-    else if (Error error = addArchive(path, paths.size() == 1, book, found))
-      return error;
   }
   std::ranges::stable_sort(found, {}, &HandedFile::path);
   StringSet<> seen;
-  erase_if(found,
-           [&](const HandedFile &file) { return !seen.insert(file.saved ? file.path : realPathOf(file.path)).second; });
+  erase_if(found, [&](const HandedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
   if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
     return problem("there are no submissions: '" + paths.front() + "' is skipped: " + book.skipped[paths.front()]);
   if (found.empty())

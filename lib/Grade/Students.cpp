@@ -3,9 +3,9 @@
 #include "SavedFiles.h"
 
 #include "tenon/Support/Problem.h"
+#include "tenon/Syntax/Tokens.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
@@ -14,189 +14,98 @@ using namespace llvm;
 
 namespace tenon {
 
-namespace {
-
 /// What the path of a file tells.
-struct Owner {
+struct FileOwner {
   std::string name, id;
-  std::string place;   ///< The student's own file or folder, on the way to the file.
-  std::string ownName; ///< What the student has called that file.
+  std::string place;        ///< The student's own file or folder, on the way to the file.
+  std::string ownName = {}; ///< What the student has called that file.
   uint64_t upload = 0;
-  bool isLate = false;
 };
 
-struct Student {
-  Owner owner;
-  std::vector<SavedFile> files;
-};
-
-} // namespace
-
-static void addFiles(const std::string &path, bool isNamed, ArrayRef<std::string> ofExercise, Gradebook &book,
-                     std::vector<SavedFile> &files) {
+/// An archive that can be read becomes a folder with its files.
+static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<SavedFile> &files) {
   sys::fs::file_status status;
-  std::error_code error = sys::fs::status(path, status);
-  SavedFile file{path, sys::toTimeT(status.getLastModificationTime()), is_directory(status)};
-  if (is_contained(ofExercise, realPathOf(path))) {
-    book.skipped[path] = "it belongs to the exercise";
-    return;
-  }
-  if (!isNamed && sys::fs::is_symlink_file(path)) {
-    file.fail(problem("it is a link"));
-  } else if (file.isFolder) {
-    for (sys::fs::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error))
-      if (!isLitter(sys::path::filename(entry->path())))
-        addFiles(entry->path(), false, ofExercise, book, files);
-  } else if (isArchiveName(path) && is_regular_file(status)) {
-    file.isFolder = true;
-    if (Expected<std::vector<SavedFile>> inner = readArchive(path, isNamed))
-      std::ranges::move(*inner, std::back_inserter(files));
-    else
-      file.fail(inner.takeError());
-  } else if (Error failure = isWorthReading(path) ? readSavedText(path).moveInto(file.text) : Error::success()) {
-    file.fail(std::move(failure));
-  }
-  if (error)
-    file.fail(errorCodeToError(error));
-  files.push_back(std::move(file));
+  SavedFile file{path, sys::fs::status(path, status) ? 0 : sys::toTimeT(status.getLastModificationTime())};
+  if (isArchiveName(path) && is_regular_file(status))
+    file.problem = toString(readArchive(path, isNamed, files));
+  else if (!is_directory(status) && (isModelName(path) || path.ends_with(".aut")))
+    file.problem = toString(readSavedText(path).moveInto(file.text));
+  file.isFolder = is_directory(status) || (isArchiveName(path) && file.problem.empty());
+  return file;
 }
 
 /// The outermost name counts, because a student chooses the inner ones. Those of Canvas could be anybody's, so they
-/// count only in the folders where an export has them.
-static std::optional<Owner> exportedOwnerOf(const SavedFile &file, const StringSet<> &exports) {
+/// count only in the folder of the class, and at the top of an archive that the teacher has named.
+static std::optional<FileOwner> exportedOwnerOf(const SavedFile &file, StringRef root, ArrayRef<std::string> named) {
   static const Regex Moodle("^(.*)_([0-9]+)_assign(submission|feedback)_[a-z]+_?(.*)$");
-  static const Regex Canvas("^(_late)?_([0-9]+)_(([0-9]+)_(.+)|(text|link)[.]html)$", Regex::IgnoreCase);
+  static const Regex Canvas("^([^_]+(_[^_0-9][^_]*)*)_([0-9]+)_(([0-9]+)_(.+)|(text|link)[.]html)$");
+  static const Regex Again("-[0-9]+([.][^.]*)$"); // Canvas adds a number to the name of a second upload.
   StringRef path = file.path;
   for (StringRef part : split(path, "/")) {
-    StringRef place(path.begin(), part.end() - path.begin());
+    StringRef place(path.begin(), part.end() - path.begin()), folder = sys::path::parent_path(place);
     SmallVector<StringRef, 8> match;
     if (Moodle.match(part, &match))
-      return Owner{match[1].str(), match[2].str(), place.str(), match[4].str()};
+      return FileOwner{join(split(match[1], "_"), " "), match[2].str(), place.str(), match[4].str()};
     bool isFile = isArchiveName(part) || (place == path && !file.isFolder);
-    if (!isFile || !exports.contains(sys::path::parent_path(place)))
-      continue;
-    for (size_t end = part.find('_', 1); end != StringRef::npos; end = part.find('_', end + 1))
-      if (uint64_t upload = 0; Canvas.match(part.substr(end), &match)) {
-        to_integer(match[4], upload, 10);
-        return Owner{part.take_front(end).str(), match[2].str(), place.str(), match[5].str(), upload,
-                     !match[1].empty()};
-      }
+    bool isAtTop = folder.size() <= root.size() || (isArchiveName(folder) && is_contained(named, folder));
+    if (uint64_t upload = 0; isFile && isAtTop && Canvas.match(part, &match)) {
+      match[1].consume_back_insensitive("_late");
+      to_integer(match[5], upload, 10);
+      return FileOwner{join(split(match[1], "_"), " "), match[3].str(), place.str(), Again.sub("\\1", match[6]),
+                       upload};
+    }
   }
   return std::nullopt;
 }
 
-/// The text that a browser shows for what was typed into a page of Moodle or Canvas, without the heading.
-static std::string typedText(StringRef html) {
-  static const StringMap<UTF32> Entities{{"lt", '<'},   {"gt", '>'},    {"amp", '&'},
-                                         {"quot", '"'}, {"apos", '\''}, {"nbsp", ' '}};
-  std::string text;
-  while (!html.empty()) {
-    StringRef name = html.drop_front().take_while([](char c) { return isAlnum(c) || c == '#'; });
-    if (html.front() == '<') {
-      std::string tag = name.lower();
-      if (is_contained({"head", "h1", "script", "style"}, tag))
-        html = html.substr(html.find_insensitive("</" + tag));
-      html = html.split('>').second;
-      if (is_contained({"br", "p", "div", "li", "pre"}, tag) && !text.empty() && (tag == "br" || text.back() != '\n'))
-        text += '\n';
-    } else if (UTF32 code = Entities.lookup(name);
-               html.front() == '&' && html.substr(name.size() + 1).starts_with(";") &&
-               (code || (name.consume_front("#") && !name.getAsInteger(name.consume_front("x") ? 16 : 10, code)))) {
-      std::string character;
-      convertUTF32ToUTF8String(ArrayRef(code), character);
-      text += character;
-      html = html.split(';').second;
-    } else {
-      text += html.front();
-      html = html.drop_front();
-    }
-  }
-  return text;
+/// Whether a text, which may have errors, has the head of a definition with this name. The time is linear.
+static bool seemsToDefine(StringRef text, StringRef name) {
+  std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  auto is = [&](size_t i, StringRef word) { return i < tokens.size() && tokens[i].text == word; };
+  for (size_t i = 0; i < tokens.size(); ++i)
+    if (is(i, name) && (is(i + 1, "=") || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
+      return true;
+  return false;
 }
 
-/// Orders a student's files, the latest last, and returns those that are graded.
-static std::vector<const SavedFile *> chooseModels(std::vector<SavedFile> &files, StringRef system) {
-  constexpr size_t MaxModels = 8;
-  std::ranges::sort(files, {}, [](const SavedFile &one) {
+/// Chooses the latest model that defines the system, or else the latest one that no other includes.
+static void chooseModel(HandedFile &work, Gradebook &book) {
+  std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
     return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
   });
-  auto isSource = [](const SavedFile *file) {
-    return is_contained({".fsp", ".lts"}, sys::path::extension(file->path).lower());
-  };
-  std::vector<const SavedFile *> models;
-  for (SavedFile &file : files) {
-    StringRef stem = sys::path::stem(file.name).rtrim("0123456789");
-    if (file.upload && stem.consume_back("-"))
-      file.alias = (stem + sys::path::extension(file.name)).str();
-    // Without the first upload, `part-1` and `part-2` may be two parts.
-    if (std::ranges::count(files, file.alias, &SavedFile::name) > 0)
-      file.name = file.alias;
-    StringRef text = file.text;
-    if (isSource(&file) || (!file.path.ends_with(".aut") && text.contains('=') && text.contains("->")) ||
-        seemsToDefine(text, system)) {
-      erase_if(models, [&](const SavedFile *old) { return old->upload < file.upload && old->name == file.name; });
-      models.push_back(&file);
+  std::optional<std::tuple<bool, bool, bool>> best;
+  std::vector<StringRef> names;
+  for (const SavedFile &file : work.own) {
+    StringRef text = file.text, path = file.path;
+    bool isReplaced = file.upload && path.ends_with(file.name) && is_contained(names, file.name);
+    names.emplace_back(file.name);
+    if (!file.problem.empty())
+      work.remarks.push_back(file.name + " was not read: " + file.problem);
+    bool defines = seemsToDefine(text, book.system);
+    bool isSource = path.ends_with_insensitive(".fsp") || path.ends_with_insensitive(".lts");
+    if (!defines && !isSource && (path.ends_with(".aut") || !text.contains('=') || !text.contains("->")))
+      continue;
+    auto includesIt = [&](const SavedFile &one) { return StringRef(one.text).contains(file.name + '"'); };
+    book.skipped[file.path] = "another file of this student is graded";
+    if (std::tuple rank(defines, defines || none_of(work.own, includesIt), isSource); !isReplaced && rank > best) {
+      best = rank;
+      work.path = file.path;
     }
   }
-  std::ranges::reverse(models);
-  std::stable_partition(models.begin(), models.end(), isSource);
-  if (auto found = find_if(models, [&](const SavedFile *one) { return seemsToDefine(one->text, system); });
-      found != models.end())
-    return {*found};
-  // A file that another one includes is only a part.
-  std::vector<const SavedFile *> mains;
-  for (const SavedFile *one : models)
-    if (mains.size() < MaxModels && none_of(models, [&](const SavedFile *other) {
-          return other != one && StringRef(other->text).contains((one->alias.empty() ? one->name : one->alias) + '"');
-        }))
-      mains.push_back(one);
-  return mains.empty() && !models.empty() ? std::vector{models.front()} : mains;
+  book.skipped.erase(work.path);
+  if (!best)
+    work.own = {{.path = work.path,
+                 .problem = "no model was handed in" + (names.empty() ? "" : ", only " + join(names, ", "))}};
 }
 
-static void addStudent(Student student, Gradebook &book, std::vector<HandedFile> &found) {
-  auto own = std::make_shared<std::vector<SavedFile>>(std::move(student.files));
-  std::vector<const SavedFile *> models = chooseModels(*own, book.system);
-  std::vector<std::string> remarks, names;
-  for (const SavedFile &file : *own) {
-    names.push_back(decodedName(file.name));
-    if (is_contained(models, &file))
-      continue;
-    if (!file.problem.empty())
-      remarks.push_back(names.back() + " was not read: " + file.problem);
-    else if (!models.empty() && seemsToDefine(file.text, book.system))
-      book.skipped[file.path] = models.front()->path + " is graded in its place";
-  }
-  if (models.empty()) {
-    SavedFile &none = own->emplace_back(SavedFile{student.owner.place});
-    none.problem = "no model was handed in" + (names.empty() ? "" : ", only " + join(names, ", "));
-    models.push_back(&none);
-  }
-  std::string name = decodedName(student.owner.name);
-  if (!student.owner.id.empty())
-    std::ranges::replace(name, '_', ' ');
-  if (student.owner.isLate)
-    remarks.emplace_back("it was handed in late");
-  for (const SavedFile *model : models)
-    found.push_back({model->path, "", false, model, own, name, student.owner.id, remarks});
-}
-
-Expected<std::vector<HandedFile>> findStudents(ArrayRef<std::string> paths, ArrayRef<std::string> ofExercise,
+Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, ArrayRef<std::string> paths,
                                                Gradebook &book) {
   std::vector<SavedFile> files;
-  StringSet<> exports;
-  for (StringRef path : paths) {
-    path = path.size() > 1 ? path.rtrim('/') : path;
-    if (passesStudentsLink(path, book.exercise, paths))
-      book.skipped[path.str()] = "it is a link";
-    else if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Exist))
-      return problem("cannot read '" + path + "': " + error.message());
-    else
-      addFiles(path.str(), true, ofExercise, book, files);
-    if (paths.size() == 1 && !files.empty() && isArchiveName(path) && !files.back().problem.empty())
-      return problem("cannot read '" + path + "': " + files.back().problem);
-    if (paths.size() == 1 || isArchiveName(path))
-      exports.insert(path);
-  }
+  for (const HandedFile &file : listed)
+    files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));
+  if (listed.size() == 1 && !files.back().problem.empty())
+    return problem("cannot read '" + files.back().path + "': " + files.back().problem);
   // The class is the innermost folder that holds all files.
   std::optional<StringRef> common;
   for (const SavedFile &file : files)
@@ -205,48 +114,32 @@ Expected<std::vector<HandedFile>> findStudents(ArrayRef<std::string> paths, Arra
            !common->empty() && !isWithin(file.path, *common);)
         common = sys::path::parent_path(*common);
   std::string root = common.value_or(paths.front()).str();
-  exports.insert(root);
-  // Files with the names of Canvas that lie side by side, and differ in their students, are an export wherever they
-  // are.
-  StringMap<std::string> firstIds;
-  for (const SavedFile &file : files)
-    if (StringRef folder = sys::path::parent_path(file.path);
-        is_contained(paths, folder) || is_contained(paths, folder.str() + "/"))
-      if (std::optional<Owner> owner = exportedOwnerOf(file, {folder});
-          owner && firstIds.try_emplace(folder, owner->name).first->second != owner->name)
-        exports.insert(folder);
-
-  bool isExport = any_of(files, [&](const SavedFile &file) { return exportedOwnerOf(file, exports).has_value(); });
-  std::map<std::string, Student> students;
+  bool isExport = any_of(files, [&](const SavedFile &file) { return exportedOwnerOf(file, root, paths).has_value(); });
+  std::map<std::string, HandedFile> students;
   for (SavedFile &file : files) {
-    std::optional<Owner> owner = exportedOwnerOf(file, exports);
+    std::optional<FileOwner> owner = exportedOwnerOf(file, root, paths);
     if (StringRef path = file.path; !isExport && path.size() > root.size() && (root.empty() || isWithin(path, root))) {
       StringRef place = path.take_front(path.find('/', root.size() + 1));
       bool isFolder = (place != path || file.isFolder) && !isArchiveName(place);
-      owner = {(isFolder ? sys::path::filename(place) : sys::path::stem(place)).str(), "", place.str(), ""};
+      owner = {(isFolder ? sys::path::filename(place) : sys::path::stem(place)).str(), "", place.str()};
     }
-    if (!owner && !file.isFolder) {
+    if (!owner && !file.isFolder)
       book.skipped[file.path] = "its name tells no student";
-      if (StringRef(file.text).contains("->") || !file.problem.empty())
-        book.notes.push_back("'" + file.path +
-                             "' is not graded: " + (file.problem.empty() ? book.skipped[file.path] : file.problem));
-    }
+    if (!owner && (StringRef(file.text).contains("->") || !file.problem.empty()))
+      book.notes.push_back("'" + file.path + "' is not graded: its name tells no student");
     if (!owner || StringRef(owner->place).contains("_assignfeedback_"))
       continue;
-    Student &student = students[isExport ? owner->id : owner->name];
-    if (student.owner.place.empty() || owner->upload > student.owner.upload)
-      student.owner = *owner;
+    HandedFile &work = students[isExport ? owner->id : owner->name];
+    std::tie(work.path, work.student, work.id) = std::tie(owner->place, owner->name, owner->id);
     file.name =
         owner->place == file.path && !owner->ownName.empty() ? owner->ownName : sys::path::filename(file.path).str();
     file.upload = owner->upload;
-    if (file.path.ends_with(".html"))
-      file.text = typedText(file.text);
     if (!file.isFolder)
-      student.files.push_back(std::move(file));
+      work.own.push_back(std::move(file));
   }
   std::vector<HandedFile> found;
-  for (Student &student : make_second_range(students))
-    addStudent(std::move(student), book, found);
+  for (HandedFile &work : make_second_range(students))
+    chooseModel(found.emplace_back(std::move(work)), book);
   if (found.empty())
     return problem("there are no submissions: no file or folder belongs to a student");
   std::ranges::stable_sort(found, {}, &HandedFile::student);

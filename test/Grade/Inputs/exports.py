@@ -9,19 +9,18 @@ MAIN, PART = 'include "part.lts"\n||Fan = (Motor).\n', 'include "main.lts"\nincl
 
 
 def packed(files):
-    """A name that is bytes has no mark of UTF-8. Later files are younger."""
+    """Later files are younger."""
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w") as archive:
         for number, (name, content) in enumerate(files.items()):
-            plain = name.replace(b"\x81", b"%").decode() if isinstance(name, bytes) else name
-            archive.writestr(zipfile.ZipInfo(plain, (2020, 1, 1, number // 60 % 24, number % 60, 0)), content, zipfile.ZIP_DEFLATED)
-    return buffer.getvalue().replace(b"J%rgen", b"J\x81rgen")
+            archive.writestr(zipfile.ZipInfo(name, (2020, 1, 1, number // 60 % 24, number % 60, 0)), content, zipfile.ZIP_DEFLATED)
+    return buffer.getvalue()
 
 
 def export(folder, files):
     pathlib.Path(folder + ".zip").write_bytes(packed(files))
     for name, content in files.items():
-        path = pathlib.Path(folder, name.decode("cp437") if isinstance(name, bytes) else name)
+        path = pathlib.Path(folder, name)
         (path if str(name).endswith("/") else path.parent).mkdir(parents=True, exist_ok=True)
         if not path.is_dir():
             path.write_bytes(content if isinstance(content, bytes) else content.encode())
@@ -32,12 +31,12 @@ export("moodle", {
     "Zoë A_11_assignsubmission_file_/README.txt": "See fan.lts.",
     "Zoë A_11_assignsubmission_file_/.DS_Store": "\0",
     "__MACOSX/Zoë A_11_assignsubmission_file_/._fan.lts": "\0",
-    b"J\x81rgen B_12_assignsubmission_file/fan.lts": WRONG,
-    b"J\x81rgen B_12_assignsubmission_file/fan (1).lts": RIGHT + "// secret 12",
+    "Jürgen B_12_assignsubmission_file/fan.lts": WRONG,
+    "Jürgen B_12_assignsubmission_file/fan (1).lts": RIGHT + "// secret 12",
     "Flat_C_13_assignsubmission_file_main.lts": MAIN,
     "Flat_C_13_assignsubmission_file_part.lts": PART,
     "Participant_14_assignsubmission_file_/work.zip": packed({"src/main.lts": MAIN, "src/part.lts": PART, "Zoë A_11_assignsubmission_file_x.txt": "mine"}),
-    "Typed D_15_assignsubmission_onlinetext_/onlinetext.html": "<html><head><title>x</title></head><p>// mine</p><p>Fan&nbsp;= (on -&gt;<br>off -&#62; <b>Fan</b>).</p>",
+    "Typed D_15_assignsubmission_onlinetext_/onlinetext.html": "<p>It was too hard.</p>",
     "Paper E_16_assignsubmission_file_/fan.pdf": "%PDF",
     "Empty F_17_assignsubmission_file_/": "",
     "=1+1 G_18_assignsubmission_file_/fan.lts": 'include "../Flat_C_13_assignsubmission_file_part.lts"\ninclude "../../task.fsp"\n||Fan = (Motor).',
@@ -54,7 +53,7 @@ export("canvas", {
     "cthree_23_704_part-1.lts": PART,
     "dfour_24_705_work.zip": packed({"fan.lts": WRONG}),
     "dfour_24_706_work-1.zip": packed({"fan.lts": RIGHT}),
-    "efive_25_text.html": "<h1>Fans: E Five</h1><div>Fan = (on -&gt; off -&gt; Fan).</div>",
+    "efive_25_text.html": "<p>See my mail.</p>",
     "fsix_26_707_main-2.lts": MAIN,
     "fsix_26_708_part-2.lts": PART,
     "stray.lts": RIGHT,

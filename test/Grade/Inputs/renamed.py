@@ -1,9 +1,7 @@
 """usage: renamed.py [SEED [COPIES]]
 
 Grades solutions to several exercises leniently, each under random names, and also with one seeded fault. Right ones
-must pass. One that fails under the exercise's names may pass only if what the report assumes is a renaming of words
-that mends it, which happens where a fault exchanges two actions that occur once, or an ungraded action can take the
-place of a graded one.
+must pass, and those with a fault must not.
 """
 import json
 import pathlib
@@ -38,6 +36,26 @@ EXERCISES = {
         "channel feed : 0..2;\ncomponent Sys { 0..2 n = 0; while (true) { feed?n; if (n > 0) { cut; pack; } else { skip; } } }",
         "property Even = (feed -> (cut -> Even | skip -> Even)).\ncheck Sys satisfies Even;", "feed cut pack skip"),
 }
+# Right solutions that lack ungraded actions of the exercise, or have others.
+OTHERS = {"ungraded": [
+    "Sys = (pay -> prime -> flow -> bill -> Sys).",
+    "Sys = (pay -> beep -> prime -> flow -> count -> bill -> Sys).",
+    "Sys = (pay -> prime -> flow -> bill -> Sys | wipe -> Sys).",
+    "Pump = (prime -> flow -> hang -> Pump).\nTill = (pay -> prime -> hang -> bill -> Till).\n||Sys = (Pump || Till).",
+    "Pump = (prime -> flow -> hang -> lift -> Pump).\nTill = (pay -> prime -> hang -> bill -> Till).\n||Sys = (Pump || Till).",
+    "Pump = (lift -> lift -> prime -> flow -> hang -> Pump).\nTill = (pay -> prime -> hang -> bill -> Till).\n||Sys = (Pump || Till).",
+    "Till = (pay -> prime -> flow -> bill -> Till).\nLamp = (on -> off -> Lamp).\n||Sys = (Till || Lamp).",
+]}
+# After each of these edits, a solution is letter for letter a right one whose author has chosen some names the other
+# way round, and which is as near to the reference. Under unknown names nobody can tell them apart.
+EXCHANGED = {
+    "counter": [("scrub -> seal", "seal -> scrub", {"scrub": "seal", "seal": "scrub"})],
+    "ungraded": [
+        ("flow -> hang", "hang -> flow", {"flow": "hang", "hang": "flow"}),
+        ("hang -> bill", "bill -> hang", {"hang": "bill", "bill": "hang", "pay": "lift", "lift": "pay"}),
+        ("flow -> hang", "flow", {"flow": "hang", "hang": "flow"}),
+    ],
+}
 STEP = r"(?<![\w.\]])[a-z][\w\[\]:.]*? -> "
 FAULTS = [
     (STEP, lambda m: ""), (STEP, lambda m: m[0] * 2), (f"({STEP})({STEP})", lambda m: m[2] + m[1]),
@@ -69,27 +87,25 @@ def disguised(text, words):
 
 seed, copies = (list(map(int, sys.argv[1:])) + [1, 4][len(sys.argv) - 1:])
 random.seed(seed)
-right = faulty = mended = 0
+right = faulty = 0
 for name, (solution, rest, words) in EXERCISES.items():
     words = words.split()
     pathlib.Path(name + ".fsp").write_text(f"// grade: system Sys\n{solution}\n{rest}\n")
     # Every other one has an action of its own, and another answer with an error.
     own = re.sub(r"(?<=-> )(?=\w+ -> )", "note -> ", solution, 1) + "\nOther = (a -> Nowhere).\n"
-    texts = [disguised(text, words) for text in [solution, own] * copies]
+    texts = [disguised(text, words) for text in [solution, own, *OTHERS.get(name, [])] * copies]
     for text, row in zip(texts, grade(name, texts, "--lenient")):
         assert row["status"] == "passed", (text, row)
         right += 1
 
     found = [(m, change) for pattern, change in FAULTS for m in re.finditer(pattern, solution)]
     faults = [solution[: m.start()] + change(m) + solution[m.end() :] for m, change in found]
+    for old, new, names in EXCHANGED.get(name, []):
+        faults.remove(hidden := solution.replace(old, new))
+        assert grade(name, [renamed(hidden, names)])[0]["status"] == "passed"
     faults = [text for text, row in zip(faults, grade(name, faults)) if row["status"] == "failed"]
     texts = [disguised(text, words) for text in faults * (copies // 4)]
     for text, row in zip(texts, grade(name, texts, "--lenient")):
+        assert row["status"] == "failed", (text, row)
         faulty += 1
-        if row["status"] == "passed":
-            pairs = [[re.findall(r"\w+", side) for side in line.split(" stands for ")] for line in row["assumed"]]
-            names = {old: new for olds, news in pairs for old, new in zip(olds, news) if old != new}
-            assert not names.keys() & set(words), (text, row)
-            assert grade(name, [renamed(text, names)])[0]["status"] == "passed", (text, row)
-            mended += 1
-print(f"{right} right ones pass; of {faulty} with a fault, {mended} are right under other names")
+print(f"{right} right ones pass, and {faulty} with a fault fail")
