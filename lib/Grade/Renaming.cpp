@@ -63,7 +63,7 @@ static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> 
 /// What an action can do with regard to another one.
 struct ActionOrder {
   std::array<bool, 3> can = {}; ///< It can come without the other, twice without it, and before it.
-  bool isAdjacent = false;      ///< The other can come right after it. This alone changes if actions are hidden.
+  unsigned adjacent = 0; ///< In so many states the other can follow it. This alone changes if actions are hidden.
 };
 
 static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
@@ -75,7 +75,7 @@ static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
       for (const Transition &step : runs.successors(state, one))
         if (step.target != ErrorState && targets.insert(step.target))
           for (const Transition &next : runs.successors(step.target))
-            orders[one][next.action].isAdjacent |= next.target != ErrorState;
+            orders[one][next.action].adjacent += unsigned(next.target != ErrorState);
     std::vector<SmallBitVector> later = avoidable(runs, targets.getArrayRef());
     for (Action other : runs.alphabet().actions())
       orders[one][other].can = {first[one][other], later[one][other], later[other][TauAction]};
@@ -131,6 +131,12 @@ public:
   std::vector<Renaming> run(bool &gaveUp) {
     // At most a few seconds are spent on a renaming without loss, and a few milliseconds on each round that follows.
     constexpr int64_t ExactWork = 20'000'000, RoundWork = 500'000;
+    // Most right solutions have the very automaton of the reference. Its counts tell actions apart where orders do not.
+    work = ExactWork;
+    needsSameCounts = true;
+    search(unknown.begin(), knownLoss);
+    needsSameCounts = false;
+    found.erase(found.begin(), found.end() - int(isDone));
     for (size_t most = 0; found.empty() && most <= 3 * lossOfAll(wantedLabels.size()); most = 2 * most + 1) {
       bound = most;
       work = most == 0 ? ExactWork : RoundWork;
@@ -148,8 +154,9 @@ private:
 
   /// A pair costs 2 if its order differs or an action of it is missing, and 1 if only the student has it adjacent. It
   /// costs 3 if it differs from the start, because that tells most where a slip spoils all that follows.
-  static size_t lossOf(ActionOrder own, ActionOrder wanted) {
-    return own.can[0] != wanted.can[0] ? 3 : own.can != wanted.can ? 2 : size_t(own.isAdjacent && !wanted.isAdjacent);
+  size_t lossOf(ActionOrder own, ActionOrder wanted) const {
+    bool isMisplaced = needsSameCounts ? own.adjacent != wanted.adjacent : own.adjacent > 0 && wanted.adjacent == 0;
+    return own.can[0] != wanted.can[0] ? 3 : own.can != wanted.can ? 2 : size_t(isMisplaced);
   }
   static size_t lossOfAll(size_t actions) { return actions * (actions + 1); }
 
@@ -271,7 +278,7 @@ private:
   std::vector<Renaming> found;                    ///< They all have the loss `bound`.
   int64_t work = 0;
   size_t knownLoss = 0, bound = 0;
-  bool isDone = false;
+  bool needsSameCounts = false, isDone = false;
 };
 
 } // namespace

@@ -108,4 +108,11 @@ for name, (solution, rest, words) in EXERCISES.items():
     for text, row in zip(texts, grade(name, texts, "--lenient")):
         assert row["status"] == "failed", (text, row)
         faulty += 1
+
+# In a dense automaton, the actions can come in nearly any order.
+words = [f"a{number}" for number in range(12)]
+choice = lambda state: " | ".join(f"{word} -> Q{(state + step * step + 1) % 20}" for step, word in enumerate(random.sample(words, 5)))
+solution = "Sys = Q0, " + ", ".join(f"Q{state} = ({choice(state)})" for state in range(20)) + "."
+pathlib.Path("dense.fsp").write_text(solution + "\ncheck deadlockfree Sys;\n")
+assert grade("dense", [renamed(solution, dict(zip(words, random.sample([f"b{n}" for n in range(12)], 12))))], "--lenient")[0]["status"] == "passed"
 print(f"{right} right ones pass, and {faulty} with a fault fail")
