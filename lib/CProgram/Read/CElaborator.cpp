@@ -4,7 +4,7 @@
 
 #include "CLibrary.h"
 
-#include "tenon/CProgram/FloatingPoint.h"
+#include "tenon/CProgram/SequentialArithmetic.h"
 #include "tenon/Support/Portable.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -1402,54 +1402,6 @@ ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
 // Constant expressions of C
 //===----------------------------------------------------------------------===//
 
-static std::optional<int64_t> foldBinary(Op op, ScalarType type, int64_t a, int64_t b) {
-  uint64_t x = static_cast<uint64_t>(a), y = static_cast<uint64_t>(b);
-  bool isLess = type.isSigned ? a < b : x < y, isGreater = type.isSigned ? a > b : x > y;
-  switch (op) {
-  case Op::Add:
-    return static_cast<int64_t>(x + y);
-  case Op::Subtract:
-    return static_cast<int64_t>(x - y);
-  case Op::Multiply:
-    return static_cast<int64_t>(x * y);
-  case Op::Divide:
-  case Op::Remainder:
-    if (b == 0 || (type.isSigned && b == -1))
-      return op == Op::Divide && b != 0 ? std::optional(static_cast<int64_t>(-x))
-             : b                        ? std::optional<int64_t>(0)
-                                        : std::nullopt;
-    if (!type.isSigned)
-      return static_cast<int64_t>(op == Op::Divide ? x / y : x % y);
-    return op == Op::Divide ? a / b : a % b;
-  case Op::BitAnd:
-    return a & b;
-  case Op::BitOr:
-    return a | b;
-  case Op::BitXor:
-    return a ^ b;
-  case Op::ShiftLeft:
-    return y < type.width ? std::optional(static_cast<int64_t>(x << y)) : std::nullopt;
-  case Op::ShiftRight:
-    if (y >= type.width)
-      return std::nullopt;
-    return type.isSigned ? a >> y : static_cast<int64_t>(x >> y);
-  case Op::Less:
-    return isLess;
-  case Op::LessEqual:
-    return !isGreater;
-  case Op::Greater:
-    return isGreater;
-  case Op::GreaterEqual:
-    return !isLess;
-  case Op::Equal:
-    return a == b;
-  case Op::NotEqual:
-    return a != b;
-  default:
-    return std::nullopt;
-  }
-}
-
 std::optional<int64_t> CElaborator::fold(ExprId id) const {
   const Expr &expr = node(id);
   llvm::SmallVector<int64_t, 3> operands;
@@ -1470,7 +1422,7 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   case Op::Not:
     return !operands[0];
   case Op::Negate:
-    return Program::normalize(expr.type, static_cast<int64_t>(-static_cast<uint64_t>(operands[0])));
+    return WordArithmetic::binary(Op::Subtract, expr.type, 0, operands[0]);
   case Op::Complement:
     return Program::normalize(expr.type, ~operands[0]);
   case Op::Convert:
@@ -1490,21 +1442,18 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
     return operands[0] + operands[1] * expr.constant;
   case Op::Index:
     return operands[0];
-  case Op::Load:
-  case Op::Primitive:
-  case Op::Variable:
-  case Op::Element:
-  case Op::Input:
-  case Op::Call:
-  case Op::Assign:
-  case Op::Comma:
-  case Op::Unknown:
-    return std::nullopt;
   default:
     break;
   }
-  std::optional<int64_t> result = foldBinary(expr.op, node(expr.operands[0]).type, operands[0], operands[1]);
-  return result ? std::optional(Program::normalize(expr.type, *result)) : std::nullopt;
+  if (!isOperator)
+    return std::nullopt;
+  ScalarType type = node(expr.operands[0]).type;
+  if (expr.op >= Op::Less)
+    return WordArithmetic::compare(expr.op, type, operands[0], operands[1]);
+  if (((expr.op == Op::Divide || expr.op == Op::Remainder) && operands[1] == 0) ||
+      (expr.op >= Op::ShiftLeft && static_cast<uint64_t>(operands[1]) >= type.width))
+    return std::nullopt;
+  return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
 }
 
 std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {

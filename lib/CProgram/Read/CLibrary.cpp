@@ -6,8 +6,7 @@
 //     `__cells()` counts its cells, and `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
 //   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text`, `__digits`, `__span`, `__real` and `__write`
-//   are
-//     the seq::Primitives, and `__exit` and `__unsupported` are statements.
+//     are the seq::Primitives, and `__exit` and `__unsupported` are statements.
 //   - `__is_strict()` and the names of faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
 // There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
@@ -128,15 +127,9 @@ int isnan(double x) { return x != x; }
 int isinf(double x) { return (x == 1e999) - (x == -1e999); }
 int isfinite(double x) { return fabs(x) < 1e999; }
 int signbit(double x) { return copysign(1, x) < 0; }
-long __to_long(double x) { return fabs(x) < 0x1p63 ? (long)x : -9223372036854775807 - 1; }
-long lround(double x) { return __to_long(round(x)); }
-long llround(double x) { return __to_long(round(x)); }
-long lrint(double x) { return __to_long(rint(x)); }
-long llrint(double x) { return __to_long(rint(x)); }
+long lround(double x) { return fabs(x) < 0x1p63 ? (long)round(x) : -9223372036854775807 - 1; }
+long llround(double x) { return lround(x); }
 double modf(double x, double *whole) { *whole = trunc(x); return copysign(isinf(x) ? 0 : x - *whole, x); }
-double ldexp(double x, int n) { for (; n > 1000 && isfinite(x) && x; n -= 1000) x *= 0x1p1000;
-  return !x || isinf(x) ? x : n < -1000 ? x * exp2(n + 1000) * 0x1p-1000 : x * exp2(n); }
-double frexp(double x, int *n) { *n = x && isfinite(x) ? logb(x) + 1 : 0; return ldexp(x, -*n); }
 
 struct T *malloc(size_t n) { return __allocate(n / sizeof(struct T) * __cells()); }
 struct T *calloc(size_t n, size_t size) {
@@ -293,15 +286,7 @@ std::string libraryText(llvm::StringRef name) {
     }
     return result;
   }();
-  if (texts.contains(name) || !(name.ends_with("f") || name.ends_with("l")))
-    return texts.lookup(name);
-  // The functions of math.h also have a version for `float` and one for `long double`.
-  if (!llvm::is_contained({"lround", "llround", "lrint", "llrint", "modf", "ldexp", "frexp"}, name.drop_back()))
-    return "";
-  std::string text = texts.lookup(name.drop_back());
-  llvm::SmallVector<llvm::StringRef> parts;
-  llvm::StringRef(text).split(parts, "double");
-  return llvm::join(parts, name.ends_with("f") ? "float" : "long double");
+  return texts.lookup(name);
 }
 
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
@@ -329,8 +314,7 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
     {"this part of floating point is",
      "difftime feclearexcept fegetenv fegetexceptflag fegetround feholdexcept feraiseexcept fesetenv fesetexceptflag "
      "fesetround fetestexcept feupdateenv fpclassify isgreater isgreaterequal isless islessequal islessgreater "
-     "isnormal "
-     "isunordered"},
+     "isnormal isunordered"},
     {"the surroundings of a program are",
      "asctime clock ctime getenv gmtime localeconv localtime mktime rand setlocale srand strftime system time "
      "timespec_get"},
@@ -353,7 +337,7 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
 /// Each of these also has versions that end in `f` and `l`.
 static constexpr llvm::StringLiteral MathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
-    "csqrt ctan ctanh fma ilogb nan nexttoward remquo scalbln scalbn";
+    "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
 llvm::StringRef refusedLibrary(llvm::StringRef name) {
   for (auto [reason, names] : RefusedFunctions)

@@ -2,6 +2,8 @@
 
 #include "tenon/CProgram/FloatingPoint.h"
 
+#include "tenon/CProgram/SequentialArithmetic.h"
+
 #include <charconv>
 #include <cmath>
 
@@ -73,19 +75,9 @@ FloatingResult computeFloating(const Expr &node, ScalarType from, int64_t a, int
     return result(x * y);
   case Op::Divide:
     return result(x / y);
-  case Op::Less:
-    return {x < y};
-  case Op::LessEqual:
-    return {x <= y};
-  case Op::Greater:
-    return {x > y};
-  case Op::GreaterEqual:
-    return {x >= y};
-  case Op::Equal:
-    return {x == y};
-  case Op::NotEqual:
-    return {x != y};
   default:
+    if (node.op >= Op::Less && node.op <= Op::NotEqual)
+      return {compareValues(node.op, x, y)};
     assert(node.op == Op::Math && "no other operator takes floating point numbers");
     const MathFunction &function = mathFunctions()[static_cast<size_t>(node.constant)];
     return {bitsOf(from.width == 32 ? function.forFloat(static_cast<float>(x), static_cast<float>(y))

@@ -3,6 +3,7 @@
 #include "ExpectedOutput.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Regex.h"
 
 #include <cmath>
 
@@ -24,27 +25,31 @@ bool OutputMatcher::operator()(char c) {
   return (isSpace(c) && !isExact) || rest.consume_front(std::exchange(blanks, {}));
 }
 
-bool isSameButRounding(StringRef got, StringRef wanted) {
-  auto number = [](StringRef text) {
-    size_t point = text.find_first_not_of("0123456789", text.starts_with("-"));
-    return text.substr(point).starts_with(".") ? text.substr(0, text.find_first_not_of("0123456789", point + 1)) : "";
+std::function<bool(char)> appendingTo(std::string &output) {
+  return [&output](char c) {
+    output += c;
+    return true;
   };
-  while (!got.empty() && !wanted.empty()) {
-    StringRef a = number(got), b = number(wanted);
-    size_t decimals = a.split('.').second.size(), same = std::max<size_t>(1, got.take_while(isDigit).size());
-    double x = 0, y = 0;
-    if (decimals && decimals == b.split('.').second.size() && to_float(a, x) && to_float(b, y)) {
-      if (std::abs(x - y) > 1.5 * std::pow(10, -double(decimals)) + 1e-6 * std::abs(y))
-        return false;
-      got = got.drop_front(a.size());
-      wanted = wanted.drop_front(b.size());
-    } else if (wanted.consume_front(got.take_front(same))) {
-      got = got.drop_front(same);
-    } else {
-      return false;
-    }
+}
+
+std::vector<StringRef> splitWords(StringRef text) {
+  static const Regex Word(R"(-?[0-9]+(\.[0-9]+)?|[^[:space:][:punct:]]+|.)");
+  std::vector<StringRef> words;
+  for (SmallVector<StringRef, 2> found; Word.match(text, &found); text = text.drop_front(words.back().size())) {
+    bool isDash = text.front() == '-' && !words.empty() && isAlnum(words.back().back()); // As in `5-3`.
+    words.push_back(found.front().take_front(isDash ? 1 : StringRef::npos));
   }
-  return got == wanted;
+  return words;
+}
+
+bool isSameButRounding(StringRef got, StringRef wanted) {
+  std::vector<StringRef> first = splitWords(got), second = splitWords(wanted);
+  return std::ranges::equal(first, second, [](StringRef a, StringRef b) {
+    size_t decimals = b.split('.').second.size();
+    double x = 0, y = 0;
+    return a == b || (decimals && decimals == a.split('.').second.size() && to_float(a, x) && to_float(b, y) &&
+                      std::abs(x - y) <= 1.5 * std::pow(10, -double(decimals)) + 1e-6 * std::abs(y));
+  });
 }
 
 /// A part of a text in quotes, with dots where the text goes on.

@@ -17,6 +17,12 @@ struct OutputMatcher {
   bool operator()(char c);
 };
 
+/// Keeps what a run prints.
+std::function<bool(char)> appendingTo(std::string &output);
+
+/// Splits a text into decimal numbers, other runs of letters and digits, and single signs and blanks.
+std::vector<llvm::StringRef> splitWords(llvm::StringRef text);
+
 /// Whether two outputs differ at most by the rounding of their decimal fractions: by one in the last digit, or in
 /// digits that a `float` does not have.
 bool isSameButRounding(llvm::StringRef got, llvm::StringRef wanted);

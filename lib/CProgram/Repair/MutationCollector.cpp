@@ -56,7 +56,6 @@ private:
   ExprId copy(ExprId id, UnitId unit);
   ExprId clone(ExprId id, UnitId unit);
   ExprId make(Op op, UnitId unit, llvm::ArrayRef<ExprId> operands);
-  ExprId opposite(ExprId id, UnitId unit);
   void templates(const Site &site);
   void unknownConstant(const Site &site);
   void names(const Site &site);
@@ -506,11 +505,6 @@ ExprId MutationCollector::make(Op op, UnitId unit, ArrayRef<ExprId> operands) {
   return program.addExpr(std::move(node));
 }
 
-/// The negation of a copy.
-ExprId MutationCollector::opposite(ExprId id, UnitId unit) {
-  return make(Op::Not, unit, {copy(id, unit)});
-}
-
 //===----------------------------------------------------------------------===//
 // Templates
 //===----------------------------------------------------------------------===//
@@ -611,7 +605,7 @@ void MutationCollector::additions(const Site &site) {
       if (op == around)
         continue;
       for (bool isNegated : {false, true}) {
-        ExprId added = isNegated ? opposite(condition.id, unit) : copy(condition.id, unit);
+        ExprId added = isNegated ? make(Op::Not, unit, {copy(condition.id, unit)}) : copy(condition.id, unit);
         Mutation result = mutation(op == Op::And ? Mutation::Kind::Conjunct : Mutation::Kind::Disjunct, site,
                                    make(op, unit, {clone(site.id, unit), added}));
         result.added = condition.id;

@@ -2,6 +2,8 @@
 
 #include "MutationPrinter.h"
 
+#include "tenon/Edit/ModelEdits.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -74,6 +76,10 @@ static OperatorInfo infoOf(Op op) {
   }
 }
 
+Op oppositeOf(Op op) {
+  return infoOf(op).opposite;
+}
+
 /// The operator as it is written: a pointer is moved by `+` and `-`.
 static Op writtenOp(const Expr &node) {
   if (node.op == Op::Offset)
@@ -94,12 +100,6 @@ static bool isBinary(Op op) {
 // Texts
 //===----------------------------------------------------------------------===//
 
-static StringRef sourceText(SMRange range) {
-  if (!range.isValid())
-    return "";
-  return {range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer())};
-}
-
 static SMRange placeOf(const SourceSpan &span) {
   return span.spelling.isValid() ? span.spelling : span.range;
 }
@@ -114,7 +114,7 @@ static SMRange placeIn(const SourceSpan &span, const SourceSpan &container) {
 /// As it stands in the text, by the name of a macro that is nothing but this.
 static StringRef shownText(const SourceSpan &span) {
   bool isWhole = span.isInMacro() && span.spelling.Start == span.macro.Start && span.spelling.End == span.macro.End;
-  return sourceText(isWhole ? span.range : placeOf(span));
+  return spellingOf(isWhole ? span.range : placeOf(span));
 }
 
 /// The length of the literal or the comment that the text begins with; 0: it does not.
@@ -253,7 +253,7 @@ unsigned MutationPrinter::leastLevel(ExprId id, size_t operand) const {
   case Op::Call:
     return AssignLevel;
   case Op::Convert: {
-    StringRef text = sourceText(placeOf(node.source));
+    StringRef text = spellingOf(placeOf(node.source));
     return text.starts_with("(") ? UnaryLevel : text.ends_with(")") ? AssignLevel : PrimaryLevel;
   }
   default:
@@ -270,7 +270,7 @@ MutationPrinter::Splice MutationPrinter::hole(ExprId id, const SourceSpan &conta
   const SourceSpan &source = at(id).source;
   SMRange place = placeIn(source, container);
   bool isKept = !isChanged(id) && style != TextStyle::SpelledOut;
-  Text text = isKept ? Text{sourceText(place).str(), levelOf(id, sourceText(placeOf(source)))} : print(id);
+  Text text = isKept ? Text{spellingOf(place).str(), levelOf(id, spellingOf(placeOf(source)))} : print(id);
   if (text.level < least)
     text.text = parenthesized(text.text);
   bool isPart = !isKept && source.isInMacro() && place.Start == source.range.Start && source.spelling.isValid() &&
@@ -295,7 +295,7 @@ MutationPrinter::Text MutationPrinter::print(ExprId id) const {
 }
 
 MutationPrinter::Text MutationPrinter::copied(ExprId id) const {
-  StringRef text = sourceText(placeOf(at(id).source));
+  StringRef text = spellingOf(placeOf(at(id).source));
   return {text.str(), levelOf(id, text)};
 }
 
@@ -312,7 +312,7 @@ std::vector<MutationPrinter::Splice> MutationPrinter::changedOperands(ExprId id,
 MutationPrinter::Text MutationPrinter::rebuild(ExprId id, std::vector<Splice> splices, unsigned level) const {
   SMRange range = placeOf(at(id).source);
   std::string text = join(range, std::move(splices));
-  return {text, isParenthesized(sourceText(range)) ? +PrimaryLevel : level};
+  return {text, isParenthesized(spellingOf(range)) ? +PrimaryLevel : level};
 }
 
 /// The expression, of which perhaps operands are mutated, but not the site itself.
@@ -333,7 +333,7 @@ MutationPrinter::Text MutationPrinter::own(ExprId id) const {
   if (operands.empty())
     return copied(id);
   Text result = rebuild(id, std::move(operands), AnyLevel);
-  result.level = result.level == AnyLevel ? levelOf(id, sourceText(placeOf(node.source))) : result.level;
+  result.level = result.level == AnyLevel ? levelOf(id, spellingOf(placeOf(node.source))) : result.level;
   return result;
 }
 
@@ -359,7 +359,7 @@ MutationPrinter::Text MutationPrinter::compound(ExprId id, Op op) const {
   bool isStillStep = (op == Op::Add || op == Op::Subtract) && !mutationAt(right);
   if (!isStillStep)
     return {target.text + (" " + text + "= ").str() + (mutationAt(right) ? print(right).text : "1"), AssignLevel};
-  StringRef whole = sourceText(placeOf(node.source)), inner = whole;
+  StringRef whole = spellingOf(placeOf(node.source)), inner = whole;
   while (isParenthesized(inner))
     inner = inner.drop_front().drop_back().trim();
   bool isPrefix = inner.starts_with("++") || inner.starts_with("--");
@@ -399,7 +399,7 @@ MutationPrinter::Text MutationPrinter::plain(ExprId id) const {
   case Op::Conditional:
     return {operand(0) + " ? " + operand(1) + " : " + operand(2), ConditionalLevel};
   case Op::Convert:
-    if (StringRef type = sourceText(placeOf(node.mark)); !program.isMath)
+    if (StringRef type = spellingOf(placeOf(node.mark)); !program.isMath)
       return {parenthesized(type.str()) + operand(0), UnaryLevel};
     return copied(id);
   default:
@@ -408,7 +408,7 @@ MutationPrinter::Text MutationPrinter::plain(ExprId id) const {
   std::vector<Splice> operands;
   for (auto [i, each] : enumerate(node.operands))
     operands.push_back(hole(each, node.source, leastLevel(id, i)));
-  return rebuild(id, std::move(operands), levelOf(id, sourceText(placeOf(node.source))));
+  return rebuild(id, std::move(operands), levelOf(id, spellingOf(placeOf(node.source))));
 }
 
 //===----------------------------------------------------------------------===//
@@ -474,8 +474,8 @@ MutationPrinter::Text MutationPrinter::mutated(const Mutation &mutation) const {
     Text text = print(kept);
     if (isParenthesized(text.text)) {
       const Mutation *inner = mutationAt(kept);
-      bool isWhole = !inner && isParenthesized(sourceText(placeOf(at(kept).source)));
-      text = {bare(text.text), isWhole ? levelOf(kept, bare(sourceText(placeOf(at(kept).source)))) : +AnyLevel};
+      bool isWhole = !inner && isParenthesized(spellingOf(placeOf(at(kept).source)));
+      text = {bare(text.text), isWhole ? levelOf(kept, bare(spellingOf(placeOf(at(kept).source)))) : +AnyLevel};
     }
     return text;
   }
@@ -489,7 +489,7 @@ MutationPrinter::Text MutationPrinter::mutated(const Mutation &mutation) const {
 /// A literal that has the type and the value.
 MutationPrinter::Text MutationPrinter::number(ExprId id, const Number &value) const {
   const Expr &node = at(id);
-  StringRef mark = sourceText(placeOf(node.mark));
+  StringRef mark = spellingOf(placeOf(node.mark));
   if (mark.starts_with("'") && value >= 32 && value < 127 && value != 39 && value != 92)
     return {{'\'', static_cast<char>(static_cast<int64_t>(value)), '\''}, PrimaryLevel};
   std::string text;
@@ -516,7 +516,7 @@ MutationPrinter::Text MutationPrinter::constant(const Mutation &mutation) const 
   Number value = mutation.kind == Mutation::Kind::Unknown ? repair.constants[mutation.unknown]
                                                           : Number(at(mutation.replacement).constant);
   Text text = number(mutation.site, value);
-  if (style == TextStyle::SpelledOut || !isParenthesized(sourceText(placeOf(site.source))) || site.isImplicit)
+  if (style == TextStyle::SpelledOut || !isParenthesized(spellingOf(placeOf(site.source))) || site.isImplicit)
     return text;
   return rebuild(mutation.site, {{placeIn(site.mark, site.source), text.text}}, text.level);
 }
@@ -543,7 +543,7 @@ MutationPrinter::Text MutationPrinter::condition(const Mutation &mutation) const
   const Expr &node = at(id);
   auto text = [&](ExprId part) {
     return isPlain ? plain(part)
-                   : Text{shownText(at(part).source).str(), levelOf(part, sourceText(placeOf(at(part).source)))};
+                   : Text{shownText(at(part).source).str(), levelOf(part, spellingOf(placeOf(at(part).source)))};
   };
   Text whole = text(id);
   if (!mutation.isNegated)

@@ -11,6 +11,9 @@
 
 namespace tenon::seq {
 
+/// The comparison that holds where this one does not; Op::Not for any other operator.
+Op oppositeOf(Op op);
+
 /// Prints expressions with the mutations of a patch in them: the user's text where it stays as it is, and parentheses
 /// where the text would be read as another tree without them.
 class MutationPrinter {

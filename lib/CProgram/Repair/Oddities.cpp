@@ -11,13 +11,10 @@ static const Expr &asWritten(const Program &program, ExprId id) {
   return node.op == Op::Convert && node.isImplicit ? asWritten(program, node.operands[0]) : node;
 }
 
-static bool doesSomething(const Expr &node) {
-  return is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op);
-}
-
 static bool isSameValue(const Program &program, ExprId first, ExprId second) {
   const Expr &a = asWritten(program, first), &b = asWritten(program, second);
-  return a.op == b.op && a.variable == b.variable && a.constant == b.constant && !doesSomething(a) &&
+  return a.op == b.op && a.variable == b.variable && a.constant == b.constant &&
+         !is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, a.op) &&
          std::equal(a.operands.begin(), a.operands.end(), b.operands.begin(), b.operands.end(),
                     [&](ExprId x, ExprId y) { return isSameValue(program, x, y); });
 }

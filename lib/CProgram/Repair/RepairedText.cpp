@@ -2,6 +2,8 @@
 
 #include "tenon/CProgram/RepairedText.h"
 
+#include "MutationPrinter.h"
+
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/CFrontend.h"
 
@@ -59,32 +61,13 @@ const Expr &Comparison::at(const Side &side, ExprId id) const {
   return side.program.exprs[id];
 }
 
-static Op oppositeOf(Op op) {
-  switch (op) {
-  case Op::Less:
-    return Op::GreaterEqual;
-  case Op::LessEqual:
-    return Op::Greater;
-  case Op::Greater:
-    return Op::LessEqual;
-  case Op::GreaterEqual:
-    return Op::Less;
-  case Op::Equal:
-    return Op::NotEqual;
-  case Op::NotEqual:
-    return Op::Equal;
-  default:
-    return op;
-  }
-}
-
 Comparison::Node Comparison::nodeOf(const Side &side, ExprId id) const {
   const Expr &node = at(side, id);
   if (node.op != Op::Not)
     return {&node, node.op};
   Node inner = nodeOf(side, node.operands[0]);
   Op opposite = oppositeOf(inner.op);
-  return opposite == inner.op ? Node{&node, node.op} : Node{inner.expr, opposite};
+  return opposite == Op::Not ? Node{&node, node.op} : Node{inner.expr, opposite};
 }
 
 /// Of a number, also with a sign.

@@ -2,15 +2,11 @@
 
 #include "SlipEdits.h"
 
-#include "tenon/CProgram/FloatingPoint.h"
-
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 #include "llvm/Support/SaveAndRestore.h"
-
-#include <cmath>
 
 using namespace llvm;
 
@@ -96,10 +92,7 @@ private:
   void visitBranch(const Statement *owner, const Statement *body);
   void visit(const Node *node, Role role);
   void enlarge(const Node *size);
-  using Declared = ArrayRef<std::pair<StringRef, StringRef>>;
-  void retype(Rarity rarity, Declared declared, StringRef to, Changes changes = {});
-  void widen(Rarity rarity, Declared declared);
-  void splitOff(const ast::CDeclaration &declaration);
+  void widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal = false);
   void change(const Statement *statement);
   void neighbors(const Statement *first, const Statement *second);
   void insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert);
@@ -320,7 +313,6 @@ void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
     typed.emplace_back(text(item.type.range), item.name.name);
   }
   widen(Common, ArrayRef(typed).take_back(declaration.items.size()));
-  splitOff(declaration);
 }
 
 void SlipEditor::visit(const ast::CInitializer *initial) {
@@ -360,63 +352,27 @@ bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
                 [&](const Node *operand) { return mentions(operand, names); });
 }
 
-/// The formats that read and print a variable change with its type. `changes` replaces the changes of the declarations.
-void SlipEditor::retype(Rarity rarity, Declared declared, StringRef to, Changes changes) {
-  bool isReal = to == "double", isWritten = !changes.empty();
-  std::vector<StringRef> changed;
-  for (auto [type, name] : declared) {
-    bool isNarrow = is_contained({"int", "short", "short int", "unsigned", "unsigned int"}, type);
-    if (to == "long long" ? !isNarrow
-        : isReal          ? !isNarrow && type != "float" && !type.ends_with("long")
-                          : type != "float" && type != "double")
-      continue;
-    if (!isWritten)
-      changes.emplace_back(type, to.str());
-    changed.push_back(name);
-  }
-  std::string fraction = fractions.empty() ? "g" : "." + utostr(fractions.front().size() - 1) + "f";
+/// Makes variables `long long`, or `double`. The formats that read and print them change with their type.
+void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal) {
+  Changes changes;
+  std::vector<StringRef> widened;
+  for (auto [type, name] : declared)
+    if (is_contained({"int", "short", "short int", "unsigned", "unsigned int"}, type) ||
+        (toReal && (type == "float" || type.ends_with("long")))) {
+      changes.emplace_back(type, toReal ? "double" : "long long");
+      widened.push_back(name);
+    }
+  std::string printed = fractions.empty() ? "g" : "." + utostr(fractions.front().size() - 1) + "f";
   for (const Node *node : formatted)
     for (auto [format, argument] :
          zip(matches(conversion, text(node->operands[0]->mark.origin)), node->operands.drop_front())) {
-      bool isScan = node->name == "scanf", wasReal = StringRef("feg").contains(format.back());
-      if (!(wasReal || StringRef("diu").contains(format.back())) || !mentions(argument, changed))
-        continue;
-      if (to == "long long" ? !wasReal : to == "int" ? wasReal : isScan || !wasReal)
-        changes.emplace_back(format, format.rtrim("diuhlfeg").split('.').first.str() + (to == "long long" ? "lld"
-                                                                                        : to == "int"     ? "d"
-                                                                                        : !isScan         ? fraction
-                                                                                        : isReal          ? "lf"
-                                                                                                          : "f"));
+      bool isScan = node->name == "scanf";
+      if (StringRef(toReal && isScan ? "diuf" : "diu").contains(format.back()) && mentions(argument, widened))
+        changes.emplace_back(format, format.rtrim("diuhlf").str() + (!toReal ? "lld" : isScan ? "lf" : printed));
     }
-  if (!changed.empty())
-    add(rarity, changes);
-}
-
-void SlipEditor::widen(Rarity rarity, Declared declared) {
-  retype(rarity, declared, "long long");
-  if (!hasReals)
-    return;
-  retype(rarity, declared, "double");
-  retype(Occasional, declared, "float");
-  retype(Occasional, declared, "int");
-  SmallVector<std::pair<StringRef, StringRef>> singles(
-      make_filter_range(declared, [](const auto &one) { return one.first == "float"; }));
-  retype(rarity, singles, "double");
-}
-
-/// One of several variables becomes a `double`, as in `int n; double mean; int i;`.
-void SlipEditor::splitOff(const ast::CDeclaration &declaration) {
-  StringRef all = text(declaration.range), type = text(declaration.base.range);
-  std::vector<StringRef> commas{type};
-  for (const ast::CDeclarator &item : declaration.items.drop_front(!declaration.items.empty()))
-    if (StringRef name = text(item.name.source.range); isWithin(name, all))
-      commas.push_back(all.substr(all.rfind(',', static_cast<size_t>(name.begin() - all.begin())), 1));
-  for (size_t i = 0; hasReals && commas.size() > 1 && i < commas.size(); ++i) {
-    Changes changes{{commas[i], i ? "; double" : "double"}};
-    if (i + 1 < commas.size())
-      changes.emplace_back(commas[i + 1], "; " + type.str());
-    retype(Common, std::pair(type, declaration.items[i].name.name), "double", changes);
-  }
+  add(rarity, changes);
+  if (hasReals && !toReal)
+    widen(rarity, declared, true);
 }
 
 //===----------------------------------------------------------------------===//
@@ -579,7 +535,7 @@ void SlipEditor::visit(const Node *node, Role role) {
   if (isEditing) {
     operators(node, role);
     operands(node);
-    if (node->kind == Kind::Integer)
+    if (isNumber(node))
       number(node);
     if (hasReals)
       floating(node, role);
@@ -700,7 +656,10 @@ void SlipEditor::operands(const Node *node) {
 
 void SlipEditor::number(const Node *node) {
   StringRef mark = text(node->mark.origin);
-  uint64_t old = node->value;
+  // Of a floating constant, the part before the point changes.
+  bool isReal = node->kind == Kind::Floating;
+  StringRef suffix = isReal ? mark.drop_while(isDigit) : mark.substr(mark.rtrim("uUlL").size());
+  uint64_t old = isReal ? std::strtoull(mark.str().c_str(), nullptr, 10) : node->value;
   auto character = [&](Rarity rarity, uint64_t code) {
     if (code < 128 && isPrint(static_cast<char>(code)))
       replaceWord(rarity, mark, "'" + Twine(static_cast<char>(code)) + "'");
@@ -715,7 +674,7 @@ void SlipEditor::number(const Node *node) {
   } else {
     auto integers = [&](Rarity rarity, std::initializer_list<uint64_t> others) {
       for (uint64_t other : others)
-        replaceWord(rarity, mark, itostr(static_cast<int64_t>(other)) + mark.substr(mark.rtrim("uUlL").size()));
+        replaceWord(rarity, mark, itostr(static_cast<int64_t>(other)) + suffix);
     };
     integers(Typical, {old + 1, old - 1});
     integers(Common, {0, 1, -old, old * 10, old / 10});
@@ -728,7 +687,7 @@ void SlipEditor::number(const Node *node) {
     replaceWord(Occasional, mark, other);
 }
 
-/// Divisions that should not be of integers, casts, rounding, and floating constants.
+/// Divisions that should not be of integers, casts and rounding.
 void SlipEditor::floating(const Node *node, Role role) {
   StringRef mark = text(node->mark.origin);
   if (mark == "/" || mark == "/=") {
@@ -744,31 +703,10 @@ void SlipEditor::floating(const Node *node, Role role) {
   if (role == Role::Value && (isArithmetic(node) || node->kind == Kind::Name || node->kind == Kind::Call)) {
     add(Occasional, text(node), "(double)" + tight(node));
     add(Rare, text(node), "(int)" + tight(node));
-    add(Rare, text(node), tight(node) + " + 0.5");
     for (const char *function : {"fabs(", "round(", "ceil(", "floor(", "sqrt("})
       if (hasMath)
         add(Rare, text(node), function + text(node) + ")");
   }
-  if (node->kind != Kind::Floating)
-    return;
-  auto reals = [&](Rarity rarity, std::initializer_list<double> others) {
-    for (double other : others) {
-      // Sums of decimal fractions are not exact, so the last digits are left out.
-      std::string number;
-      raw_string_ostream(number) << llvm::format("%.15g", other);
-      if (std::isfinite(other))
-        replaceWord(rarity, mark, number + (number.find_first_of(".e") == std::string::npos ? ".0" : ""));
-    }
-  };
-  double old = realOf(static_cast<int64_t>(node->value));
-  double digit = std::pow(10, -double(mark.split('.').second.take_while(isDigit).size()));
-  reals(Common, {old, old + 1, old - 1, old * 10, old / 10, -old, 0, 1, old + digit, old - digit});
-  reals(Occasional, {old * 2, old / 2, old * 100, old / 100, 0.5});
-  // Tasks prescribe some number of digits of pi.
-  if (std::abs(old - M_PI) < 0.01)
-    reals(Typical, {3.14, 3.142, 3.1416, 3.14159, 3.141593, M_PI});
-  for (StringRef other : numbers)
-    replaceWord(Occasional, mark, other);
 }
 
 void SlipEditor::literal(const Node *node) {
@@ -824,13 +762,11 @@ void SlipEditor::call(const Node *node) {
     return;
   if (name == "abs")
     replaceWord(Common, name, "llabs");
-  static const std::vector<std::vector<StringRef>> Confused = {
-      {"abs", "fabs"},          {"floor", "ceil", "round", "trunc"}, {"sin", "cos", "tan"},
-      {"asin", "acos", "atan"}, {"log", "log10", "log2", "exp"},     {"sqrt", "cbrt"}};
-  for (const auto &group : Confused)
-    if (hasMath && is_contained(group, name))
-      for (StringRef other : group)
-        replaceWord(Typical, name, other);
+  if (name == "abs" && hasReals)
+    replaceWord(Typical, name, "fabs");
+  for (const char *other : {"floor", "ceil", "round"})
+    if (is_contained({"floor", "ceil", "round", "trunc"}, name))
+      replaceWord(Typical, name, other);
   for (auto [other, count] : functions)
     if (count == node->operands.size())
       add(Common, name, other);

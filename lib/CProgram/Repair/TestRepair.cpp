@@ -16,7 +16,6 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/xxhash.h"
 
-#include <random>
 #include <set>
 
 using namespace llvm;
@@ -34,26 +33,20 @@ public:
 
 class TestSearch {
 public:
-  /// A repair has to pass `required`, in which the varied tests come last. `optional` only says which are better.
-  TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> required, ArrayRef<ProgramTest> optional, bool isExactOutput,
+  /// The varied tests come last.
+  TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> allTests, bool isExactOutput,
              const ReadingOptions &readingOptions, const MutationRepairOptions &repairOptions, const Budget &runBudget)
-      : original(frontend), files(sourceFilesOf(frontend)), tests(required), wishes(optional),
-        given(tests.take_until(isVaried).size()), isExact(isExactOutput), oddities(countOddities(frontend)),
-        reading(readingOptions), options(repairOptions), budget(runBudget) {}
+      : original(frontend), files(sourceFilesOf(frontend)), tests(allTests), given(tests.take_until(isVaried).size()),
+        isExact(isExactOutput), oddities(countOddities(frontend)), reading(readingOptions), options(repairOptions),
+        budget(runBudget) {}
 
   TestRepairResult run();
-  /// What happens in the first test that the program fails; empty if it fails none.
-  std::string firstFailure();
 
 private:
   struct Version : TestRepairResult::Repair {
     unsigned rarity = 0;
     size_t passed = 0;
     double progress = 0; ///< Sums up the shares of the outputs that are right.
-    bool isOdd = false;  ///< It has more oddities than the original.
-    size_t strays = 0;   ///< So many of the wishes fail.
-
-    auto flaws() const { return std::pair(isOdd, strays); }
   };
   struct Trial {
     Outcome outcome;
@@ -66,8 +59,7 @@ private:
   struct Baseline {
     std::vector<Trial> trials;
     std::vector<uint64_t> steps; ///< What a candidate gets for each test at first.
-    std::vector<size_t>
-        order; ///< Of the given and of the varied tests, the last that has refuted a candidate is the first.
+    std::vector<size_t> order;   ///< The given tests, then the varied ones. The last to refute leads its part.
     std::vector<const ProgramTest *> failing;
     DenseSet<TakenBranch> missed; ///< Some failing test does not take them.
   };
@@ -88,10 +80,8 @@ private:
   }
   Trial attempt(Interpreter &interpreter, const ProgramTest &test, uint64_t steps,
                 RunObserver *observer = nullptr) const;
-  std::vector<std::pair<const ProgramTest *, Trial>> failedWishes(const Program &program);
-  std::string failureOf(CFrontend &frontend, const ProgramTest &test, const Trial &trial) const;
-  void describeRest(CFrontend &frontend, StringRef subject);
-  void noteRuledOut(const Version &version, CFrontend &frontend, const ProgramTest &test, const Trial &trial);
+  std::string failureOf(const ProgramTest &test, const Trial &trial) const;
+  void describeWhiteSpace(const Program &program, StringRef subject);
   std::optional<std::string> outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const;
   Baseline survey(const Program &program);
   void describe(const Baseline &baseline);
@@ -100,12 +90,11 @@ private:
   void search(const Version &base, ArrayRef<SlipEdit> edits, Baseline &baseline);
   void keepPromising(const Version &base, ArrayRef<SlipEdit> edits, const Baseline &baseline,
                      std::vector<Version> &best);
-  std::vector<std::string> variedInputs() const;
   void rank();
 
   CFrontend &original;
   std::vector<SourceFile> files;
-  ArrayRef<ProgramTest> tests, wishes;
+  ArrayRef<ProgramTest> tests;
   size_t given; ///< So many of the tests are not varied.
   bool isExact;
   size_t oddities;
@@ -114,8 +103,7 @@ private:
   const Budget &budget;
   TestRepairResult result;
   std::vector<Version> repairs;
-  size_t ruledOut = 0; ///< So many candidates pass the given tests, but not the varied ones.
-  std::string firstRuledOut;
+  std::vector<Version> oddRepairs; ///< They have more oddities than the original, and count only if there is no other.
   std::set<uint64_t> examined, measured;
   Stopwatch watch;
 
@@ -146,16 +134,6 @@ TestSearch::Trial TestSearch::attempt(Interpreter &interpreter, const ProgramTes
     }
   }
   return trial;
-}
-
-std::vector<std::pair<const ProgramTest *, TestSearch::Trial>> TestSearch::failedWishes(const Program &program) {
-  Interpreter interpreter(program);
-  std::vector<std::pair<const ProgramTest *, Trial>> failed;
-  for (const ProgramTest &test : wishes)
-    if (!isLate())
-      if (Trial trial = attempt(interpreter, test, FewSteps + Patience * test.steps); !trial.passes())
-        failed.emplace_back(&test, trial);
-  return failed;
 }
 
 TestSearch::Baseline TestSearch::survey(const Program &program) {
@@ -202,10 +180,7 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
 /// Nothing if the run does not end well within half of the steps, from which it takes its own.
 std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const {
   std::string output;
-  Outcome outcome = interpreter.run({}, runOptions(input, steps / 2, [&](char c) {
-                                      output += c;
-                                      return true;
-                                    }));
+  Outcome outcome = interpreter.run({}, runOptions(input, steps / 2, appendingTo(output)));
   steps -= std::min(steps, outcome.steps);
   return outcome.kind == Outcome::Kind::Finished ? std::optional(output) : std::nullopt;
 }
@@ -214,67 +189,39 @@ std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, String
 // Remarks
 //===----------------------------------------------------------------------===//
 
-std::string TestSearch::failureOf(CFrontend &frontend, const ProgramTest &test, const Trial &trial) const {
-  std::string name = nameOfTest(test) + ": ";
+std::string TestSearch::failureOf(const ProgramTest &test, const Trial &trial) const {
+  std::string name = nameOfTest(test) + ": ", output;
   if (trial.isUnfinished())
     return name + "the program does not end, or takes too long";
   if (trial.outcome.isError() && trial.outcome.kind != Outcome::Kind::WrongOutput)
-    return name + describeError(frontend.program(), frontend.sourceManager(), trial.outcome) +
+    return name + describeError(original.program(), original.sourceManager(), trial.outcome) +
            (trial.outcome.isUndefined() && !reading.checkBounds ? " (--undefined=ignore allows it)" : "");
-  std::string output;
-  auto keep = [&](char c) {
-    output += c;
-    return true;
-  };
-  Interpreter(frontend.program()).run({}, runOptions(test.input, Patience * FewSteps + trial.outcome.steps, keep));
+  Interpreter(original.program())
+      .run({}, runOptions(test.input, Patience * FewSteps + trial.outcome.steps, appendingTo(output)));
   return name + describeDifference(output, test, isExact);
-}
-
-std::string TestSearch::firstFailure() {
-  Baseline baseline = survey(original.program());
-  return baseline.failing.empty()
-             ? ""
-             : failureOf(original, tests[baseline.order.front()], baseline.trials[baseline.order.front()]);
 }
 
 void TestSearch::describe(const Baseline &baseline) {
   result.differing = static_cast<size_t>(count_if(make_pointee_range(baseline.failing), isVaried));
   result.failing = baseline.failing.size() - result.differing;
   result.unfinished = static_cast<size_t>(count_if(baseline.trials, std::mem_fn(&Trial::isUnfinished)));
-  auto failure = [&](size_t test) { return failureOf(original, tests[test], baseline.trials[test]); };
-  if (result.failing)
-    result.remarks.push_back(formatv("the program fails {0} of {1}; {2}", result.failing, countOf(given, "test"),
-                                     failure(baseline.order.front())));
-  else if (result.differing)
-    result.remarks.push_back(formatv("the program passes {0}, but differs from the reference on {1}; {2}",
-                                     countOf(given, "test"), countOf(result.differing, "varied input"),
-                                     failure(baseline.order[given])));
+  if (baseline.failing.empty())
+    return;
+  std::string how = result.failing ? formatv("fails {0} of {1}", result.failing, countOf(given, "test")).str()
+                                   : "passes the tests, but differs from the reference on " +
+                                         countOf(result.differing, "varied input");
+  size_t first = baseline.order[result.failing ? 0 : given];
+  result.remarks.push_back("the program " + how + "; " + failureOf(tests[first], baseline.trials[first]));
 }
 
-/// Says in what a program that is good enough still differs from what is expected.
-void TestSearch::describeRest(CFrontend &frontend, StringRef subject) {
-  if (auto failed = failedWishes(frontend.program()); !failed.empty())
-    result.remarks.push_back(formatv(
-        "{0} differs from the reference on {1} beyond the range of the tests, which the task may rule out; {2}",
-        subject, countOf(failed.size(), "input"), failureOf(frontend, *failed.front().first, failed.front().second)));
-  Interpreter interpreter(frontend.program());
+/// Says so if a program passes the tests only because some white space does not count.
+void TestSearch::describeWhiteSpace(const Program &program, StringRef subject) {
+  Interpreter interpreter(program);
   for (const ProgramTest &test : tests.take_front(isExact ? 0 : given))
     if (uint64_t steps = MostSteps; !isLate())
       if (auto output = outputOf(interpreter, test.input, steps); output && *output != test.exactOutput)
         return result.remarks.push_back(formatv("{0} would fail with --exact-output; {1}: {2}", subject, test.name,
                                                 describeDifference(*output, test, true)));
-}
-
-void TestSearch::noteRuledOut(const Version &version, CFrontend &frontend, const ProgramTest &test,
-                              const Trial &trial) {
-  if (!result.failing || ruledOut++)
-    return;
-  auto [file, line] = version.lines.back();
-  StringRef rest = version.texts[file];
-  for (unsigned i = 1; i < line; ++i)
-    rest = rest.split('\n').second;
-  firstRuledOut = formatv("`{0}` at {1}:{2}; {3}", rest.split('\n').first.trim(), files[file].name, line,
-                          failureOf(frontend, test, trial));
 }
 
 //===----------------------------------------------------------------------===//
@@ -308,8 +255,6 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
       slow.push_back(*test);
     } else if (!trial.passes()) {
       ++result.statistics.refutedByRuns;
-      if (*test >= given && slow.empty())
-        noteRuledOut(version, *frontend, tests[*test], trial);
       auto first = baseline.order.begin() + static_cast<ptrdiff_t>(*test < given ? 0 : given);
       if (baseline.steps[*test] <= 2 * baseline.steps[*first])
         std::rotate(first, test, test + 1);
@@ -322,29 +267,19 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
             attempt(interpreter, tests[test], std::min(Patience * patience * baseline.steps[test], MostSteps));
         isLate() || !trial.passes())
       return trial.isUnfinished() ? Answer::Unfinished : Answer::Fails;
-  if (repairs.empty())
+  if (repairs.empty() && oddRepairs.empty())
     result.statistics.secondsToFirst = watch.seconds();
-  Version repair = version;
-  repair.isOdd = countOddities(*frontend) > oddities;
-  repair.strays = failedWishes(frontend->program()).size();
-  // Only the repairs with the fewest flaws are kept.
-  if (!repairs.empty() && repair.flaws() < repairs.front().flaws())
-    repairs.clear();
-  if (repairs.size() < std::max(Compared, options.maxRepairs) &&
-      (repairs.empty() || repair.flaws() == repairs.front().flaws()))
-    repairs.push_back(std::move(repair));
+  (countOddities(*frontend) > oddities ? oddRepairs : repairs).push_back(version);
   return Answer::Passes;
 }
 
 void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline &baseline) {
   result.statistics.mutations += edits.size();
-  // Edits that are much rarer than a known repair would not be among the first. Any edit is better than an odd one.
+  // Edits that are much rarer than a known repair would not be among the first.
   auto isOver = [&](unsigned rarity) {
-    if (isLate() || repairs.empty() || repairs.front().isOdd)
-      return isLate();
-    const Version &best = repairs.front();
-    return (!best.strays && (options.maxRepairs == 1 || repairs.size() >= std::max(Compared, options.maxRepairs))) ||
-           (options.maxRepairs <= Shown && rarity > best.rarity + 2);
+    return isLate() || repairs.size() >= std::max(Compared, options.maxRepairs) ||
+           (!repairs.empty() &&
+            (options.maxRepairs == 1 || (options.maxRepairs <= Shown && rarity > repairs.front().rarity + 2)));
   };
   std::vector<Version> unfinished;
   for (const SlipEdit &edit : edits) {
@@ -360,7 +295,7 @@ void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline 
   // A program that fails early tells nothing of how long the right one takes.
   bool isUnmeasured = all_of(ArrayRef(baseline.trials).take_front(given), std::not_fn(&Trial::passes));
   for (const Version &version : unfinished)
-    if (base.lines.empty() && (repairs.empty() || repairs.front().isOdd) && !isLate())
+    if (base.lines.empty() && repairs.empty() && !isLate())
       examine(version, baseline, isUnmeasured && version.rarity == SlipEdit::Typical ? Patience * Patience : Patience);
 }
 
@@ -410,36 +345,22 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
 // The order
 //===----------------------------------------------------------------------===//
 
-/// Inputs of tests with words from the same places in other tests, which makes it likely that they are valid.
-std::vector<std::string> TestSearch::variedInputs() const {
-  constexpr size_t Wanted = 100, Shortest = 30;
-  std::vector<SmallVector<StringRef>> words;
-  for (const ProgramTest &test : tests.take_front(std::min(given, Shortest)))
-    SplitString(test.input, words.emplace_back());
-  std::mt19937 random(1);
-  std::vector<std::string> inputs;
-  for (size_t i = 0; i < Wanted; ++i) {
-    size_t test = i % words.size();
-    std::vector<SourceEdit> edits;
-    for (auto [place, word] : enumerate(words[test]))
-      // The first word often says how many follow.
-      if (const auto &other = words[random() % words.size()];
-          place < other.size() && (place > 0 || other.size() == words[test].size()) && random() % 2)
-        edits.push_back({static_cast<size_t>(word.data() - tests[test].input.data()), word.size(), other[place].str()});
-    inputs.push_back(applyEdits(tests[test].input, edits));
-  }
-  return inputs;
-}
-
 void TestSearch::rank() {
   using Outputs = std::vector<std::optional<std::string>>;
-  std::vector<std::string> inputs = repairs.size() > 1 ? variedInputs() : std::vector<std::string>();
+  constexpr size_t Inputs = 100;
+  if (repairs.empty())
+    repairs = ArrayRef(oddRepairs).take_front(options.maxRepairs == 1 ? 1 : std::max(Compared, options.maxRepairs));
+  // Any repair shows how the inputs are read.
+  std::vector<ProgramTest> varied;
+  if (repairs.size() > 1)
+    varied =
+        varyTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined}, budget);
   auto outputsOf = [&](const Program &program) {
     Interpreter interpreter(program);
     Outputs outputs;
     uint64_t steps = MostSteps / Compared;
-    for (const std::string &input : inputs)
-      outputs.push_back(isLate() ? std::nullopt : outputOf(interpreter, input, steps));
+    for (const ProgramTest &test : varied)
+      outputs.push_back(isLate() ? std::nullopt : outputOf(interpreter, test.input, steps));
     return outputs;
   };
   Outputs before = outputsOf(original.program());
@@ -466,7 +387,7 @@ TestRepairResult TestSearch::run() {
   std::vector<Version> bases(1);
   for (const SourceFile &file : files)
     bases.front().texts.push_back(file.text.str());
-  for (size_t size = 1; !bases.empty() && repairs.empty(); ++size)
+  for (size_t size = 1; !bases.empty() && repairs.empty() && oddRepairs.empty(); ++size)
     for (const Version &base : std::exchange(bases, {})) {
       std::unique_ptr<CFrontend> own = size > 1 ? read(base) : nullptr;
       CFrontend &frontend = own ? *own : original;
@@ -483,17 +404,14 @@ TestRepairResult TestSearch::run() {
           ArrayRef(edits).take_while([](const SlipEdit &edit) { return edit.rarity <= SlipEdit::Occasional; });
       search(base, likely, baseline);
       search(base, ArrayRef(edits).drop_front(likely.size()), baseline);
-      if (repairs.empty() && size != options.maxSize)
+      if (repairs.empty() && oddRepairs.empty() && size != options.maxSize)
         keepPromising(base, likely, baseline, bases);
     }
   rank();
-  if (ruledOut)
-    result.remarks.push_back(formatv("the reference rules out {0} that would pass all tests, such as {1}",
-                                     countOf(ruledOut, "edit"), firstRuledOut));
   if (!result.repairs.empty())
-    describeRest(*readProgram(files, result.repairs.front().texts, reading, original.program().isMath), "repair 1");
+    describeWhiteSpace(read({result.repairs.front()})->program(), "repair 1");
   else if (!result.failing && !result.differing)
-    describeRest(original, "the program");
+    describeWhiteSpace(original.program(), "the program");
   result.statistics.seconds = watch.seconds();
   return std::move(result);
 }
@@ -501,34 +419,35 @@ TestRepairResult TestSearch::run() {
 Expected<TestRepairResult> repairByTests(CFrontend &frontend, ArrayRef<ProgramTest> tests, const TestOptions &testing,
                                          const ReadingOptions &reading, const MutationRepairOptions &options,
                                          const Budget &budget) {
-  if (!testing.reference)
-    return TestSearch(frontend, tests, {}, testing.isExact, reading, options, budget).run();
-  std::string name = sourceFilesOf(*testing.reference).front().name;
-  if (std::string failure =
-          TestSearch(*testing.reference, tests, {}, testing.isExact, reading, options, budget).firstFailure();
-      !failure.empty() && budget.exceeded() == Budget::Limit::None)
-    return problem("the reference '" + name + "' fails a test; " + failure);
-  VariedTests varied = varyTests(testing.reference->program(), tests, reading.checkUndefined, testing.seed, budget);
+  constexpr size_t Within = 300, Beyond = 150;
+  constexpr unsigned NoEdit = 0, CommonEdit = 2, AnyEdit = 3;
   std::vector<ProgramTest> required = tests.vec();
-  append_range(required, varied.within);
-  TestRepairResult result =
-      TestSearch(frontend, required, varied.beyond, testing.isExact, reading, options, budget).run();
-  // A difference beyond the range of the tests counts as a slip if one common edit removes it.
-  if (!result.failing && !result.differing && !varied.beyond.empty()) {
-    append_range(required, varied.beyond);
-    MutationRepairOptions small = options;
-    small.maxSize = 1;
-    small.mutations.level = std::min(small.mutations.level, 2U);
-    if (TestRepairResult wider = TestSearch(frontend, required, {}, testing.isExact, reading, small, budget).run();
-        !wider.repairs.empty() || (!wider.differing && wider.limit == Budget::Limit::None))
-      result = std::move(wider);
-  }
-  std::string compared = formatv("{0} gives the outputs for {1} within the range of the tests, and for {2} beyond it",
-                                 name, countOf(varied.within.size(), "varied input"), varied.beyond.size());
-  if (varied.dropped)
-    compared += formatv("; it fails or takes too long on {0} more", varied.dropped);
-  result.remarks.insert(result.remarks.begin(), compared);
-  return result;
+  auto search = [&](CFrontend &program, unsigned level, size_t size) {
+    MutationRepairOptions limited = options;
+    limited.mutations.level = std::min(options.mutations.level, level);
+    limited.maxSize = size;
+    return TestSearch(program, required, testing.isExact, reading, limited, budget).run();
+  };
+  if (!testing.reference)
+    return search(frontend, AnyEdit, options.maxSize);
+  if (TestRepairResult own = search(*testing.reference, NoEdit, 1); own.failing && own.limit == Budget::Limit::None)
+    return problem("'" + sourceFilesOf(*testing.reference).front().name + "' is no reference: " + own.remarks.front());
+  auto require = [&](size_t count, bool isWide) {
+    VariationOptions variation{count, reading.checkUndefined, testing.seed, isWide};
+    append_range(required, varyTests(testing.reference->program(), tests, variation, budget));
+  };
+  require(Within, false);
+  TestRepairResult result = search(frontend, AnyEdit, options.maxSize);
+  bool isRight = !result.failing && !result.differing;
+  if (!isRight && (result.repairs.empty() || result.repairs.front().lines.size() > 1))
+    return result;
+  // The task may rule out inputs beyond the range of the tests, so they count only if one edit meets them, too. A
+  // program that is right so far gets no edit that only adds a special case.
+  require(Beyond, true);
+  TestRepairResult wider = search(frontend, isRight ? CommonEdit : AnyEdit, 1);
+  if (isRight && wider.differing)
+    result.remarks.push_back("beyond the range of the tests, which the task may rule out, " + wider.remarks.front());
+  return wider.repairs.empty() ? result : wider;
 }
 
 } // namespace tenon::seq

@@ -1,13 +1,14 @@
-//===- VariedTests.cpp - More tests from a reference solution -------------===//
+//===- VariedTests.cpp - More tests from a right program ------------------===//
 //
-// Nobody describes the inputs of a task, but the reference shows their shape by how it reads them. Words that the same
-// place of it reads are of one kind, and are varied alike. A place that reads several times reads a list, and an
-// earlier number that equals its length is its count. A varied input has kept the shape if the reference leaves as many
-// words unread, and meets the end of the input as often, as in the test.
+// Nobody describes the inputs of a task, but a right program shows their shape by how it reads them. Words that the
+// same place of it reads are of one kind, and are varied alike. They are changed blindly, and an input is kept if the
+// program reads it like a test, and each word has only traits that its kind has in the tests.
 //
 //===----------------------------------------------------------------------===//
 
 #include "VariedTests.h"
+
+#include "ExpectedOutput.h"
 
 #include "tenon/CProgram/FloatingPoint.h"
 #include "tenon/Edit/SourceEdit.h"
@@ -31,62 +32,30 @@ using WordKind = std::tuple<ExprId, size_t, bool>;
 struct InputWord {
   size_t offset;
   std::string text;
-  std::optional<double> number;
-  WordKind kind = {};
-  size_t round = 0; ///< The call has read words so often before.
-
-  size_t end() const { return offset + text.size(); }
+  WordKind kind;
+  std::optional<double> number = {};
 };
 
-/// Splits a text into numbers, other runs of letters and digits, and single signs.
-std::vector<InputWord> inputWords(StringRef text) {
-  std::vector<InputWord> words;
-  for (StringRef rest = text.ltrim(); !rest.empty(); rest = rest.drop_front(words.back().text.size()).ltrim()) {
-    size_t offset = text.size() - rest.size();
-    bool isMinus =
-        rest.front() == '-' && rest.size() > 1 && isDigit(rest[1]) && (!offset || !isAlnum(text[offset - 1]));
-    size_t length =
-        isMinus + rest.drop_front(isMinus).take_while([](char c) { return isAlnum(c) || !isASCII(c); }).size();
-    if (length && length + 1 < rest.size() && isDigit(rest[length - 1]) && rest[length] == '.' &&
-        isDigit(rest[length + 1]))
-      length += 1 + rest.drop_front(length + 1).take_while(isDigit).size();
-    StringRef word = rest.take_front(std::max<size_t>(length, 1));
-    // Longer numbers would lose digits in a `double`, so they are varied like words.
-    double number = 0;
-    bool isNumber = word.size() <= 15 && word.find_first_not_of("-.0123456789") == StringRef::npos &&
-                    isDigit(word.back()) && to_float(word, number);
-    words.push_back({offset, word.str(), isNumber ? std::optional(number) : std::nullopt});
-  }
-  return words;
-}
-
-/// A run of the reference.
+/// A run of the program.
 struct InputReading {
   std::string input, output = {};
-  bool isStrict = true;
   Outcome outcome = {};
-  std::vector<InputWord> words = {};    ///< Those that were read.
-  std::map<ExprId, size_t> rounds = {}; ///< How often each call has read words.
-  size_t unread = 0, endings = 0;
+  std::vector<InputWord> words = {}; ///< Those that were read.
+  size_t end = 0;                    ///< Of the last of them.
+  size_t endings = 0;                ///< So many calls have met the end of the input.
 };
 
 class InputWatcher final : public RunObserver {
 public:
-  InputWatcher(const Program &reference, InputReading &result)
-      : program(reference), interpreter(reference), reading(result) {}
+  explicit InputWatcher(const Program &watched) : program(watched), interpreter(watched) {}
 
-  void run(uint64_t steps) {
-    auto isCursor = [](const Variable &variable) { return variable.isHidden && variable.name == "__in"; };
-    cursor = static_cast<VarId>(find_if(program.variables, isCursor) - program.variables.begin());
-    reading.words = inputWords(reading.input);
-    RunOptions options{NoBound, false, steps, reading.isStrict, LoopRounds(), reading.input};
-    options.output = [&](char c) {
-      reading.output += c;
-      return true;
-    };
+  InputReading read(const std::string &input, uint64_t steps, bool checkUndefined) {
+    reading = {input};
+    words = splitWords(reading.input);
+    erase_if(words, [](StringRef word) { return word.trim().empty(); });
+    RunOptions options{NoBound, false, steps, checkUndefined, LoopRounds(), input, appendingTo(reading.output)};
     reading.outcome = interpreter.run({}, options, Substitution(), {}, this);
-    reading.unread = reading.words.size() - next;
-    reading.words.resize(next);
+    return std::move(reading);
   }
 
   void entered(ExprId call, FunctionId) override { calls.push_back(call); }
@@ -96,273 +65,214 @@ public:
     if (!callee.isLibrary || !program.exprs[call].source.range.isValid() ||
         !is_contained({"scanf", "fscanf", "getchar", "getc", "fgetc", "gets", "fgets"}, StringRef(callee.name)))
       return;
+    auto isCursor = [](const Variable &variable) { return variable.isHidden && variable.name == "__in"; };
+    auto cursor = static_cast<VarId>(find_if(program.variables, isCursor) - program.variables.begin());
     auto position = static_cast<size_t>(cellOf(static_cast<int64_t>(interpreter.valueOf(cursor))));
     reading.endings += position >= reading.input.size();
-    size_t first = next;
-    for (; next < reading.words.size() && reading.words[next].offset < position; ++next) {
-      InputWord &word = reading.words[next];
-      word.kind = {call, next - first, isASCII(word.text) && !isAlnum(word.text.back())};
-      word.round = reading.rounds[call];
+    for (auto [place, word] : enumerate(ArrayRef(words).drop_front(reading.words.size()))) {
+      auto offset = static_cast<size_t>(word.data() - reading.input.data());
+      if (offset >= position)
+        break;
+      reading.words.push_back({offset, word.str(), {call, place, isASCII(word) && !isAlnum(word.back())}});
+      // Longer numbers would lose digits in a `double`, so they are varied like words.
+      if (double number = 0; word.size() <= 15 && word.ltrim("-.0123456789").empty() && to_float(word, number))
+        reading.words.back().number = number;
+      reading.end = offset + word.size();
     }
-    if (next > first)
-      ++reading.rounds[call];
   }
 
 private:
   const Program &program;
   Interpreter interpreter;
-  InputReading &reading;
+  InputReading reading;
+  std::vector<StringRef> words;
   SmallVector<ExprId> calls;
-  VarId cursor = None;
-  size_t next = 0;
 };
+
+/// A number may say how long a list or a word is. Tasks also often promise an order, of two numbers or within a list.
+enum WordTrait : unsigned { NoCount = 1, NoLength = 2, Above = 4, Below = 8, Rising = 16, Falling = 32 };
 
 /// What the tests have for one kind of word.
 struct WordRange {
   std::vector<std::string> words;
-  std::string letters;
   double least = HUGE_VAL, most = -HUGE_VAL;
   size_t shortest = SIZE_MAX, longest = 0, decimals = 0, width = 0;
-  bool hasText = false, isKeyword = false;
+  unsigned traits = 0;
+  bool hasText = false, isKeyword = false, hasOnlyBits = true;
 
   /// Rows of bits are no numbers to the task.
-  bool isNumeric() const { return !hasText && (longest <= 2 || letters.find_first_not_of("01") != std::string::npos); }
+  bool isNumeric() const { return !hasText && (longest <= 2 || !hasOnlyBits); }
   bool has(const InputWord &word) const {
-    if (isNumeric())
-      return word.number && *word.number >= least && *word.number <= most;
-    return isKeyword ? is_contained(words, word.text)
-                     : word.text.size() >= shortest && word.text.size() <= longest &&
-                           word.text.find_first_not_of(letters) == std::string::npos;
+    return isNumeric() ? word.number >= least && word.number <= most
+                       : word.text.size() >= shortest && word.text.size() <= longest;
   }
 };
 
 class TestVariation {
 public:
-  TestVariation(const Program &reference, uint64_t seed);
+  TestVariation(const Program &program, const VariationOptions &options);
   void learn(const InputReading &test);
-  bool isWithin(const InputReading &reading) const;
-  std::string varied(const InputReading &base) { return below(4) ? withOtherWords(base) : withOtherLength(base); }
+  bool fits(const InputReading &reading) const;
+  std::string varied(const InputReading &base);
   size_t below(size_t limit) { return static_cast<size_t>(random() % limit); }
 
 private:
   template <typename Range> const auto &anyOf(const Range &range) { return range[below(range.size())]; }
-  bool isCount(const InputReading &base, size_t position) const;
-  std::string otherNumber(const InputReading &base, const InputWord &word, const WordRange &range, bool staysWithin);
-  std::string otherText(const InputWord &word, const WordRange &range, bool staysWithin);
-  std::string withOtherWords(const InputReading &base);
-  std::string withOtherLength(const InputReading &base);
+  std::string otherNumber(const InputReading &base, const InputWord &word, const WordRange &range);
+  std::string otherText(std::string text, const WordRange &range);
 
+  bool isWide;
   std::mt19937_64 random;
-  std::vector<double> constants{1}; ///< The reference is likely to change its behavior at these.
+  std::vector<double> constants{1}; ///< The program is likely to change its behavior at these.
   std::set<std::string> literals;
   std::map<WordKind, WordRange> ranges;
-  /// The kinds of two numbers in a row, and whether the first is less. Tasks often promise an order.
-  std::set<std::tuple<WordKind, WordKind, bool>> orders;
 };
 
 } // namespace
 
-TestVariation::TestVariation(const Program &reference, uint64_t seed) : random(seed) {
-  for (const Expr &node : reference.exprs)
+static std::vector<unsigned> traitsOf(ArrayRef<InputWord> words) {
+  std::map<WordKind, size_t> rounds;
+  std::set<double> counts, lengths;
+  for (const InputWord &word : words) {
+    ++rounds[word.kind];
+    counts.insert(double(std::get<size_t>(word.kind) + 1));
+    if (!word.number || word.text.size() > 1)
+      lengths.insert(double(word.text.size()));
+  }
+  for (size_t count : make_second_range(rounds))
+    counts.insert(double(count));
+  std::vector<unsigned> traits(words.size());
+  for (auto [i, word] : enumerate(words)) {
+    const InputWord &last = words[i ? i - 1 : 0];
+    if (word.number)
+      traits[i] = NoCount * !counts.contains(*word.number) | NoLength * !lengths.contains(*word.number);
+    if (bool isList = last.kind == word.kind; word.number && last.number && word.number != last.number)
+      traits[i] |= word.number > last.number ? (isList ? Rising : Above) : (isList ? Falling : Below);
+  }
+  return traits;
+}
+
+TestVariation::TestVariation(const Program &program, const VariationOptions &options)
+    : isWide(options.isWide), random(options.seed) {
+  for (const Expr &node : program.exprs)
     if (node.op == Op::Constant && !node.isImplicit && node.source.range.isValid() && node.constant)
       constants.push_back(node.type.isFloat ? realOf(node.constant) : static_cast<double>(node.constant));
-  for (const Variable &variable : reference.variables)
+  for (const Variable &variable : program.variables)
     if (variable.isLiteral)
       literals.emplace(variable.initial.begin(), variable.initial.end());
 }
 
 void TestVariation::learn(const InputReading &test) {
-  for (auto [i, word] : enumerate(test.words)) {
+  for (auto [word, traits] : zip(test.words, traitsOf(test.words))) {
     WordRange &range = ranges[word.kind];
     range.words.push_back(word.text);
-    range.letters += word.text;
+    range.traits |= traits;
     range.shortest = std::min(range.shortest, word.text.size());
     range.longest = std::max(range.longest, word.text.size());
     range.hasText |= !word.number;
-    range.isKeyword |= literals.contains(word.text);
-    if (!word.number)
-      continue;
-    range.least = std::min(range.least, *word.number);
-    range.most = std::max(range.most, *word.number);
+    range.hasOnlyBits &= word.text.find_first_not_of("01") == std::string::npos;
+    // Half of a character of UTF-8 is none, so such words are only exchanged, too.
+    range.isKeyword |= std::get<bool>(word.kind) || literals.contains(word.text) || !isASCII(word.text);
+    range.least = std::min(range.least, word.number.value_or(HUGE_VAL));
+    range.most = std::max(range.most, word.number.value_or(-HUGE_VAL));
     auto [whole, fraction] = StringRef(word.text).split('.');
     range.decimals = std::max(range.decimals, fraction.size());
     if (whole.size() > 1 && whole.front() == '0')
       range.width = word.text.size();
-    if (i > 0 && test.words[i - 1].number && test.words[i - 1].number != word.number)
-      orders.emplace(test.words[i - 1].kind, word.kind, test.words[i - 1].number < word.number);
   }
 }
 
-bool TestVariation::isWithin(const InputReading &reading) const {
-  for (auto [i, word] : enumerate(reading.words)) {
+bool TestVariation::fits(const InputReading &reading) const {
+  for (auto [word, traits] : zip(reading.words, traitsOf(reading.words))) {
     auto range = ranges.find(word.kind);
-    if (range == ranges.end() || !range->second.has(word))
+    if (range == ranges.end())
       return false;
-    const InputWord &before = reading.words[i ? i - 1 : 0];
-    bool isLess = before.number < word.number;
-    if (before.number && word.number && before.number != word.number &&
-        orders.contains({before.kind, word.kind, !isLess}) && !orders.contains({before.kind, word.kind, isLess}))
+    unsigned added = traits & ~range->second.traits;
+    if (isWide ? (added & (NoCount | NoLength)) != 0 : added || !range->second.has(word))
       return false;
   }
   return true;
 }
 
-/// Whether a number may say how many rounds, words of a line or letters follow.
-bool TestVariation::isCount(const InputReading &base, size_t position) const {
-  std::optional<double> count = base.words[position].number;
-  return count && any_of(drop_begin(base.words, position + 1), [&](const InputWord &later) {
-           auto [call, place, isSign] = later.kind;
-           return later.round == 0 &&
-                  ((!ranges.at(later.kind).isNumeric() && !isSign && *count == double(later.text.size())) ||
-                   (*count > 1 && (*count == double(base.rounds.at(call)) ||
-                                   (call != std::get<0>(base.words[position].kind) && *count == double(place + 1)))));
-         });
-}
-
-std::string TestVariation::otherNumber(const InputReading &base, const InputWord &word, const WordRange &range,
-                                       bool staysWithin) {
-  double unit = std::pow(10, -double(range.decimals)), size = std::max({-range.least, range.most, 5.0});
-  double least = staysWithin ? range.least : below(2) ? -size : 0, most = staysWithin ? range.most : 2 * size;
-  double any = least + (most - least + unit) * std::ldexp(double(random() >> 11), -53) - unit / 2;
-  double step = unit * (double(below(3)) - 1), constant = anyOf(constants);
-  // Slips show at ties, at the ends of a range, and where the reference compares or divides.
-  double choices[] = {any,
-                      any,
-                      any,
-                      std::round(any),
-                      anyOf(base.words).number.value_or(any),
-                      anyOf(base.words).number.value_or(any) + step,
-                      *word.number + step,
-                      below(2) ? least : most,
-                      step,
-                      constant + step,
-                      std::round(any / constant) * constant};
-  double number = choices[below(std::size(choices))];
+std::string TestVariation::otherNumber(const InputReading &base, const InputWord &word, const WordRange &range) {
+  constexpr double Small = 10;
+  // Even a wide range has negative numbers only if the tests have some, since most tasks rule them out.
+  double least = isWide ? std::min(2 * range.least, 0.0) : range.least;
+  double most = isWide ? std::max(2 * range.most, Small) : range.most;
+  double unit = std::pow(10, -double(range.decimals)), step = unit * (double(below(3)) - 1);
+  double any = least + (most - least) * std::ldexp(double(random() >> 11), -53), constant = anyOf(constants);
+  // Slips show at ties, at the ends of a range, and where the program compares or divides.
+  double edges[] = {anyOf(base.words).number.value_or(any), *word.number, below(2) ? least : most, constant,
+                    std::round(any / constant) * constant};
+  double number = below(3) ? anyOf(ArrayRef(edges)) : any;
+  number += below(2) ? step : 0;
   number = std::round((number >= least && number <= most ? number : any) / unit) * unit + 0.0; // There is no "-0".
   std::string text;
   raw_string_ostream(text) << format("%0*.*f", int(range.width), int(range.decimals), number);
   return text;
 }
 
-std::string TestVariation::otherText(const InputWord &word, const WordRange &range, bool staysWithin) {
-  if (std::get<bool>(word.kind) || range.isKeyword || !below(4))
+std::string TestVariation::otherText(std::string text, const WordRange &range) {
+  if (range.isKeyword)
     return anyOf(range.words);
-  std::string text = word.text;
+  // Each edit replaces, inserts or drops a letter.
   for (size_t edits = 1 + below(3); edits > 0; --edits) {
-    size_t place = below(text.size());
-    char letter = below(2) ? anyOf(text) : anyOf(range.letters);
-    if (!staysWithin && isAlpha(letter) && below(2))
-      letter = static_cast<char>((below(4) ? 'a' : 'A') + below(26));
-    if (size_t way = below(5); way == 0 && text.size() > 1)
-      text.erase(place, 1);
-    else if (way == 1)
-      text.insert(place + below(2), 1, letter);
-    else if (way == 2)
-      std::reverse_copy(text.data(), text.data() + text.size() / 2, text.end() - std::ssize(text) / 2);
-    else
-      text[place] = letter;
+    size_t place = below(text.size()), dropped = below(2), added = text.size() > 1 ? below(2) : 1;
+    text.replace(place, dropped, added, anyOf(anyOf(range.words)));
   }
-  // Half of a character of UTF-8 is none.
-  return isASCII(range.letters) ? text : anyOf(range.words);
+  return text;
 }
 
-std::string TestVariation::withOtherWords(const InputReading &base) {
+std::string TestVariation::varied(const InputReading &base) {
   std::vector<SourceEdit> edits;
-  std::set<double> counts;
-  bool staysWithin = below(3);
   size_t rarity = below(2) ? 1 + below(2) : base.words.size();
-  for (auto [i, word] : enumerate(base.words)) {
-    const WordRange &range = ranges.at(word.kind);
-    if (word.round == 0 && isCount(base, i)) {
-      counts.insert(*word.number);
-    } else if (!below(rarity)) {
-      std::string text =
-          range.isNumeric() ? otherNumber(base, word, range, staysWithin) : otherText(word, range, staysWithin);
-      if (range.isNumeric() || text.size() == word.text.size() || !counts.contains(double(word.text.size())))
-        edits.push_back({word.offset, word.text.size(), text});
-    }
-  }
+  for (const InputWord &word : base.words)
+    if (const WordRange &range = ranges.at(word.kind); !below(rarity))
+      edits.push_back(
+          {word.offset, word.text.size(),
+           range.isNumeric() && word.number ? otherNumber(base, word, range) : otherText(word.text, range)});
   return applyEdits(base.input, edits);
 }
 
-/// Drops or repeats one round of all lists that have some length, and corrects their count.
-std::string TestVariation::withOtherLength(const InputReading &base) {
-  auto lengthOf = [&](const InputWord &word) { return base.rounds.at(std::get<0>(word.kind)); };
-  size_t length = base.words.empty() ? 0 : lengthOf(anyOf(base.words));
-  if (length < 2)
-    return withOtherWords(base);
-  size_t round = 1 + below(length - 1);
-  bool isLonger = !below(3);
-  auto isChosen = [&](size_t i) {
-    return i < base.words.size() && base.words[i].round == round && lengthOf(base.words[i]) == length;
+std::vector<ProgramTest> varyTests(const Program &program, ArrayRef<ProgramTest> tests, const VariationOptions &options,
+                                   const Budget &budget) {
+  constexpr size_t Shortest = 30, AttemptsForTest = 10;
+  constexpr uint64_t StepsForTest = 300'000, Growth = 4;
+  TestVariation variation(program, options);
+  InputWatcher watcher(program);
+  uint64_t steps = StepsForTest, spent = 0, allSteps = StepsForTest * options.count;
+  auto read = [&](const std::string &input, uint64_t most) {
+    InputReading reading = watcher.read(input, most, options.checkUndefined);
+    spent += reading.outcome.steps;
+    return reading;
   };
-  std::vector<SourceEdit> edits;
-  std::optional<size_t> count;
-  for (size_t i = 0; i < base.words.size(); ++i) {
-    if (edits.empty() && lengthOf(base.words[i]) < length && base.words[i].number == double(length))
-      count = i;
-    if (!isChosen(i))
-      continue;
-    size_t begin = base.words[i - 1].end();
-    while (isChosen(i + 1))
-      ++i;
-    std::string text = base.input.substr(begin, base.words[i].end() - begin);
-    edits.push_back({begin, text.size(), isLonger ? text + text : ""});
-  }
-  if (count)
-    edits.push_back(
-        {base.words[*count].offset, base.words[*count].text.size(), utostr(isLonger ? length + 1 : length - 1)});
-  return applyEdits(base.input, edits);
-}
-
-VariedTests varyTests(const Program &reference, ArrayRef<ProgramTest> tests, bool checkUndefined, uint64_t seed,
-                      const Budget &budget) {
-  constexpr size_t Shortest = 30, Attempts = 3000, MostWithin = 300, MostBeyond = 150;
-  constexpr uint64_t FewSteps = 100'000, Growth = 4, AllSteps = 100'000'000;
-  TestVariation variation(reference, seed);
+  auto goesOn = [&] { return spent < allSteps && budget.exceeded() == Budget::Limit::None; };
   std::vector<InputReading> bases;
   std::set<std::string> known;
-  uint64_t steps = FewSteps, spent = 0;
-  for (const ProgramTest &test : tests) {
+  for (const ProgramTest &test : tests.take_front(Shortest)) {
     known.insert(test.input);
-    // Where the tests allow it, undefined behavior drops an input even if it is otherwise ignored.
-    for (bool isStrict : {true, checkUndefined}) {
-      if (bases.size() == Shortest)
-        break;
-      InputReading reading{.input = test.input, .isStrict = isStrict};
-      InputWatcher(reference, reading).run(bases.empty() ? AllSteps : std::max(steps, AllSteps / MostWithin));
-      if (reading.outcome.kind != Outcome::Kind::Finished)
-        continue;
+    // The tests may take half of the steps.
+    if (InputReading reading = read(test.input, (allSteps - std::min(2 * spent, allSteps)) / 2);
+        reading.outcome.kind == Outcome::Kind::Finished) {
       steps = std::max(steps, Growth * reading.outcome.steps);
       variation.learn(bases.emplace_back(std::move(reading)));
-      break;
     }
   }
-  VariedTests result;
+  std::vector<ProgramTest> result;
   size_t given = bases.size();
-  for (size_t i = 0; given && i < Attempts && spent < AllSteps && result.within.size() < MostWithin &&
-                     budget.exceeded() == Budget::Limit::None;
-       ++i) {
+  for (size_t i = 0; given && i < AttemptsForTest * options.count && result.size() < options.count && goesOn(); ++i) {
     const InputReading &base = bases[variation.below(i % 2 ? bases.size() : given)];
-    InputReading reading{.input = variation.varied(base), .isStrict = base.isStrict};
-    if (!known.insert(reading.input).second)
+    InputReading reading = read(variation.varied(base), steps);
+    // A smaller count leaves words unread. Without them, the list is a shorter one.
+    if (std::string cut = reading.input.substr(0, reading.end) + base.input.substr(base.end); cut != reading.input)
+      reading = read(cut, steps);
+    if (reading.outcome.kind != Outcome::Kind::Finished || reading.endings != base.endings ||
+        !variation.fits(reading) || !known.insert(reading.input).second)
       continue;
-    InputWatcher(reference, reading).run(steps);
-    spent += reading.outcome.steps;
-    result.dropped += reading.outcome.kind != Outcome::Kind::Finished;
-    if (reading.outcome.kind != Outcome::Kind::Finished || reading.unread != base.unread ||
-        reading.endings != base.endings)
-      continue;
-    ProgramTest test{"", reading.input, trimmedOutput(reading.output), reading.output, reading.outcome.steps};
-    if (variation.isWithin(reading)) {
-      result.within.push_back(std::move(test));
-      bases.push_back(std::move(reading));
-    } else if (result.beyond.size() < MostBeyond) {
-      result.beyond.push_back(std::move(test));
-    }
+    result.push_back({"", reading.input, trimmedOutput(reading.output), reading.output, reading.outcome.steps});
+    bases.push_back(std::move(reading));
   }
-  for (std::vector<ProgramTest> *some : {&result.within, &result.beyond})
-    stable_sort(*some, [](const ProgramTest &a, const ProgramTest &b) { return a.input.size() < b.input.size(); });
+  stable_sort(result, [](const ProgramTest &a, const ProgramTest &b) { return a.input.size() < b.input.size(); });
   return result;
 }
 

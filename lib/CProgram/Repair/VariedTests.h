@@ -1,4 +1,4 @@
-//===- VariedTests.h - More tests from a reference solution ---------------===//
+//===- VariedTests.h - More tests from a right program --------------------===//
 
 #ifndef TENON_LIB_CPROGRAM_REPAIR_VARIEDTESTS_H
 #define TENON_LIB_CPROGRAM_REPAIR_VARIEDTESTS_H
@@ -7,17 +7,17 @@
 
 namespace tenon::seq {
 
-/// Each list has the shortest inputs first.
-struct VariedTests {
-  std::vector<ProgramTest> within; ///< Their numbers and words are within the ranges that the tests have.
-  std::vector<ProgramTest> beyond; ///< The task may rule these out, and a right program need not agree on them.
-  size_t dropped = 0;              ///< The reference fails on so many inputs, or takes too long.
+struct VariationOptions {
+  size_t count; ///< So many tests are wanted. The steps of all runs together are bounded in proportion.
+  bool checkUndefined;
+  uint64_t seed = 1;
+  bool isWide = false; ///< Numbers and words may leave the range and the order that they have in the tests.
 };
 
-/// Varies the inputs of tests that the reference passes, and takes the outputs from it. The work is bounded by a
-/// constant number of steps.
-VariedTests varyTests(const Program &reference, llvm::ArrayRef<ProgramTest> tests, bool checkUndefined, uint64_t seed,
-                      const Budget &budget);
+/// Varies the inputs of tests that the program passes, and takes the outputs from it. Inputs on which it
+/// fails or takes too long are left out. The shortest come first.
+std::vector<ProgramTest> varyTests(const Program &program, llvm::ArrayRef<ProgramTest> tests,
+                                   const VariationOptions &options, const Budget &budget);
 
 } // namespace tenon::seq
 

@@ -102,7 +102,8 @@ public:
   std::optional<Answer> run(std::optional<uint64_t> most) {
     if (hasSolver() && !program.floating.isValid()) {
       // Most errors are within the bound, and are found sooner there.
-      if (!decide(/*followsConstants=*/false, most))
+      decide(/*followsConstants=*/false, most);
+      if (isTooLarge)
         return std::nullopt;
       if (isCut && (hasInputs || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
@@ -143,7 +144,7 @@ private:
     return true;
   }
 
-  bool decide(bool followsConstants, std::optional<uint64_t> most) {
+  void decide(bool followsConstants, std::optional<uint64_t> most) {
     UnwindOptions unwinding;
     unwinding.bound = bound;
     unwinding.checkBounds = options.checkBounds;
@@ -151,18 +152,14 @@ private:
     unwinding.followsConstants = followsConstants;
     unwinding.maxSteps = std::min(most.value_or(UINT64_MAX), unwinding.maxSteps);
     UnwoundFormula formula(program, terms, unwinding, budget);
-    if (most && formula.limit() == Budget::Limit::States)
-      return false;
+    isTooLarge = most && formula.limit() == Budget::Limit::States;
+    if (isTooLarge)
+      return;
     if (followsConstants && (formula.rounds().empty() || formula.limit() != Budget::Limit::None)) {
       earlier.isEndless = formula.limit() != Budget::Limit::None;
-      return true;
+      return;
     }
     earlier.steps = std::max(earlier.steps, formula.steps());
-    solve(formula, followsConstants);
-    return true;
-  }
-
-  void solve(const UnwoundFormula &formula, bool followsConstants) {
     hasInputs = !formula.inputs().empty();
     // The names of the two formulas are the same, so what is assumed of them must not stay.
     if (followsConstants)
@@ -314,9 +311,10 @@ private:
   SmtContext smt;
   SmtSolver solver;
   Answer result;
-  bool hasInputs = false; ///< Some are taken within the bound.
-  bool isCut = false;     ///< Nothing fails within the bound, but some execution goes beyond it.
-  std::string cutOff;     ///< The loops and recursions at which that happens.
+  bool hasInputs = false;  ///< Some are taken within the bound.
+  bool isTooLarge = false; ///< The formula has more steps than it may have.
+  bool isCut = false;      ///< Nothing fails within the bound, but some execution goes beyond it.
+  std::string cutOff;      ///< The loops and recursions at which that happens.
 };
 
 } // namespace
@@ -363,14 +361,10 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
       bound = done + std::max(1U, (bound - done) / 4);
       continue;
     }
-    bool isOver = budget.exceeded() != Budget::Limit::None || earlier.steps > UnwindOptions().maxSteps;
-    if (answer->verdict == Verdict::Unknown && bound < options.bound && !isOnlyRun) {
-      if (!isOver) {
-        done = std::exchange(bound, options.bound);
-        continue;
-      }
-      if (budget.exceeded() != Budget::Limit::None)
-        answer->reason = budget.describe(budget.exceeded());
+    if (answer->verdict == Verdict::Unknown && bound < options.bound && !isOnlyRun &&
+        earlier.steps <= UnwindOptions().maxSteps) {
+      done = std::exchange(bound, options.bound);
+      continue;
     }
     answer->kind = CheckKind::Safety;
     answer->method = "bounded";

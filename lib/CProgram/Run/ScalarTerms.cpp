@@ -2,7 +2,7 @@
 
 #include "ScalarTerms.h"
 
-#include "SequentialArithmetic.h"
+#include "tenon/CProgram/SequentialArithmetic.h"
 
 namespace tenon::seq {
 

@@ -391,7 +391,7 @@ private:
     Value a = node.op == Op::Negate ? Value(0) : value(node.operands[0]), b = value(node.operands.back());
     if (const char *what = options.checkUndefined ? Arithmetic::fault(node, a, b) : nullptr)
       reportArithmetic(site, node, what, a, b);
-    return node.op == Op::Negate ? Arithmetic::negate(node.type, b) : Arithmetic::binary(node.op, node.type, a, b);
+    return Arithmetic::binary(node.op == Op::Negate ? Op::Subtract : node.op, node.type, a, b);
   }
 
   Value compare(ExprId site, const Expr &node) {
@@ -401,20 +401,7 @@ private:
     bool isOrder = type.isPointer() && node.op < Op::Equal;
     Value a = isOrder ? Value(distance(site, node)) : value(node.operands[0]),
           b = isOrder ? Value(0) : value(node.operands[1]);
-    switch (node.op) {
-    case Op::Less:
-      return Value(Arithmetic::less(type, a, b));
-    case Op::LessEqual:
-      return Value(!Arithmetic::less(type, b, a));
-    case Op::Greater:
-      return Value(Arithmetic::less(type, b, a));
-    case Op::GreaterEqual:
-      return Value(!Arithmetic::less(type, a, b));
-    case Op::Equal:
-      return Value(a == b);
-    default:
-      return Value(a != b);
-    }
+    return Value(Arithmetic::compare(node.op, type, a, b));
   }
 
   /// The index or the pointer comes before the value.
@@ -525,7 +512,7 @@ private:
     case Op::Not:
       return Value(!isTrue(node.operands[0]));
     case Op::Complement:
-      return Arithmetic::complement(node.type, value(node.operands[0]));
+      return Arithmetic::binary(Op::Subtract, node.type, Value(-1), value(node.operands[0]));
     case Op::Convert:
       if (node.type.isFloat || program.exprs[node.operands[0]].type.isFloat)
         return floating(site, node);

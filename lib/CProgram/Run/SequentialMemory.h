@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_CPROGRAM_RUN_SEQUENTIALMEMORY_H
 #define TENON_LIB_CPROGRAM_RUN_SEQUENTIALMEMORY_H
 
-#include "SequentialArithmetic.h"
+#include "tenon/CProgram/SequentialArithmetic.h"
 
 namespace tenon::seq {
 

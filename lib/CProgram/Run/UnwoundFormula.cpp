@@ -1,8 +1,8 @@
 //===- UnwoundFormula.cpp - The formula of a sequential program -----------===//
 
-#include "SequentialArithmetic.h"
 #include "UnwoundMemory.h"
 #include "tenon/CProgram/CLibraryFaults.h"
+#include "tenon/CProgram/SequentialArithmetic.h"
 
 #include "tenon/CProgram/UnwoundFormula.h"
 

@@ -2,7 +2,7 @@
 
 #include "UnwoundMemory.h"
 
-#include "SequentialArithmetic.h"
+#include "tenon/CProgram/SequentialArithmetic.h"
 
 #include "llvm/ADT/SetVector.h"
 

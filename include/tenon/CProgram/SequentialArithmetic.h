@@ -1,7 +1,7 @@
-//===- SequentialArithmetic.h - The operators of C on values --------------===//
+//===- tenon/CProgram/SequentialArithmetic.h - Operators on values --------===//
 
-#ifndef TENON_LIB_CPROGRAM_RUN_SEQUENTIALARITHMETIC_H
-#define TENON_LIB_CPROGRAM_RUN_SEQUENTIALARITHMETIC_H
+#ifndef TENON_CPROGRAM_SEQUENTIALARITHMETIC_H
+#define TENON_CPROGRAM_SEQUENTIALARITHMETIC_H
 
 #include "tenon/Support/Numbers.h"
 
@@ -27,6 +27,22 @@ inline std::optional<ScalarType> scalarPointee(const Program &program, const Exp
 
 inline unsigned shiftedWidth(const Expr &node) {
   return node.constant ? static_cast<unsigned>(node.constant) : node.type.width;
+}
+
+/// The operator is one of the six comparisons.
+template <typename Value> bool compareValues(Op op, const Value &a, const Value &b) {
+  switch (op) {
+  case Op::Less:
+    return a < b;
+  case Op::LessEqual:
+    return a <= b;
+  case Op::Greater:
+    return a > b;
+  case Op::GreaterEqual:
+    return a >= b;
+  default:
+    return (a == b) == (op == Op::Equal);
+  }
 }
 
 /// Machine words: a value is kept as its type holds it, in 64 bits; one of 64 bits without sign as its bits.
@@ -86,13 +102,10 @@ struct WordArithmetic {
     return node.type.isSigned && (overflows || exact != normalize(node.type, exact)) ? "signed overflow" : nullptr;
   }
 
-  static bool less(ScalarType type, Value a, Value b) {
-    return type.isSigned ? a < b : static_cast<uint64_t>(a) < static_cast<uint64_t>(b);
+  static bool compare(Op op, ScalarType type, Value a, Value b) {
+    return type.isSigned ? compareValues(op, a, b)
+                         : compareValues(op, static_cast<uint64_t>(a), static_cast<uint64_t>(b));
   }
-  static Value negate(ScalarType type, Value a) {
-    return normalize(type, static_cast<Value>(-static_cast<uint64_t>(a)));
-  }
-  static Value complement(ScalarType type, Value a) { return normalize(type, ~a); }
   static Value binary(Op op, ScalarType type, Value a, Value b) { return normalize(type, raw(op, type, a, b)); }
 
 private:
@@ -147,9 +160,7 @@ struct MathArithmetic {
   static const char *fault(const Expr &node, const Value &, const Value &b) {
     return (node.op == Op::Divide || node.op == Op::Remainder) && b == 0 ? "division by 0" : nullptr;
   }
-  static bool less(ScalarType, const Value &a, const Value &b) { return a < b; }
-  static Value negate(ScalarType, const Value &a) { return -a; }
-  static Value complement(ScalarType, const Value &a) { return -a - 1; }
+  static bool compare(Op op, ScalarType, const Value &a, const Value &b) { return compareValues(op, a, b); }
   static Value binary(Op op, ScalarType, const Value &a, const Value &b) {
     switch (op) {
     case Op::Add:
@@ -170,4 +181,4 @@ struct MathArithmetic {
 
 } // namespace tenon::seq
 
-#endif // TENON_LIB_CPROGRAM_RUN_SEQUENTIALARITHMETIC_H
+#endif // TENON_CPROGRAM_SEQUENTIALARITHMETIC_H
