@@ -95,7 +95,8 @@ static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
     for (size_t i = 0; i < definitions.size(); ++i)
       if (definitions[i]->name.name == result.system && isa<ast::CompositeDefinition>(definitions[i]) == wantsComposite)
         return {i, definitions[i]->name.range};
-  return {std::nullopt, definitions.empty() ? SMRange() : definitions.front()->range};
+  // The composition of all processes has no definition, and is complete behind the last one.
+  return {std::nullopt, definitions.empty() ? SMRange() : definitions.back()->range};
 }
 
 static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {

@@ -9,6 +9,7 @@
 
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Logic/Smt.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/JoinedSource.h"
 #include "tenon/Repair/RepairSearch.h"
 #include "tenon/Repair/SourceRepair.h"
@@ -423,9 +424,10 @@ private:
 
   Answer report(RepairAttempt attempt) const {
     Answer &result = attempt.result;
-    // Conditions on data are computed and certified by the solver.
-    bool lacksSolver = !hasSolver() && original.theModel().findSystem(question.system);
-    if (lacksSolver && !holds(attempt))
+    // Conditions on unbounded data are computed by the solver, and it certifies all repairs with data.
+    const SystemModel *data = original.theModel().findSystem(question.system);
+    bool lacksSolver = !hasSolver() && data;
+    if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
       attempt = undecided(attempt, needsSolver());
     if (endedBy != Budget::Limit::None && !holds(attempt))
       attempt = undecided(attempt, budget.describe(endedBy));

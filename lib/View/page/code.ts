@@ -58,11 +58,6 @@ class CodeView {
 
   private reveal(): void {
     const line = this.element.querySelector<HTMLElement>(".here") ?? this.element.querySelector<HTMLElement>("div:has(> * > mark)");
-    const mark = line?.querySelector<HTMLElement>("mark:not(.done)") ?? line?.querySelector("mark");
-    if (!line || !mark) return;
-    scrollWithin(this.element, line);
-    // The beginnings of the lines stay in sight unless the statement is far to the right.
-    const { clientWidth } = this.element;
-    this.element.scrollLeft = mark.offsetLeft < 0.75 * clientWidth ? 0 : mark.offsetLeft - clientWidth / 3;
+    if (line) scrollWithin(this.element, line);
   }
 }

@@ -9,7 +9,7 @@ function questionOf(result) {
   const { kind, system, property } = result;
   const titles = {
     deadlock: `Is ${system} free of deadlock${result.without ? ` without ${result.without.join(", ")}` : ""}?`,
-    safety: property ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
+    safety: property && property !== system ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
     progress: property ? `Does ${property} go on happening in ${system}?` : `Does every action of ${system} go on happening?`,
     ltl: `Is ${property} true of ${system}?`,
     invariant: `Does ${property} hold in every state of ${system}?`,
@@ -94,8 +94,8 @@ class Page {
     const remarks = [];
     if (result.reason) remarks.push(sentence(result.reason));
     if (result.expect) remarks.push(`The goal expects that it ${result.expect === "holds" ? "holds" : `is ${result.expect}`}.`);
-    if (result.states) remarks.push(`Found by looking at ${count(result.states, "state")} and ${count(result.transitions, "transition")}, method ${result.method}.`);
-    else if (result.method && result.method !== "direct") remarks.push(`Method ${result.method}.`);
+    if (result.states) remarks.push(`Found by looking at ${count(result.states, "state")} and ${count(result.transitions, "transition")}.`);
+    if (result.method && result.method !== "direct") remarks.push(`Method ${result.method}.`);
     return remarks.length ? make("p", { class: "remarks" }, remarks.join(" ")) : null;
   }
 
@@ -349,6 +349,7 @@ class Page {
       ? make("tr", {}, make("td", {}, make("kbd", {}, keys)), make("td", {}, text)) : make("tr", {}, make("th", { colspan: 2, scope: "rowgroup" }, keys)))),
       make("form", { method: "dialog" }, make("button", { autofocus: true }, "Close")));
     dialog.showModal();
+    dialog.scrollTop = 0;
   }
 
   /** How many goals have each verdict, as badges. */

@@ -42,7 +42,11 @@ class EmbeddedPage extends Page {
     const { scrollTop } = this.main, before = this.hash;
     this.load(data);
     let now = all().find(({ text }) => text === name)?.href.split('/')[1];
-    if (kind === '#automaton') now = [...this.data.systems, ...this.data.definitions].find((one) => encodeURIComponent(one.name) === rest[0])?.automaton;
+    if (kind === '#automaton') {
+      const [own, isMinimal] = decodeURIComponent(rest[0]).split(/(, minimized)$/);
+      now = [...this.data.systems, ...this.data.definitions].find((one) => one.name === own)?.automaton;
+      if (isMinimal && now !== undefined) now = this.data.automata[now].minimal;
+    }
     this.hash = now === undefined ? '#overview' : kind === '#branch' ? `#run/${now}` : [kind, now, ...rest].join('/');
     const hadFocus = this.main.parentElement?.contains(document.activeElement);
     this.navigate(true);

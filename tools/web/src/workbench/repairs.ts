@@ -4,8 +4,8 @@ import { button, reasonOf } from './frame';
 import type { Fix, Repairs, Result } from './protocol';
 import type { Session } from './session';
 
-export function canRepair({ kind, verdict, wanted }: Result): boolean {
-  return verdict === 'violated' && !wanted && !['interface', 'controller', 'compatibility'].includes(kind);
+export function canRepair({ kind, verdict }: Result): boolean {
+  return verdict === 'violated' && !['interface', 'controller', 'compatibility'].includes(kind);
 }
 
 function choice({ title, text, fixes }: Repairs, apply: (fix: Fix) => void): HTMLElement[] {

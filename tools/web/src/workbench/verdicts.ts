@@ -49,7 +49,8 @@ class Verdicts extends WidgetType {
   }
 
   toDOM(): HTMLElement {
-    const element = make('span', { class: 'beside' }, this.list.map(({ result, isOlder }) => {
+    const whose = this.list[0].result.system === 'DEFAULT' && make('span', { class: 'quiet' }, 'All processes together:');
+    const element = make('span', { class: 'beside' }, whose, this.list.map(({ result, isOlder }) => {
       // One line can have several goals, and a system without goals gets several checks.
       const text = this.list.length > 1 ? `${subjectOf(result)}: ${result.title}` : result.title;
       if (isOlder) return make('span', { class: 'badge older' }, `${text} (older text)`);
