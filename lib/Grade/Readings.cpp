@@ -39,7 +39,10 @@ static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast:
 static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
   StringRef text = loaded.text();
   for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all()) {
-    const char *place = error.range.Start.getPointer();
+    // What is expected may be missed only in the next definition. A note then shows where it belongs.
+    bool isMissed =
+        StringRef(error.message).starts_with("expected") && !error.notes.empty() && error.notes.front().range.isValid();
+    const char *place = (isMissed ? error.notes.front().range : error.range).Start.getPointer();
     if (error.severity != Severity::Error || place < text.begin() || place > text.end())
       continue;
     auto [piece, name] = pieceAround(place, loaded.frontend().files().back(), text);

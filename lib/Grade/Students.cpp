@@ -76,6 +76,7 @@ static void chooseModel(HandedFile &work, Gradebook &book) {
   });
   std::optional<std::tuple<bool, bool, bool>> best;
   std::vector<StringRef> names;
+  size_t models = 0;
   for (const SavedFile &file : work.own) {
     StringRef text = file.text, path = file.path;
     bool isReplaced = file.upload && path.ends_with(file.name) && is_contained(names, file.name);
@@ -87,6 +88,7 @@ static void chooseModel(HandedFile &work, Gradebook &book) {
     if (!defines && !isSource && (path.ends_with(".aut") || !text.contains('=') || !text.contains("->")))
       continue;
     auto includesIt = [&](const SavedFile &one) { return StringRef(one.text).contains(file.name + '"'); };
+    models += size_t(!isReplaced && none_of(work.own, includesIt));
     book.skipped[file.path] = "another file of this student is graded";
     if (std::tuple rank(defines, defines || none_of(work.own, includesIt), isSource); !isReplaced && rank > best) {
       best = rank;
@@ -94,6 +96,8 @@ static void chooseModel(HandedFile &work, Gradebook &book) {
     }
   }
   book.skipped.erase(work.path);
+  if (models > 1)
+    work.remarks.push_back("it is one of " + countOf(models, "model") + " that this student has handed in");
   if (!best)
     work.own = {{.path = work.path,
                  .problem = "no model was handed in" + (names.empty() ? "" : ", only " + join(names, ", "))}};

@@ -270,7 +270,7 @@ expect("taken" in refused("total;", "add", PROGRAM, c["uri"]) or refused("total;
 outline = client.call("textDocument/documentSymbol", {"textDocument": {"uri": c["uri"]}})
 expect([entry["name"] for entry in outline] == ["nondet_int", "total", "add", "main"], outline)
 expect(client.call("textDocument/formatting", {"textDocument": {"uri": c["uri"]}, "options": {}}) is None)
-client.replace(c["uri"], PROGRAM.replace("nondet_int();", "1.5;"))
+client.replace(c["uri"], PROGRAM.replace("nondet_int();", "undeclared;"))
 expect(client.diagnostics(c["uri"])[0]["severity"] == 1)
 
 # Records, members of sets, operations, functions of the file, and the library.

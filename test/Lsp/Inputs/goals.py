@@ -143,13 +143,13 @@ expect("change" in answer["text"] or "repair" in answer["text"], answer)
 
 # Without goals: the default checks of composites that no other uses.
 client.open(LOCK_URI, LOCK)
-expect([(at, title) for at, title, _, _ in lenses(client, LOCK_URI)] == [(2, "check"), (4, "check")])
+expect([(at, title) for at, title, _, _ in lenses(client, LOCK_URI)] == [(2, "check"), (2, "repair"), (4, "check"), (4, "repair")])
 answer = execute(client, lenses(client, LOCK_URI)[0])
 expect([r["kind"] for r in answer["results"]][:2] == ["deadlock", "safety"] and
        all(r["system"] == "WHOLE" for r in answer["results"]), answer)
-execute(client, lenses(client, LOCK_URI)[1])
+execute(client, lenses(client, LOCK_URI)[2])
 titles = [title for _, title, _, _ in lenses(client, LOCK_URI)]
-expect(titles[0] == "check: ✓ holds" and titles[1] == "check: deadlock ✗ violated after 1 step", titles)
+expect(titles[0] == "check: ✓ holds" and titles[2] == "check: deadlock ✗ violated after 1 step", titles)
 
 # A text with errors: nothing is checked, and nothing is lost.
 client.replace(LOCK_URI, LOCK + "Q = (a -> R).\n")
