@@ -89,6 +89,9 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
 
 /// The library has the standard streams only, so its functions have no parameter for one.
 bool CElaborator::dropStream(ast::CExpr &call) {
+  // How a stream is buffered changes nothing in what is written.
+  if (llvm::is_contained({"setbuf", "setvbuf"}, call.name))
+    call.operands = {};
   bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
   if ((!isRead && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc", "fflush"}, call.name)) ||
       call.operands.empty())
@@ -132,7 +135,9 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   }
   FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
   if (!made.refused.empty()) {
-    error(format, "the conversion `" + made.refused + "` is outside the subset of C");
+    llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
+    error(format, "the conversion `" + shown + "` is outside the subset of C" +
+                      (shown == "%" ? "; `%%` is a percent sign" : ""));
     return "";
   }
   if (arguments.size() != made.wanted.size()) {
