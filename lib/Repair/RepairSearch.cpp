@@ -390,7 +390,8 @@ private:
     work += ShortWork + (two ? two->work : 0);
     if (!found)
       return std::nullopt;
-    return (found->isOfFirst ? "unlike the first repair, it cannot do " : "unlike the first repair, it can do ") +
+    return (found->isOfFirst ? "unlike the first repair, it cannot begin with "
+                             : "unlike the first repair, it can begin with ") +
            describeRun({false, found->steps}, *settings.sema.labels);
   }
 

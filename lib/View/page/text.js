@@ -37,6 +37,10 @@ function lineParts(text, other) {
   let begin = 0, end = 0;
   while (begin < text.length && begin < other.length && text[begin] === other[begin]) ++begin;
   while (end < text.length - begin && end < other.length - begin && text[text.length - 1 - end] === other[other.length - 1 - end]) ++end;
+  // A mark does not cut a word.
+  const cuts = (at) => /^\w\w$/.test(text.slice(at - 1, at + 1));
+  while (cuts(begin)) --begin;
+  while (cuts(text.length - end)) --end;
   const middle = text.slice(begin, text.length - end);
   return [text.slice(0, begin), middle ? make("mark", {}, middle) : null, text.slice(text.length - end)];
 }
