@@ -213,8 +213,7 @@ int fputc(int c) { return putchar(c); }
 int puts(char *s) { __count = 0; __put_some(s, -1); __put('\n'); return __count; }
 int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
 int fflush(void) { return 0; }
-void setbuf(void) {}
-int setvbuf(void) { return 0; }
+void setbuf(char *buffer) {}
 
 void tenon_input(char *text) { __in = text; }
 int __has_text(void) { return __in || (__in = __text()); }
@@ -312,7 +311,7 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
 static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
     {"files are",
      "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite perror remove rename "
-     "rewind tmpfile tmpnam"},
+     "rewind setvbuf tmpfile tmpnam"},
     {"this part of floating point is",
      "difftime feclearexcept fegetenv fegetexceptflag fegetround feholdexcept feraiseexcept fesetenv fesetexceptflag "
      "fesetround fetestexcept feupdateenv fpclassify isgreater isgreaterequal isless islessequal islessgreater "

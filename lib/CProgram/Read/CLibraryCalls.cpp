@@ -89,11 +89,9 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
 
 /// The library has the standard streams only, so its functions have no parameter for one.
 bool CElaborator::dropStream(ast::CExpr &call) {
-  // How a stream is buffered changes nothing in what is written.
-  if (llvm::is_contained({"setbuf", "setvbuf"}, call.name))
-    call.operands = {};
+  bool isIdle = call.name == "fflush" || call.name == "setbuf"; // Buffers change nothing in what is written.
   bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
-  if ((!isRead && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc", "fflush"}, call.name)) ||
+  if ((!isRead && !isIdle && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc"}, call.name)) ||
       call.operands.empty())
     return true;
   bool isFirst = call.name.ends_with("f");
@@ -103,7 +101,7 @@ bool CElaborator::dropStream(ast::CExpr &call) {
     call.name = isFirst ? "eprintf" : "strlen";
     return true;
   }
-  if (stream->name == (isRead ? "stdin" : "stdout") || call.name == "fflush")
+  if (stream->name == (isRead ? "stdin" : "stdout") || isIdle)
     return true;
   error(stream,
         "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
