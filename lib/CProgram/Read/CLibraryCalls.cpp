@@ -148,7 +148,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   for (auto [argument, has, number] : llvm::zip(arguments, given, made.wanted)) {
     unsigned width = number.bits;
     // A narrower argument of `printf` is passed as an `int` or as a `double`.
-    auto passed = [&](unsigned bits) { return isScan ? bits : std::max(bits, has.isFloat ? 64U : 32U); };
+    auto passed = [&, least = has.isFloat ? 64U : 32U](unsigned bits) { return isScan ? bits : std::max(bits, least); };
     if (isScan && !has.isPointer)
       diagnostics.warning(Warning::FormatMismatch, argument->source.range,
                           "`" + call->name + "` needs a pointer; is a `&` missing?");
