@@ -88,7 +88,7 @@ export class Checker implements VerdictActions {
       if (running !== this.running) return;
       // The server notices by itself that an included file has changed.
       if (error instanceof RequestError && error.code === contentModified) this.restart();
-      else this.giveUp(`${sentence(`there is no answer: ${reasonOf(error).replaceAll('file:///work/', '')}`)} Your text is safe.`);
+      else this.giveUp(`${sentence(`there is no answer: ${reasonOf(error).replaceAll('file:///models/', '')}`)} Your text is safe.`);
     }
   }
 

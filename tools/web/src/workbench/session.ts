@@ -34,10 +34,10 @@ export class Session {
     if ([...this.written.keys()].some((name) => !included.some((file) => file.name === name))) this.end();
     const server = this.server ?? this.start();
     for (const { name, text } of included.filter((file) => this.written.get(file.name) !== file.text)) {
-      server.writeFile(`/work/${name}`, text);
+      server.writeFile(`/models/${name}`, text);
       this.written.set(name, text);
     }
-    const uri = `file:///work/${encodeURIComponent(model.name)}`, version = ++this.version, { text } = model;
+    const uri = `file:///models/${encodeURIComponent(model.name)}`, version = ++this.version, { text } = model;
     if (uri === this.uri) return this.send({ method: 'textDocument/didChange', params: { textDocument: { uri, version }, contentChanges: [{ text }] } });
     if (this.uri) this.send({ method: 'textDocument/didClose', params: { textDocument: { uri: this.uri } } });
     this.uri = uri;
