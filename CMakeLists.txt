@@ -15,6 +15,7 @@ option(TENON_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitize
 option(TENON_COVERAGE "Build with gcov instrumentation" OFF)
 option(TENON_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors, as the presets have it" OFF)
+set(TENON_FILES_PER_UNIT 0 CACHE STRING "How many sources are compiled together; 0 stands for a whole library")
 
 include(GNUInstallDirs)
 find_program(CCACHE_PROGRAM ccache)
@@ -50,6 +51,8 @@ target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=
 # The optimizer of GCC 12 reports these inside library headers it has inlined.
 target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-restrict
                        -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds>)
+# A failed assertion names its file within the project, wherever that was built.
+target_compile_options(tenonOptions INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 if(TENON_COVERAGE)
   target_compile_options(tenonOptions INTERFACE --coverage)
   target_link_options(tenonOptions INTERFACE --coverage)
@@ -58,6 +61,14 @@ endif()
 # optimizer may rely on each definition, and it keeps only the functions that it can reach.
 if(NOT EMSCRIPTEN)
   add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
+endif()
+# With small units, the default linker would take most of the time after a change.
+if(TENON_FILES_PER_UNIT)
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=lld TENON_HAS_LLD)
+  if(TENON_HAS_LLD)
+    add_link_options(-fuse-ld=lld)
+  endif()
 endif()
 # Instrumentation is for everything that is compiled here, the generated parser included.
 if(TENON_SANITIZE)
@@ -106,7 +117,7 @@ endfunction()
 # The sources of a target are compiled as one unit, so that headers are parsed and templates instantiated once. Private
 # names therefore have to differ within a folder.
 function(tenon_compile_together target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${TENON_FILES_PER_UNIT})
 endfunction()
 
 # A room of the house: lib/NAME with its public headers in include/tenon/NAME.
