@@ -69,12 +69,13 @@ struct Position {
   std::size_t line = 0, column = 0;
 };
 
+/// A remark, which is a finding that never fails a run, is a Note with a name.
 enum class Severity { Error, Warning, Note };
 
 struct Diagnostic {
   Severity severity = Severity::Error;
   std::string message;
-  std::string name;    ///< A warning has one, by which `// tenon: allow NAME` silences it.
+  std::string name;    ///< A warning or a remark has one, by which `// tenon: allow NAME` silences it.
   Position begin, end; ///< `end` is behind the last byte.
   std::vector<Diagnostic> notes;
 };

@@ -76,6 +76,12 @@ Diagnostic &DiagnosticEngine::warning(Warning kind, llvm::SMRange where, const l
   return added;
 }
 
+Diagnostic &DiagnosticEngine::remark(Warning kind, llvm::SMRange where, const llvm::Twine &message) {
+  Diagnostic &added = add(Severity::Remark, where, message);
+  added.name = warningName(kind);
+  return added;
+}
+
 //===----------------------------------------------------------------------===//
 // Printing
 //===----------------------------------------------------------------------===//
@@ -200,6 +206,9 @@ private:
     case Severity::Warning:
       llvm::WithColor(os, llvm::HighlightColor::Warning).get() << "warning: ";
       break;
+    case Severity::Remark:
+      llvm::WithColor(os, llvm::HighlightColor::Remark).get() << "remark: ";
+      break;
     case Severity::Note:
       llvm::WithColor(os, llvm::HighlightColor::Note).get() << "note: ";
       break;
@@ -244,7 +253,7 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
     const char *at;
     const Diagnostic *diagnostic;
   };
-  // Remarks about no place in particular come last.
+  // Messages about no place in particular come last.
   constexpr unsigned NoBuffer = std::numeric_limits<unsigned>::max();
   std::vector<Entry> entries;
   for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, comments.mistakes())) {
@@ -264,7 +273,7 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
 }
 
 PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
-  static constexpr const char *Severities[] = {"error", "warning", "note"};
+  static constexpr const char *Severities[] = {"error", "warning", "remark", "note"};
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
   result.name = diagnostic.name;
   auto [begin, end] = diagnostic.range;

@@ -24,18 +24,19 @@
 
 namespace tenon {
 
-enum class Severity { Error, Warning, Note };
+/// A remark is named, shown and silenced like a warning, but it changes no exit code, not even under --strict.
+enum class Severity { Error, Warning, Remark, Note };
 
-/// One remark about a place in a source file.
+/// One message about a place in a source file.
 ///
 /// `range` is half open and may be invalid (default constructed), in which case only the message is printed.
 struct Diagnostic {
   Severity severity = Severity::Error;
   llvm::SMRange range;
   std::string message;
-  /// Places that explain the remark, printed after it: an earlier definition, a parameter's declaration, what to do.
+  /// Places that explain the message, printed after it: an earlier definition, a parameter's declaration, what to do.
   std::vector<Diagnostic> notes;
-  llvm::StringRef name = {}; ///< A warning has one of WarningNames.
+  llvm::StringRef name = {}; ///< A warning or a remark has one of WarningNames.
 
   /// Turns an error into a warning of this kind, and returns *this. A warning keeps its name.
   Diagnostic &demote(Warning kind);
@@ -57,6 +58,8 @@ public:
     return error(llvm::SMRange(where, where), message);
   }
   Diagnostic &warning(Warning kind, llvm::SMRange where, const llvm::Twine &message);
+  /// Reports what no earlier release has warned of, so that it fails nobody's build. The kind may be that of a warning.
+  Diagnostic &remark(Warning kind, llvm::SMRange where, const llvm::Twine &message);
 
   /// Takes back what was reported since all() had `mark` members.
   std::vector<Diagnostic> takeSince(size_t mark);
@@ -70,7 +73,7 @@ public:
   unsigned errorCount() const { return errors; }
   bool hasErrors() const { return errors != 0; }
   const std::deque<Diagnostic> &all() const { return diagnostics; }
-  /// Returns what users are told, sorted by file, position and severity: all() without the warnings that a comment
+  /// Returns what users are told, sorted by file, position and severity: all() without what a comment
   /// `// tenon: allow NAME` silences, and with a warning for each mistake in such a comment. It reads all sources once.
   std::vector<Diagnostic> reported() const;
 

@@ -21,7 +21,7 @@ struct PlacedDiagnostic {
   std::string file = {};  ///< Empty if it has no position.
   Position begin = {}, end = {};
   std::vector<PlacedDiagnostic> notes = {};
-  std::string name = {}; ///< Only a warning has one.
+  std::string name = {}; ///< Only a warning or a remark has one.
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };

@@ -171,7 +171,9 @@ class Page {
   warnings() {
     const { diagnostics } = this.data;
     const line = ({ file, line, message, name }) => [file ? make("span", { class: "quiet" }, `${file.split("/").pop()}:${line} `) : null, withCode(message), name ? make("span", { class: "quiet" }, ` [${name}]`) : null];
-    return diagnostics.length ? make("section", { class: "costs warnings" }, make("h3", {}, count(diagnostics.length, "warning")),
+    const remarks = diagnostics.filter(({ severity }) => severity === "remark").length, warnings = diagnostics.length - remarks;
+    const title = [warnings && count(warnings, "warning"), remarks && count(remarks, "remark")].filter(Boolean).join(", ");
+    return diagnostics.length ? make("section", { class: "costs warnings" }, make("h3", {}, title),
       make("ul", {}, diagnostics.map((one) => make("li", {}, line(one), one.notes.map((note) => make("div", {}, line(note))))))) : null;
   }
 

@@ -25,16 +25,18 @@ export function reveal(view: EditorView, offset: number): void {
   view.focus();
 }
 
+const titles = { error: 'Error', warning: 'Warning', info: 'Remark' };
+
 export function showProblems(view: EditorView, problems: Problem[]): void {
   const { doc } = view.state;
   // The server also reports verdicts in this way, but they stand beside their goals.
-  const diagnostics = problems.filter(({ source }) => source !== 'tenon check').map(({ range, severity, message, relatedInformation = [] }) => ({
+  const diagnostics = problems.filter(({ source }) => source !== 'tenon check').sort((a, b) => a.severity - b.severity).map(({ range, severity, message, relatedInformation = [] }) => ({
     ...spanOf(doc, range),
-    severity: severity === 1 ? 'error' as const : 'warning' as const,
+    severity: severity === 1 ? 'error' as const : severity === 2 ? 'warning' as const : 'info' as const,
     message: [message, ...relatedInformation.filter((note) => !message.includes(note.message)).map((note) => `line ${note.location.range.start.line + 1}: ${note.message}`)].join('\n'),
-  })).sort((a, b) => a.severity.localeCompare(b.severity));
+  }));
   view.dispatch(setDiagnostics(view.state, diagnostics));
   byId('problems').replaceChildren(...diagnostics.map(({ from, severity, message }) => make('li', {},
     make('button', { type: 'button', class: severity, click: () => reveal(view, from) },
-      make('b', {}, `${severity === 'error' ? 'Error' : 'Warning'} in line ${doc.lineAt(from).number}: `), withCode(message)))));
+      make('b', {}, `${titles[severity]} in line ${doc.lineAt(from).number}: `), withCode(message)))));
 }
