@@ -181,11 +181,13 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
   if (outcome.violation && system.network.priority &&
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
-  if (!outcome.isDecided() && outcome.limit == Budget::Limit::None) {
-    if (!isNamed)
-      return problem("no part of the system decides the question");
+  bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
+  if (isOpen && isNamed)
     outcome = system.ask(system.network, isDeadlock, budget);
-  }
+  if (!system.internalError.empty())
+    return make_error<InternalError>(system.internalError);
+  if (isOpen && !isNamed)
+    return problem("no part of the system decides the question");
   Finding finding{SafetySearch(), outcome.limit};
   auto &search = std::get<SafetySearch>(finding.found);
   search.limit = outcome.limit;

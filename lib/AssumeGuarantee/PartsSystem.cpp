@@ -101,6 +101,8 @@ PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &bu
   asked.certify = task.certify;
   asked.needsCertificate = task.needsCertificate;
   Finding finding = decide(asked, *task.engines, budget);
+  if (internalError.empty())
+    internalError = finding.reason; // The schedule gives up by itself for no other reason.
   auto &search = std::get<SafetySearch>(finding.found);
   if (finding.verdict() != Verdict::Unknown) {
     statistics.states = std::min<uint64_t>(statistics.states + search.statistics.states, INT64_MAX);

@@ -82,6 +82,7 @@ public:
   const Network &network;
   const Task &task;
   SearchStatistics statistics; ///< It has the sums over the questions that ask() has decided.
+  std::string internalError;   ///< The message of the first one that a question has met.
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;

@@ -431,6 +431,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     if (kind == CheckKind::Interface)
       task.method = {};
     Expected<Finding> finding = task.method.engine ? engine->attempt(task, lowering.theBudget()) : decide(task);
+    if (finding.errorIsA<InternalError>())
+      return addUnknown(question, kind, "", toString(finding.takeError()));
     if (!finding && question.method.isBinding)
       return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
     if (!finding)

@@ -53,7 +53,12 @@ void Contestant::run(bool canWait) {
     venue.onProgress();
   };
   std::optional<Finding> result;
-  runGuarded([&] { result = expectedToStdOptional(turn.engine->attempt(task, budget)); });
+  std::string mistake;
+  runGuarded([&] {
+    handleAllErrors(
+        turn.engine->attempt(task, budget).moveInto(result),
+        [&](const InternalError &error) { mistake = error.message(); }, [](const ErrorInfoBase & /*obstacle*/) {});
+  });
   if (result) {
     result->network = network;
     result->programs = programs;
@@ -61,8 +66,10 @@ void Contestant::run(bool canWait) {
   std::lock_guard lock(venue.mutex);
   // What it has found only after its share was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;
-  if (hasEnded())
+  if (hasEnded()) {
     finding = std::move(result);
+    internalError = std::move(mistake);
+  }
   venue.change.notify_all();
 }
 

@@ -44,6 +44,7 @@ public:
   std::shared_ptr<const ProgramSystem> programs;
   SearchProgress progress;
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
+  std::string internalError;      ///< The message, if the engine has ended with one.
 
 private:
   enum class State { Waiting, Running, Ended };

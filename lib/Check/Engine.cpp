@@ -34,6 +34,19 @@ std::string Engine::refusal(Error obstacle) const {
   return ("the " + name + " method does not apply: " + toString(std::move(obstacle))).str();
 }
 
+char InternalError::ID = 0;
+
+Error Engine::wrongTrace() const {
+  return make_error<InternalError>(("internal error: the trace that the engine '" + title() +
+                                    "' has found is no run of the system; this is a fault in Tenon, and another "
+                                    "--method may still answer")
+                                       .str());
+}
+
+bool replays(const ProgramRun &run, bool isDeadlock) {
+  return !run.replay.problem && (isDeadlock || run.replay.isViolation);
+}
+
 void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn) {
   if (turn)
     plan.turns.emplace_back(*turn).engine = engine.get();

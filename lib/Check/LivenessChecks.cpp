@@ -203,6 +203,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
     credit(result, finding);
+    if (!finding.reason.empty())
+      result.reason = finding.reason;
     if (seen.isReduced())
       result.method = "reduced";
     if (isDecided)

@@ -4,7 +4,6 @@
 
 #include "tenon/Check/Engine.h"
 #include "tenon/Search/Walk.h"
-#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -71,7 +70,7 @@ public:
     venue.onProgress = [this] { showProgress(); };
   }
 
-  /// It fails if the host meets an obstacle.
+  /// It fails if the host meets an obstacle, and with the InternalError of any engine.
   Expected<Finding> run();
 
 private:
@@ -110,7 +109,7 @@ private:
   double contestantsMemory = 0;
   SearchProgress hostProgress;
   Work hostWork = 0, totalWork = 0;
-  std::vector<Turn> turns = schedule.turns;
+  const std::vector<Turn> &turns = schedule.turns;
   Work clock = 0;       ///< The sum of the rounds of this contest.
   double reachable = 0; ///< The system has at least so many states.
   bool isOpening = true, isHopeless = false;
@@ -119,6 +118,7 @@ private:
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
   std::optional<Finding> winner, uncertified, earlier;
   SafetyAim winnersAim;
+  std::string internalError; ///< That of a contestant. It ends the contest.
   detail::Venue venue;
   std::list<Contestant> contestants;
 };
@@ -274,11 +274,14 @@ bool Tournament::playRound() {
   // Those after the winner may or may not have had their turn.
   for (Contestant &contestant : make_range(contestants.begin(), first)) {
     reachable = std::max(reachable, contestant.progress.reachable);
+    if (internalError.empty())
+      internalError = contestant.internalError;
     if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task))
       uncertified = contestant.finding;
   }
   if (first == contestants.end())
-    return any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
+    return internalError.empty() &&
+           any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
   reachable = std::max(reachable, first->progress.reachable);
   winner = std::exchange(first->finding, std::nullopt);
   if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
@@ -302,9 +305,10 @@ bool Tournament::hostMayGoOn(Work work) {
   if (std::exchange(isOpening, false))
     enter(SpareMemory);
   // A winner waits until somebody has shown that the system is large.
-  while (!(winner && isLarge()) && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
+  auto isOver = [this] { return (winner && isLarge()) || !internalError.empty(); };
+  while (!isOver() && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
     playRound();
-  return !winner || !isLarge();
+  return !isOver();
 }
 
 /// Runs the engines until one has settled something.
@@ -344,6 +348,8 @@ Expected<Finding> Tournament::contest() {
   if (!winner && finding.limit != Limit::None && !contestants.empty())
     finding.attempts = attempts();
   dismissAll();
+  if (!internalError.empty())
+    return make_error<InternalError>(internalError);
   return finding;
 }
 
@@ -382,11 +388,8 @@ Expected<Finding> Tournament::run() {
     Finding own = std::move(*attempt);
     if (own.limit == Limit::None)
       return conclude(std::move(own));
-    if (winner && !polish(*winner, task, budget)) {
-      assert(false && "every trace is a run of the network");
-      erase_if(turns, [&](const Turn &turn) { return turn.engine == winner->engine; });
-      continue;
-    }
+    if (winner && !polish(*winner, task, budget))
+      return winner->engine->wrongTrace();
     if (!wantsBoth(task))
       return conclude(winner ? *winner : uncertified ? *uncertified : own);
     // The runs of the direct search are shortest, so what it has found comes first.
@@ -421,7 +424,26 @@ Expected<Finding> runAlone(const Task &task, const Budget &budget) {
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{task.method.engine->name.str(), progress}};
   if (finding->isRough && !polish(*finding, task, budget))
-    return problem("its trace is no run of the system, which is a fault in Tenon");
+    return task.method.engine->wrongTrace();
+  return finding;
+}
+
+/// Turns an InternalError into a finding that fits the task and decides nothing. An obstacle stays as it is.
+Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
+  if (!attempt.errorIsA<InternalError>())
+    return attempt;
+  Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = toString(attempt.takeError())};
+  if (task.programs)
+    finding.found.emplace<Answer>().reason = finding.reason;
+  else if (std::holds_alternative<SafetyAim>(task.aim))
+    finding.found.emplace<SafetySearch>().limit = finding.limit;
+  else if (std::holds_alternative<FormulaAim>(task.aim))
+    finding.found.emplace<AcceptanceSearch>().limit = finding.limit;
+  else {
+    auto &search = finding.found.emplace<ProgressSearch>();
+    search.limit = finding.limit;
+    search.violations.resize(std::get<ProgressAim>(task.aim).size());
+  }
   return finding;
 }
 
@@ -431,8 +453,8 @@ Finding followSchedule(const Task &task, const Budget &budget) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host) ||
         !host.obstacle(task).empty())
       continue;
-    if (std::optional<Finding> finding =
-            expectedToStdOptional(host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, budget).run()))
+    if (std::optional<Finding> finding = expectedToStdOptional(unlessMistaken(
+            host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, budget).run(), task, host)))
       return std::move(*finding);
   }
   llvm_unreachable("some engine takes every task");
@@ -447,7 +469,7 @@ Finding decide(const Task &given, const EngineTable &table, const Budget &budget
     task.method.engine = nullptr;
   if (!task.method.engine)
     return followSchedule(task, budget);
-  Expected<Finding> attempt = runAlone(task, budget);
+  Expected<Finding> attempt = unlessMistaken(runAlone(task, budget), task, *task.method.engine);
   if (attempt)
     return std::move(*attempt);
   Finding finding = followSchedule(task, budget);

@@ -76,7 +76,7 @@ private:
     return finding;
   }
 
-  Finding walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
+  Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ProgramWalks walks(system, isDeadlock, seed, budget);
@@ -94,11 +94,13 @@ private:
       finding.found = std::move(result);
       return finding;
     }
+    if (!replays(*found, isDeadlock))
+      return wrongTrace();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *found);
     if (task.certify)
-      result.certified = !found->replay.problem && (isDeadlock || found->replay.isViolation);
-    return {std::move(result)};
+      result.certified = true;
+    return Finding{std::move(result)};
   }
 
   uint64_t seed;

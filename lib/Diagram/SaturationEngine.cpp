@@ -71,7 +71,7 @@ static std::string whyNoCommands(const Task &task) {
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 
-static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const Budget &budget) {
+static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task, bool isNamed, const Budget &budget) {
   constexpr Work Trial = 1000 * WorkPerMillisecond;
   const ProgramSystem &system = *task.programs;
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
@@ -98,9 +98,8 @@ static Expected<Finding> faultOfPrograms(const Task &task, bool isNamed, const B
     Budget shortening;
     shortening.inherit(task.lowering && !isNamed ? task.lowering->theBudget() : budget);
     search.run = shortenRun(system, isDeadlock, std::move(*search.run), shortening);
-    const ReplayedRun &replay = search.run->replay;
-    if (replay.problem || !(isDeadlock || replay.isViolation))
-      return problem("its trace is no run of the system, which is a fault in Tenon");
+    if (!replays(*search.run, isDeadlock))
+      return engine.wrongTrace();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *search.run);
     if (task.certify)
@@ -142,7 +141,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!task.network)
-      return faultOfPrograms(task, task.method.engine == this, budget);
+      return faultOfPrograms(*this, task, task.method.engine == this, budget);
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
       return safetyBySaturation(*task.network, *aim, task, budget);
     if (const auto *aim = std::get_if<ProgressAim>(&task.aim))

@@ -102,8 +102,8 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
     if (meter.ranOut(work))
       return std::nullopt;
   }
-  assert(false && "the parts can do what their group does");
-  return std::nullopt;
+  llvm::report_fatal_error("internal error: a trace of minimized parts is no run of the system; this is a fault in "
+                           "Tenon, and --method=direct may still answer");
 }
 
 /// Hidden steps concern no other group, so they are put just before the next event of this one. The other events get

@@ -143,8 +143,7 @@ static int32_t applyOperator(ExprOp op, int32_t a, int32_t b) {
   case ExprOp::Remainder:
     return static_cast<int32_t>(static_cast<int64_t>(a) % b);
   default:
-    assert(false && "not a binary operator on numbers");
-    return 0;
+    llvm_unreachable("all binary operators on numbers are covered");
   }
 }
 

@@ -14,8 +14,7 @@ namespace tenon {
 static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer,
                     const Budget &budget) {
   if (answer.run)
-    result.certified =
-        !answer.run->replay.problem && (asked == ReachabilityGoal::Deadlock || answer.run->replay.isViolation);
+    result.certified = replays(*answer.run, asked == ReachabilityGoal::Deadlock);
   if (answer.verdict != Verdict::Holds)
     return;
   if (answer.engine == ProgramEngine::States && hasFewInputs(system))
@@ -33,6 +32,10 @@ static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoa
 
 static ReachabilityGoal goalOf(const Task &task) {
   return std::get<SafetyAim>(task.aim).wantDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
+}
+
+static bool hasWrongTrace(const ProgramAnswer &answer, const Task &task) {
+  return answer.run && !replays(*answer.run, goalOf(task) == ReachabilityGoal::Deadlock);
 }
 
 static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Budget &budget) {
@@ -116,6 +119,8 @@ public:
     answer.states = search.stateCount();
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
       answer.run = search.run();
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
     if (status == FiniteSearch::Status::Exhausted) {
       answer.verdict = Verdict::Holds;
       answer.reachesError = search.reachesError();
@@ -158,6 +163,8 @@ public:
     };
     ProgramAnswer answer =
         checkProgram(*task.programs, {.goal = goalOf(task), .wantInvariant = task.certify, .countsWork = true}, own);
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
     Finding finding = findingOf(answer, task, budget);
     if (finding.verdict() == Verdict::Unknown)
       return problem("no prover could decide it");
@@ -187,7 +194,10 @@ public:
                             .passes = passesOf(reductions)};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
-    return findingOf(checkProgram(*task.programs, how, budget), task, budget);
+    ProgramAnswer answer = checkProgram(*task.programs, how, budget);
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
+    return findingOf(answer, task, budget);
   }
 
 private:

@@ -100,6 +100,20 @@ struct Finding {
   Verdict verdict() const;
 };
 
+/// An engine has caught Tenon in a mistake. Unlike an obstacle, this is not left to the other engines, whose answer
+/// would cover it up.
+class InternalError : public llvm::ErrorInfo<InternalError> {
+public:
+  explicit InternalError(std::string sentence) : text(std::move(sentence)) {}
+  void log(llvm::raw_ostream &os) const override { os << text; }
+  std::error_code convertToErrorCode() const override { return llvm::inconvertibleErrorCode(); }
+
+  static char ID;
+
+private:
+  std::string text;
+};
+
 /// One way to answer questions. It keeps no state between runs.
 class Engine {
 public:
@@ -111,7 +125,8 @@ public:
 
   /// Why it cannot take the task, as a clause such as "the system has action priority"; empty if it can.
   virtual std::string obstacle(const Task &task) const = 0;
-  /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run.
+  /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run, or with an
+  /// InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
   /// run(), which also fails if there is an obstacle.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
@@ -125,11 +140,16 @@ public:
   virtual llvm::StringRef title() const { return name; }
   /// The sentence for the user about an obstacle.
   std::string refusal(llvm::Error obstacle) const;
+  /// The InternalError for a trace of this engine that does not replay.
+  llvm::Error wrongTrace() const;
 
   const llvm::StringRef name;    ///< What `--method` and `using` call it; empty if users do not choose it.
   const llvm::StringRef summary; ///< Its line in the help.
   const Input input;
 };
+
+/// Whether a run of programs has replayed, and ends in a violation unless it is to show a deadlock.
+bool replays(const ProgramRun &run, bool isDeadlock);
 
 /// The part that an engine has in `auto`, beside the direct search. All get the same share of a round, but the one that
 /// has covered the most states gets twice as much.
@@ -202,6 +222,8 @@ private:
 /// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
 /// again whenever its share has doubled, so another one may win there. The winner's trace is shortened and replayed.
 /// Each engine gets programs with a TermContext of its own.
+///
+/// After an InternalError the verdict is unknown, and Finding::reason has its message.
 ///
 /// With several jobs, the budget must not have a Budget::onWork.
 Finding decide(const Task &task, const EngineTable &table, const Budget &budget);

@@ -265,7 +265,7 @@ private:
         describeRun(program, sources, values, unboundedRun(options), Substitution(), std::move(listed), outcome);
     if (!outcome.isError()) {
       result.counterexample.reset();
-      return unknown("internal error: the counterexample does not fail when it is replayed");
+      return unknown("internal error: the counterexample does not fail when it is replayed; this is a fault in Tenon");
     }
     result.verdict = Verdict::Violated;
     if (options.certify)

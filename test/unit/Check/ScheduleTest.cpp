@@ -273,6 +273,48 @@ public:
   }
 };
 
+/// It says that the first state is a deadlock, and leaves it to the schedule to notice, or else notices it itself.
+class Dreamer : public Engine {
+public:
+  explicit Dreamer(bool wakes) : Engine("dreamer", "", Input::Network), wakes(wakes) {}
+  std::string obstacle(const Task & /*task*/) const override { return ""; }
+  llvm::Expected<Finding> run(const Task & /*task*/, const Budget & /*budget*/) const override {
+    if (wakes)
+      return wrongTrace();
+    Finding finding;
+    finding.found.emplace<SafetySearch>().deadlock.emplace();
+    finding.isRough = true;
+    return finding;
+  }
+
+private:
+  bool wakes;
+};
+
+TEST(Schedule, ATraceThatDoesNotReplayIsAnInternalError) {
+  for (bool wakes : {false, true}) {
+    auto table = std::make_shared<EngineTable>(eagerSchedule());
+    table->add(std::make_unique<Laggard>());
+    table->add(std::make_unique<Dreamer>(wakes), Turn());
+    LoweredText text("A = B[0], B[i:0..4999] = (a -> B[(i + 1) % 5000]).");
+    ASSERT_TRUE(text.ok()) << text.diagnostics();
+    text.budget.onProgress = nullptr;
+    std::vector<Answer> results;
+    for (llvm::StringRef method : {"auto", "dreamer", "direct"}) {
+      CheckOptions options{table, *table->findMethod(method)};
+      llvm::append_range(results, Checker(*text.lowering, options).ask({options, "A", Goal::Kind::DeadlockFree}));
+    }
+    ASSERT_EQ(results.size(), 3U);
+    for (const Answer &result : llvm::ArrayRef(results).drop_back()) {
+      EXPECT_EQ(result.verdict, Verdict::Unknown);
+      EXPECT_FALSE(result.counterexample);
+      for (llvm::StringRef words : {"internal error", "'dreamer'", "a fault in Tenon"})
+        EXPECT_TRUE(llvm::StringRef(result.reason).contains(words)) << result.reason;
+    }
+    EXPECT_EQ(results.back().verdict, Verdict::Holds);
+  }
+}
+
 TEST(Schedule, ANewEngineIsOneRow) {
   auto table = std::make_shared<EngineTable>(eagerSchedule());
   table->add(std::make_unique<Laggard>());
