@@ -52,6 +52,7 @@ private:
 
   z3::expr translateNode(Term term);
   z3::expr constant(Term term);
+  static z3::expr choice(const z3::expr &condition, const z3::expr &then, const z3::expr &otherwise);
   z3::expr arithmetic(Term term, const std::vector<z3::expr> &operands);
   z3::expr division(Term term, const z3::expr &dividend, const z3::expr &divisor);
   z3::expr bitwise(Term term, const std::vector<z3::expr> &operands);

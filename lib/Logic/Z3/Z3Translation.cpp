@@ -114,6 +114,20 @@ z3::expr Z3Bridge::equality(Term term, const z3::expr &left, const z3::expr &rig
   return z3::mk_and(parts);
 }
 
+/// Z3 4.8 ends the process if it looks for an implicant and meets `false` within a formula. The constructors of terms
+/// fold truth values into all other connectives, so this is the only place where one could stay.
+z3::expr Z3Bridge::choice(const z3::expr &condition, const z3::expr &then, const z3::expr &otherwise) {
+  if (then.is_true())
+    return condition || otherwise;
+  if (then.is_false())
+    return !condition && otherwise;
+  if (otherwise.is_true())
+    return !condition || then;
+  if (otherwise.is_false())
+    return condition && then;
+  return z3::ite(condition, then, otherwise);
+}
+
 /// Z3's `div` and `mod` leave a remainder that is not negative; ours, as C's, has the sign of the dividend.
 z3::expr Z3Bridge::division(Term term, const z3::expr &dividend, const z3::expr &divisor) {
   bool isQuotient = term->op() == TermOp::Divide;
@@ -257,7 +271,7 @@ z3::expr Z3Bridge::translateNode(Term term) {
   case TermOp::Equal:
     return equality(term, operands[0], operands[1]);
   case TermOp::IfThenElse:
-    return z3::ite(operands[0], operands[1], operands[2]);
+    return choice(operands[0], operands[1], operands[2]);
   case TermOp::Select:
     return z3::select(operands[0], operands[1]);
   case TermOp::Fill:
