@@ -27,12 +27,12 @@ static bool hasVariables(Term term, ArrayRef<Term> variables) {
 
 /// The result of a tactic on a formula, as one term; null if it is none.
 static Term apply(Z3Bridge &bridge, const char *name, const z3::expr &formula, const Budget &budget) {
-  Watch watch([&] { bridge.context.interrupt(); }, budget);
+  Watch watch([&] { bridge.interrupt(); }, budget);
   try {
     z3::goal goal(bridge.context);
     goal.add(formula);
     z3::tactic tactic = z3::tactic(bridge.context, name) & z3::tactic(bridge.context, "ctx-simplify");
-    z3::apply_result subgoals = tactic(goal);
+    z3::apply_result subgoals = bridge.reason([&] { return tactic(goal); });
     watch.stop();
     std::vector<Term> parts;
     for (unsigned i = 0; i < subgoals.size(); ++i) {
@@ -76,7 +76,7 @@ Term eliminate(SmtContext &context, ArrayRef<Term> variables, Term condition, co
 static z3::model completed(Z3Bridge &bridge, const z3::model &model, Term condition) {
   z3::model result(bridge.context);
   for (Term variable : variableTermsOf(condition)) {
-    z3::expr name = bridge.translate(variable), value = model.eval(name, true);
+    z3::expr name = bridge.translate(variable), value = bridge.reason([&] { return model.eval(name, true); });
     z3::func_decl declaration = name.decl();
     result.add_const_interp(declaration, value);
   }
@@ -86,11 +86,14 @@ static z3::model completed(Z3Bridge &bridge, const z3::model &model, Term condit
 /// What is left of a conjunction of literals that the model makes true; null if there is no term for it.
 static Term projectModel(Z3Bridge &bridge, const z3::model &model, const std::vector<Z3_app> &bound,
                          const z3::expr &condition) {
-  z3::expr implicant(bridge.context, Z3_model_extrapolate(bridge.context, model, condition));
+  z3::expr implicant(bridge.context,
+                     bridge.reason([&] { return Z3_model_extrapolate(bridge.context, model, condition); }));
   bridge.context.check_error();
   std::vector<Z3_app> variables = bound;
-  z3::expr projected(bridge.context, Z3_qe_model_project(bridge.context, model, static_cast<unsigned>(variables.size()),
-                                                         variables.data(), implicant));
+  z3::expr projected(bridge.context, bridge.reason([&] {
+    return Z3_qe_model_project(bridge.context, model, static_cast<unsigned>(variables.size()), variables.data(),
+                               implicant);
+  }));
   bridge.context.check_error();
   return bridge.read(projected);
 }
@@ -113,7 +116,7 @@ Projection project(SmtContext &context, ArrayRef<Term> variables, Term condition
     bridge.setEffort(solver, DefaultSmtEffort / 10);
     solver.add(formula);
     for (unsigned i = 0; i <= maxModels && budget.exceeded() == Budget::Limit::None; ++i) {
-      z3::check_result answer = solver.check();
+      z3::check_result answer = bridge.reason([&] { return solver.check(); });
       if (answer != z3::sat) {
         result.complete = answer == z3::unsat;
         break;

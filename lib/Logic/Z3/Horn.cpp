@@ -164,7 +164,7 @@ void HornSolver::findPossible() {
   for (const HornClause &clause : problem.clauses) {
     solver.push();
     solver.add(bridge.translate(clause.constraint));
-    isPossible.push_back(solver.check() != z3::unsat);
+    isPossible.push_back(bridge.reason([&] { return solver.check(); }) != z3::unsat);
     solver.pop();
   }
 }
@@ -192,7 +192,8 @@ bool HornSolver::readSolution(HornAnswer &answer) {
     z3::expr_vector names(bridge.context);
     for (Term parameter : parameters)
       names.push_back(bridge.translate(parameter));
-    z3::expr cover = engine.get_cover_delta(-1, relations[number]);
+    z3::expr cover =
+        bridge.reason([&, relation = relations[number]]() mutable { return engine.get_cover_delta(-1, relation); });
     if (!readLemmas(cover.substitute(names), names, answer.solution.emplace_back()))
       return false;
   }
@@ -211,15 +212,15 @@ HornAnswer HornSolver::solve(const Budget &budget) {
   query.push_back(failure);
   if (options.effort != 0)
     bridge.context.set("rlimit", static_cast<int>(std::min<uint64_t>(options.effort, INT32_MAX)));
-  Watch watch([this] { bridge.context.interrupt(); }, budget);
+  Watch watch([this] { bridge.interrupt(); }, budget);
   z3::check_result result = z3::unknown;
   try {
-    result = engine.query(query);
+    result = bridge.reason([&] { return engine.query(query); });
   } catch (const z3::exception &exception) {
     answer.reason = exception.msg();
   }
   watch.stop();
-  answer.levels = engine.get_num_levels(failure);
+  answer.levels = bridge.reason([&] { return engine.get_num_levels(failure); });
   if (result == z3::unknown && answer.reason.empty())
     answer.reason = engine.reason_unknown();
   if (result == z3::sat)

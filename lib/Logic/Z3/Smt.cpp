@@ -29,7 +29,7 @@ Z3Bridge &SmtContext::z3() const {
 }
 
 SmtWatch::SmtWatch(SmtContext &context, const Budget &budget)
-    : watch(std::make_unique<Watch>([&context] { context.z3().context.interrupt(); }, budget)) {}
+    : watch(std::make_unique<Watch>([&context] { context.z3().interrupt(); }, budget)) {}
 SmtWatch::~SmtWatch() {
   watch->stop();
 }
@@ -44,7 +44,7 @@ SmtSolver::Engine::Engine(Z3Bridge &z3Bridge, uint64_t maxEffort, SmtTheory smtT
 
 SmtAnswer SmtSolver::Engine::take(z3::solver &from, z3::check_result answer) {
   if (answer == z3::sat) {
-    model = from.get_model();
+    model = bridge.reason([&] { return from.get_model(); });
     return SmtAnswer::Satisfiable;
   }
   if (answer == z3::unsat)
@@ -55,10 +55,10 @@ SmtAnswer SmtSolver::Engine::take(z3::solver &from, z3::check_result answer) {
 
 /// Interrupted when the budget ends.
 SmtAnswer SmtSolver::Engine::checkWatched(z3::solver &with, const z3::expr_vector &assumed, const Budget &budget) {
-  Watch watch([this] { bridge.context.interrupt(); }, budget);
+  Watch watch([this] { bridge.interrupt(); }, budget);
   z3::check_result answer = z3::unknown;
   try {
-    answer = with.check(assumed);
+    answer = bridge.reason([&] { return with.check(assumed); });
   } catch (const z3::exception &exception) {
     // As when it does not know.
     reason = exception.msg();
@@ -133,7 +133,7 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   if (isNumeric && isUnsatisfiableInNumbers(budget))
     return SmtAnswer::Unsatisfiable;
   bridge.setEffort(solver, std::min(ShortEffort, effort), theory);
-  SmtAnswer answer = take(solver, solver.check(assumed));
+  SmtAnswer answer = take(solver, bridge.reason([&] { return solver.check(assumed); }));
   // About clauses everything is known, and the solver gives no reason.
   bool isCut =
       theory == SmtTheory::Bits || StringRef(reason).contains("resource") || StringRef(reason).contains("cancel");
@@ -203,7 +203,8 @@ std::optional<DataValue> SmtSolver::Engine::value(Term term) {
     return std::nullopt;
   DataValue result{term->sort(), {}};
   auto add = [&](Term scalar) {
-    std::optional<Rational> number = bridge.readValue(model->eval(bridge.translate(scalar), true));
+    std::optional<Rational> number =
+        bridge.readValue(bridge.reason([&] { return model->eval(bridge.translate(scalar), true); }));
     if (number)
       result.elements.push_back(*number);
     return number.has_value();
@@ -229,12 +230,12 @@ void SmtSolver::setEffort(uint64_t effort) {
 }
 
 void SmtSolver::push() {
-  engine->guarded([&] { engine->solver.push(); });
+  engine->guarded([&] { engine->bridge.contain([&] { engine->solver.push(); }); });
   ++engine->levels;
 }
 
 void SmtSolver::pop(unsigned levels) {
-  engine->guarded([&] { engine->solver.pop(levels); });
+  engine->guarded([&] { engine->bridge.contain([&] { engine->solver.pop(levels); }); });
   engine->levels -= levels;
   for (auto entry = engine->names.begin(); entry != engine->names.end();)
     entry = entry->second.level > engine->levels ? engine->names.erase(entry) : std::next(entry);

@@ -5,8 +5,11 @@
 
 #include "tenon/Logic/Smt.h"
 
+#include "llvm/ADT/STLFunctionalExtras.h"
+
 #include "z3++.h"
 
+#include <atomic>
 #include <unordered_map>
 
 namespace tenon {
@@ -14,10 +17,26 @@ namespace tenon {
 /// A Z3 context and what of the terms it knows. Every function may throw z3::exception.
 class Z3Bridge {
 public:
-  explicit Z3Bridge(TermContext &terms);
+  explicit Z3Bridge(TermContext &terms) : Z3Bridge(terms, std::make_unique<z3::context>()) {}
 
-  z3::context context;
+  z3::context &context;
   TermContext &terms;
+
+  /// Makes a call in which Z3 reasons, and so may fail in ways that it does not report: see callWithoutEnding(). Such a
+  /// failure becomes a z3::exception, and so does each later call, since the context is then in an unknown state.
+  void contain(llvm::function_ref<void()> call);
+  /// The same for a call with a result.
+  template <typename Call> auto reason(Call call) {
+    std::optional<decltype(call())> result;
+    contain([&] { result.emplace(call()); });
+    return std::move(*result);
+  }
+
+  /// Any thread may call it. After a failure, Z3 would turn to a frame that is gone.
+  void interrupt() {
+    if (!hasFailed)
+      context.interrupt();
+  }
 
   z3::sort sortOf(const Sort &sort);
   z3::expr translate(Term term);
@@ -44,6 +63,8 @@ public:
   uint32_t countedEffort = 0; ///< What a budget has been told of.
 
 private:
+  Z3Bridge(TermContext &terms, std::unique_ptr<z3::context> own);
+
   struct Entry {
     z3::expr expression; ///< Keeps the id alive.
     Term term;
@@ -72,9 +93,15 @@ private:
   Term readFlooredDivision(Z3_decl_kind kind, Term dividend, Term divisor);
   Term foldTerms(TermOp op, llvm::ArrayRef<Term> operands);
 
+  std::atomic<bool> hasFailed = false;
+  std::unique_ptr<z3::context> owned; ///< It outlives the expressions below.
   std::unordered_map<Term, z3::expr> translated;
   std::unordered_map<unsigned, Entry> readTerms;
 };
+
+/// Returns false if Z3 tries to end the process during the call, as it does when one of its own assertions fails. The
+/// frames of the call are then left without their destructors.
+bool callWithoutEnding(llvm::function_ref<void()> call);
 
 /// As Z3 and the interpreter of terms write it.
 std::string toDecimal(const llvm::DynamicAPInt &number);

@@ -3,7 +3,10 @@
 #include "Z3Bridge.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/BuryPointer.h"
 #include "llvm/Support/raw_ostream.h"
+
+#include <stdexcept>
 
 using namespace llvm;
 
@@ -16,8 +19,22 @@ std::string toDecimal(const DynamicAPInt &number) {
   return text;
 }
 
-Z3Bridge::Z3Bridge(TermContext &termContext) : terms(termContext) {
+Z3Bridge::Z3Bridge(TermContext &termContext, std::unique_ptr<z3::context> own)
+    : context(*own), terms(termContext), owned(std::move(own)) {
   Z3_toggle_warning_messages(false);
+}
+
+void Z3Bridge::contain(function_ref<void()> call) {
+  try {
+    if (!hasFailed && callWithoutEnding(call))
+      return;
+  } catch (const std::logic_error &) {
+    // Z3 catches only its own exceptions. Those for a lack of memory or threads go on to the host.
+  }
+  // To take the context apart, Z3 would have to trust what it holds.
+  if (!hasFailed.exchange(true))
+    BuryPointer(std::move(owned));
+  throw z3::exception("Z3 has failed, which is a fault in the solver");
 }
 
 z3::solver Z3Bridge::quickSolver() {

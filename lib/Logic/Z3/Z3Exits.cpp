@@ -1,0 +1,135 @@
+//===- Z3Exits.cpp - Z3 does not end the process --------------------------===//
+//
+// Z3 calls exit() when one of its assertions fails, and has no setting against that. The linker's --wrap does not reach
+// into a shared library, and to define exit() would change it for a program that Tenon is a guest in. So the entries by
+// which Z3 alone finds exit() and abort() are pointed here. Z3 is compiled in the belief that these do not throw, so
+// the way back is a jump.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Z3Bridge.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+#include <csetjmp>
+#include <cstdlib>
+
+#include <link.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// It is null outside of callWithoutEnding().
+static thread_local std::jmp_buf *wayBack = nullptr;
+
+[[noreturn]] static void exitOfZ3(int code) {
+  if (wayBack)
+    std::longjmp(*wayBack, 1);
+  std::exit(code);
+}
+
+[[noreturn]] static void abortOfZ3() {
+  if (wayBack)
+    std::longjmp(*wayBack, 1);
+  std::abort();
+}
+
+namespace {
+
+/// While it lives, Z3 calls the two functions above. Where the system does not allow that, nothing changes.
+class RedirectedExits {
+public:
+  RedirectedExits() {
+    dl_iterate_phdr([](dl_phdr_info *object, size_t,
+                       void *self) { return int(static_cast<RedirectedExits *>(self)->visit(*object)); },
+                    this);
+  }
+  /// The library of Tenon may be unloaded while Z3 stays.
+  ~RedirectedExits() {
+    for (auto [entry, target] : originals)
+      replace(entry, target);
+  }
+  RedirectedExits(const RedirectedExits &) = delete;
+  RedirectedExits &operator=(const RedirectedExits &) = delete;
+
+private:
+  bool visit(const dl_phdr_info &object);
+  void redirect(uintptr_t base, const ElfW(Dyn) * tags);
+  void replace(uintptr_t entry, uintptr_t target) const;
+
+  uintptr_t protectedBegin = 0, protectedEnd = 0; ///< The loader has made the whole pages in between read-only.
+  std::vector<std::pair<uintptr_t, uintptr_t>> originals;
+};
+
+} // namespace
+
+/// Returns whether the object is Z3, which is where the text of its version lies.
+bool RedirectedExits::visit(const dl_phdr_info &object) {
+  auto version = reinterpret_cast<uintptr_t>(Z3_get_full_version());
+  const ElfW(Dyn) *tags = nullptr;
+  bool isZ3 = false;
+  protectedBegin = protectedEnd = 0;
+  for (const ElfW(Phdr) & segment : ArrayRef(object.dlpi_phdr, object.dlpi_phnum)) {
+    uintptr_t begin = object.dlpi_addr + segment.p_vaddr, end = begin + segment.p_memsz;
+    isZ3 |= segment.p_type == PT_LOAD && begin <= version && version < end;
+    if (segment.p_type == PT_DYNAMIC)
+      tags = reinterpret_cast<const ElfW(Dyn) *>(begin);
+    if (segment.p_type == PT_GNU_RELRO)
+      std::tie(protectedBegin, protectedEnd) = std::pair(begin, end);
+  }
+  if (isZ3 && tags)
+    redirect(object.dlpi_addr, tags);
+  return isZ3;
+}
+
+void RedirectedExits::redirect(uintptr_t base, const ElfW(Dyn) * tags) {
+  auto valueOf = [&](int wanted) -> uintptr_t {
+    const ElfW(Dyn) *tag = tags;
+    while (tag->d_tag != DT_NULL && tag->d_tag != wanted)
+      ++tag;
+    return tag->d_tag == wanted ? tag->d_un.d_val : 0;
+  };
+  // Only some loaders turn the offsets in the tags into addresses.
+  auto addressOf = [&](int wanted) { return valueOf(wanted) + (valueOf(wanted) < base ? base : 0); };
+  const auto *symbols = reinterpret_cast<const ElfW(Sym) *>(addressOf(DT_SYMTAB));
+  const auto *names = reinterpret_cast<const char *>(addressOf(DT_STRTAB));
+  if (sizeof(void *) != 8 || valueOf(DT_PLTREL) == DT_REL)
+    return;
+  // Calls go through the second table if Z3 is compiled with -fno-plt.
+  for (auto [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), std::pair(DT_RELA, DT_RELASZ)})
+    for (const Elf64_Rela &relocation :
+         ArrayRef(reinterpret_cast<const Elf64_Rela *>(addressOf(table)), valueOf(size) / sizeof(Elf64_Rela))) {
+      StringRef name = names + symbols[ELF64_R_SYM(relocation.r_info)].st_name;
+      if (name != "exit" && name != "abort")
+        continue;
+      uintptr_t entry = base + relocation.r_offset;
+      originals.emplace_back(entry, *reinterpret_cast<uintptr_t *>(entry));
+      replace(entry, name == "exit" ? reinterpret_cast<uintptr_t>(exitOfZ3) : reinterpret_cast<uintptr_t>(abortOfZ3));
+    }
+}
+
+void RedirectedExits::replace(uintptr_t entry, uintptr_t target) const {
+  auto pageSize = static_cast<uintptr_t>(sysconf(_SC_PAGESIZE));
+  uintptr_t page = entry / pageSize * pageSize;
+  bool isProtected = page + pageSize > protectedBegin && page + pageSize <= protectedEnd;
+  if (isProtected && mprotect(reinterpret_cast<void *>(page), pageSize, PROT_READ | PROT_WRITE) != 0)
+    return;
+  *reinterpret_cast<uintptr_t *>(entry) = target;
+  if (isProtected)
+    mprotect(reinterpret_cast<void *>(page), pageSize, PROT_READ);
+}
+
+bool callWithoutEnding(function_ref<void()> call) {
+  static const RedirectedExits Redirected;
+  std::jmp_buf here;
+  SaveAndRestore inCall(wayBack, &here);
+  if (setjmp(here) != 0)
+    return false;
+  call();
+  return true;
+}
+
+} // namespace tenon
