@@ -283,6 +283,48 @@ void CElaborator::copyParameters(std::vector<StmtId> &items) {
   }
 }
 
+/// In the tasks of SV-COMP, to call one of these is the error. Their bodies only say what a compiled task does then.
+static constexpr llvm::StringLiteral ErrorFunctions[] = {"reach_error", "__VERIFIER_error", "__assert_fail"};
+
+static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
+  return expr && (expr->name == name ||
+                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentions(part, name); }));
+}
+
+static bool namesFailure(const ast::CStmt *stmt) {
+  auto isNamed = [&](llvm::StringRef name) { return mentions(stmt->expr, name); };
+  return stmt && (isNamed("assert") || llvm::any_of(ErrorFunctions, isNamed) || namesFailure(stmt->first) ||
+                  namesFailure(stmt->second) || llvm::any_of(stmt->items, namesFailure));
+}
+
+/// The assertion that a call of the function stands for, whatever its body does, or None. A `__VERIFIER_assert` that
+/// reports its failure needs none.
+StmtId CElaborator::claimOfCall(const ast::CFunction &declared) {
+  bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
+  if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
+                   declared.parameters.front().name.name.empty() || namesFailure(declared.body)))
+    return None;
+  llvm::SaveAndRestore isFixed(inClaim, true);
+  ast::CExpr claimed;
+  claimed.source = claimed.mark = declared.name.source;
+  ExprId test = None;
+  if (isError) {
+    UnitScope scope(*this, newUnit(UnitKind::Condition, claimed.source.range, true));
+    test = truth(number(0, ScalarType::integer(), &claimed, true));
+  } else {
+    claimed.kind = ast::CExpr::Kind::Name;
+    claimed.name = declared.parameters.front().name.name;
+    test = condition(&claimed, UnitKind::Condition, true);
+  }
+  if (test == None)
+    return None;
+  // It stands where the body begins, which is where most bodies fail by themselves.
+  llvm::ArrayRef<const ast::CStmt *> items = declared.body->items;
+  StmtId id = add(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
+  program.stmts[id].expr = test;
+  return id;
+}
+
 void CElaborator::defineFunction(uint32_t number) {
   const Callable &callable = callables[number];
   const ast::CFunction &declared = callable.declaration;
@@ -292,14 +334,9 @@ void CElaborator::defineFunction(uint32_t number) {
   instance = callable.instance;
   llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
   llvm::SaveAndRestore isFixed(inClaim, isClaimHelper(declared.name.name));
-  if (declared.name.name == "reach_error" && declared.body->items.empty())
-    diagnostics
-        .warning(Warning::IgnoredConstruct, declared.name.source.range,
-                 "`reach_error` does nothing, so a call of it is no error")
-        .note("`assert(0);` in its body makes it one");
   undeclared.clear();
   scopes.assign(1, Scope());
-  std::vector<StmtId> lengths = defineParameters(declared);
+  std::vector<StmtId> prologue = defineParameters(declared);
   Function &result = program.functions[function];
   result.name = declared.name.name.str();
   result.isLibrary = isLibrary;
@@ -314,10 +351,12 @@ void CElaborator::defineFunction(uint32_t number) {
     result.resultVariable = addVariable(type, {declared.name.name, {}});
     program.variables.back().isHidden = true;
   }
+  if (StmtId claim = isLibrary ? None : claimOfCall(declared); claim != None)
+    prologue.push_back(claim);
   StmtId body = block(declared.body);
   std::vector<StmtId> first = std::exchange(temporaries, {});
   copyParameters(first);
-  llvm::append_range(first, lengths);
+  llvm::append_range(first, prologue);
   std::vector<StmtId> &items = program.stmts[body].items;
   items.insert(items.begin(), first.begin(), first.end());
   program.functions[function].body = body;
@@ -762,11 +801,6 @@ void CElaborator::declare(const ast::CDeclaration &declaration, std::vector<Stmt
     scopes.back()[prototype.name] = linkedScope(prototype.name).lookup(prototype.name);
   for (const ast::CDeclarator &item : declaration.items)
     declareLocal(declaration, item, items);
-}
-
-static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
-  return expr && (expr->name == name ||
-                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentions(part, name); }));
 }
 
 void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::CDeclarator &item,

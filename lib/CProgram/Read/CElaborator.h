@@ -176,6 +176,7 @@ private:
   seq::StmtId loop(const ast::CStmt *stmt);
   seq::StmtId returnStatement(const ast::CStmt *stmt);
   seq::StmtId jump(const ast::CStmt *stmt, seq::StmtKind kind, llvm::StringRef word);
+  seq::StmtId claimOfCall(const ast::CFunction &declared);
   seq::StmtId add(seq::StmtKind kind, llvm::SMRange range);
   seq::StmtId evaluation(ExprId expr, llvm::SMRange range);
   ExprId condition(const ast::CExpr *expr, seq::UnitKind kind, bool isFixed = false);
