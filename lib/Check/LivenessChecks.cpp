@@ -1,5 +1,6 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
+#include "BlindFormulas.h"
 #include "BoundedActions.h"
 #include "LiveSystem.h"
 #include "ProgramGoals.h"
@@ -67,24 +68,6 @@ private:
   std::vector<std::string> list;
 };
 } // namespace
-
-/// Whether some action or fluent stands in a formula under an even number of negations.
-static bool asksForSomething(const TemporalFormula &formula, bool isNegated) {
-  using Op = TemporalFormula::Op;
-  if (formula.op == Op::Action || formula.op == Op::Fluent)
-    return !isNegated;
-  bool negatesLeft = formula.op == Op::Not || formula.op == Op::Implies;
-  return formula.op == Op::Iff || (formula.lhs && asksForSomething(*formula.lhs, isNegated != negatesLeft)) ||
-         (formula.rhs && asksForSomething(*formula.rhs, isNegated));
-}
-
-/// Whether each action that a formula looks at violates it (`[]!crash`), or has to cease (`<>[]!jam`).
-static bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
-  if (!isSafety(question.model, question.formula))
-    return !asksForSomething(question.formula, false);
-  std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget);
-  return !monitor || labelsDoneBy(*monitor, /*isProperty=*/true).empty();
-}
 
 void Checker::markIfVacuous(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
                             const FormulaQuestion *formula) {
@@ -157,7 +140,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   std::vector<ProgressRequirement> requirements;
   Alphabet occurring = network.visibleAlphabet();
   for (const ProgressTest *test : tests)
-    warnOfAbsentLabels(*test, system, occurring);
+    warnOfAbsentLabels(*test, question, occurring);
   for (const ProgressTest *test : tests)
     requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
                             lowering.overValues(test->labels, occurring), false});
@@ -193,6 +176,10 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   std::vector<LabelId> named;
   for (const ProgressRequirement &requirement : requirements)
     append_range(named, concat<const LabelId>(requirement.condition, requirement.labels));
+  // The instances of an indexed test share their place.
+  DenseMap<const char *, std::vector<LabelId>> conditions;
+  for (auto [test, requirement] : zip(tests, requirements))
+    append_range(conditions[test->range.Start.getPointer()], requirement.condition);
   // An indexed goal that is expected to fail fails if one of its instances does.
   bool anyViolated = any_of(search.violations, [](const auto &violations) { return violations.count != 0; });
   bool onlyViolated = question.expectation == Expectation::Violated && anyViolated;
@@ -221,6 +208,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     }
     if (question.aim)
       markIfVacuous(result, named, occurring);
+    if (!tests.empty() && result.verdict == Verdict::Holds && !result.vacuous && (question.aim || isOnlyTarget))
+      markIfVacuous(result, conditions[tests[i]->range.Start.getPointer()], occurring);
     add(question, std::move(result));
   }
 }
@@ -283,6 +272,15 @@ static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowerin
   return place.isValid() ? place : assertion.name.range;
 }
 
+/// `; the system does a[1..2]`, if it has some of these actions with another prefix or index.
+static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
+  std::vector<LabelId> moved;
+  copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
+    return actions.usesOf(label).empty() && !actions.reprefixed(actions.nameOf(label)).empty();
+  });
+  return moved.empty() ? "" : "; " + actions.describeLikely(moved);
+}
+
 void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, StringRef system,
                                  const Alphabet &occurring) {
   std::vector<LabelId> labels;
@@ -294,27 +292,82 @@ void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQ
   absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
   bool many = absent.size() > 1;
   const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-  std::string text = spelling.mostTelling(absent);
+  std::string text = spelling.mostTelling(absent), offer = spelling.suggestion(text);
+  if (offer.empty())
+    offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
   lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
                                     "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
                                         assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
                                         " does not have " + (many ? "them" : "it") + ", or hides " +
-                                        (many ? "them" : "it") + spelling.suggestion(text));
+                                        (many ? "them" : "it") + offer);
 }
 
-/// A set of actions none of which occurs says nothing. It is warned about where it seems to be a slip.
-void Checker::warnOfAbsentLabels(const ProgressTest &test, StringRef system, const Alphabet &occurring) {
+/// A set of actions none of which occurs says nothing, and gets a warning where it seems to be misspelt. Other absent
+/// actions get a remark if the system has them under another prefix or index, or if a set has no others and the test is
+/// meant for this system.
+void Checker::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring) {
+  const LabelTable &table = *lowering.theModel().labels;
+  auto occurs = [&](LabelId label) {
+    return any_of(lowering.overValues(label, occurring), [&](LabelId value) { return occurring.contains(value); });
+  };
+  auto message = [&](const std::string &action) {
+    return "'" + action + "' of progress test '" + test.name + "' never occurs: " + question.system +
+           " does not have it, or hides it";
+  };
   for (const std::vector<LabelId> *labels : {&test.condition, &test.labels}) {
-    if (labels->empty() ||
-        any_of(lowering.overValues(*labels, occurring), [&](LabelId label) { return occurring.contains(label); }))
+    std::vector<LabelId> absent;
+    copy_if(*labels, std::back_inserter(absent), std::not_fn(occurs));
+    if (absent.empty())
       continue;
+    bool isEmpty = absent.size() == labels->size();
     const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-    std::string text = spelling.mostTelling(texts(*lowering.theModel().labels, *labels));
-    if (!spelling.nearest(text).empty() && warned.insert("progress " + test.name).second)
-      lowering.theDiagnostics().warning(Warning::AbsentAction, test.range,
-                                        "'" + text + "' of progress test '" + test.name + "' never occurs: " + system +
-                                            " does not have it, or hides it" + spelling.suggestion(text));
+    std::string text = isEmpty ? spelling.mostTelling(texts(table, absent)) : "";
+    if (isEmpty && !spelling.nearest(text).empty()) {
+      if (warned.insert("progress " + test.name).second)
+        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range, message(text) + spelling.suggestion(text));
+      continue;
+    }
+    if (!options.review || question.expectation == Expectation::Vacuous)
+      continue;
+    const SystemActions &actions = lowering.memo<LastActions>().actionsOf(question.system, lowering);
+    auto moved = find_if(absent, [&](LabelId label) { return !offerFor(label, actions).empty(); });
+    if (moved != absent.end())
+      text = table.text(*moved).str();
+    if ((moved != absent.end() || (isEmpty && (question.aim || isOnlyTarget))) && lowering.isFirstWarningAt(test.range))
+      lowering.theDiagnostics().remark(Warning::AbsentAction, test.range, message(text) + offerFor(absent, actions));
   }
+}
+
+std::string Checker::whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
+                              const FormulaOverValues *over, const Finding &finding, StringRef name) {
+  auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
+  auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
+    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    constexpr Work LeastWork = 1000 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(LeastWork + 2 * finding.work);
+    Question unasked = asked;
+    unasked.method = {};
+    Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {
+      Task task = taskOn(system, unasked, std::move(aim));
+      task.jobs = 1;
+      return tenon::decide(task, *options.engines, share);
+    });
+    const auto &search = std::get<AcceptanceSearch>(found.found);
+    return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
+  };
+  Alphabet occurring = over ? over->occurring : system.network.visibleAlphabet();
+  // The graph has looked at the conditions already, so one that never changes settles a formula by right.
+  bool hasConditions = any_of(fluentsOf(formula.formula),
+                              [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
+  HeldFormula held{formula, occurring, lowering.theBudget(), !finding.engine && !hasConditions, labelsOf, isViolated};
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
+  if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
+    return actions.describeUnseen(name.str(), absent);
+  return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
+                                                 " has none; `fair weak` also counts the runs that end"
+                                           : "";
 }
 
 void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
@@ -432,6 +485,10 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     collectLabels(question.model, question.formula, labels);
     markIfVacuous(result, labels, occurring, &question);
   }
+  if (isMeant && options.review && result.verdict == Verdict::Holds && !result.vacuous)
+    if (std::string why = whyBlind(asked, *live, question, expanded ? &*expanded : nullptr, finding, result.property);
+        !why.empty())
+      result.setVacuous(why);
   add(asked, std::move(result));
 }
 

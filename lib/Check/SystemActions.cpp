@@ -95,6 +95,15 @@ std::vector<LabelId> SystemActions::reprefixed(StringRef name) const {
   return found;
 }
 
+std::vector<LabelId> SystemActions::meantBy(LabelId absent) const {
+  std::vector<LabelId> found = reprefixed(nameOf(absent));
+  if (!found.empty())
+    return found;
+  if (auto near = respelt(nameOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
+    found.push_back(near.front().second);
+  return found;
+}
+
 std::vector<LabelId> SystemActions::shifted(StringRef name) const {
   std::vector<LabelId> found;
   for (StringRef part : split(name, '.')) {

@@ -42,6 +42,8 @@ public:
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(llvm::StringRef name) const;
   /// With a prefix or an index more, or less.
   std::vector<LabelId> reprefixed(llvm::StringRef name) const;
+  /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
+  std::vector<LabelId> meantBy(LabelId absent) const;
   /// With one number that is larger or smaller by one.
   std::vector<LabelId> shifted(llvm::StringRef name) const;
 

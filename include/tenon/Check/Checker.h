@@ -11,6 +11,7 @@
 
 namespace tenon {
 
+class FormulaOverValues;
 struct LiveSystem;
 class Review;
 
@@ -123,9 +124,12 @@ private:
   Task taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
   void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
+  /// For a formula that holds, says why nothing was checked; empty if something was. `over` may be null.
+  std::string whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
+                       const FormulaOverValues *over, const Finding &finding, llvm::StringRef name);
   void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,
                           const Alphabet &occurring);
-  void warnOfAbsentLabels(const ProgressTest &test, llvm::StringRef system, const Alphabet &occurring);
+  void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring);
   Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
                         size_t number) const;
 

@@ -17,12 +17,14 @@ public:
   FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
                     const Lowering &lowering);
 
+  /// The labels of the system that stand for these actions.
+  std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
+
   Alphabet occurring;
   Model model;
   TemporalFormulaRef formula;
 
 private:
-  std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
   TemporalFormulaRef expand(const TemporalFormula *source) const;
 
   const Lowering &lowering;
