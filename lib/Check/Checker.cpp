@@ -8,6 +8,7 @@
 #include "WatchedVariables.h"
 
 #include "tenon/Certify/CertifyRefinement.h"
+#include "tenon/Check/OpenVariables.h"
 #include "tenon/Check/Review.h"
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -494,25 +495,32 @@ void Checker::checkRefines(const Question &question) {
   LtsRef right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : nullptr;
   if (!right)
     return addLimit(question);
-  Expected<ComparisonResult> comparison = refinesTraces(*left, *right, lowering.theBudget());
-  if (!comparison) {
-    lowering.outOfBudget(comparison.takeError());
+  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
+    Expected<ComparisonResult> comparison = refinesTraces(*one, *other, lowering.theBudget());
+    if (!comparison)
+      return comparison.takeError();
+    Answer result;
+    result.kind = CheckKind::Refinement;
+    result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
+    if (!comparison->equivalent) {
+      Run counterexample;
+      for (const std::string &action : comparison->trace)
+        counterexample.trace.emplace_back().action = action;
+      result.counterexample = std::move(counterexample);
+      result.reason = question.property + " does not have this trace of " + question.system;
+    }
+    if (options.certify && comparison->equivalent)
+      setCertified(result, certifyRefinement(*one, *other, lowering.theBudget()));
+    else if (options.certify)
+      result.certified = certifyDifference(*one, *other, *comparison);
+    return result;
+  };
+  Answer result;
+  if (Error error = compare(left, right).moveInto(result)) {
+    lowering.outOfBudget(std::move(error));
     return addLimit(question);
   }
-  Answer result;
-  result.kind = CheckKind::Refinement;
-  result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
-  if (!comparison->equivalent) {
-    Run counterexample;
-    for (const std::string &action : comparison->trace)
-      counterexample.trace.emplace_back().action = action;
-    result.counterexample = std::move(counterexample);
-    result.reason = question.property + " does not have this trace of " + question.system;
-  }
-  if (options.certify && comparison->equivalent)
-    setCertified(result, certifyRefinement(*left, *right, lowering.theBudget()));
-  else if (options.certify)
-    result.certified = certifyDifference(*left, *right, *comparison);
+  compareAmongOthers(result, {lowering, question.system}, {lowering, question.property}, compare);
   add(question, std::move(result));
 }
 

@@ -5,6 +5,7 @@
 #include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Certify/CertifySimulation.h"
+#include "tenon/Check/OpenVariables.h"
 
 using namespace llvm;
 
@@ -71,10 +72,8 @@ static std::optional<Network> networkOf(const SimulationSide &side) {
   return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
 }
 
-static void certifyResult(const SimulationSide &left, const Lts &right, const SimulationOptions &options,
-                          const SimulationSearch &search, Answer &result) {
-  const Budget &budget = left.lowering.theBudget();
-  LtsRef composed = left.lowering.ltsNamed(left.name);
+static void certifyResult(const LtsRef &composed, const Lts &right, const SimulationOptions &options,
+                          const SimulationSearch &search, const Budget &budget, Answer &result) {
   if (composed && !search.simulated) {
     result.certified = certifyTree(*composed, right, options, search.tree);
     return;
@@ -104,21 +103,29 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
     result.reason = failed.describeLimit();
     return result;
   }
-  SimulationSearch search = searchSimulation(*network, *specification, options, budget);
-  result.statistics = search.statistics;
-  result.searched = true;
-  if (search.limit != Budget::Limit::None) {
-    result.reason = budget.describe(search.limit);
-    return result;
-  }
-  result.verdict = search.simulated ? Verdict::Holds : Verdict::Violated;
-  if (!search.simulated) {
-    result.reason = left.title + " can do this tree, and " + right.title + " cannot";
-    reportTree(search.tree, result);
-  }
-  result.seconds = watch.seconds();
-  if (certify)
-    certifyResult(left, *specification, options, search, result);
+  auto compare = [&, result](const Network &system, const Lts &follower, function_ref<LtsRef()> composed) {
+    Answer found = result;
+    SimulationSearch search = searchSimulation(system, follower, options, budget);
+    found.statistics = search.statistics;
+    found.searched = true;
+    if (search.limit != Budget::Limit::None) {
+      found.reason = budget.describe(search.limit);
+      return found;
+    }
+    found.verdict = search.simulated ? Verdict::Holds : Verdict::Violated;
+    if (!search.simulated) {
+      found.reason = left.title + " can do this tree, and " + right.title + " cannot";
+      reportTree(search.tree, found);
+    }
+    found.seconds = watch.seconds();
+    if (certify)
+      certifyResult(composed(), follower, options, search, budget, found);
+    return found;
+  };
+  result = compare(*network, *specification, [&] { return left.lowering.ltsNamed(left.name); });
+  compareAmongOthers(result, left, right, [&](const LtsRef &one, const LtsRef &other) {
+    return compare(networkOfOne(one), *other, [&] { return one; });
+  });
   return result;
 }
 

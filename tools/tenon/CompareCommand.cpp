@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/Behavior/Behavior.h"
+#include "tenon/Check/OpenVariables.h"
 #include "tenon/Check/SimulationCheck.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -207,14 +208,21 @@ ExitCode runCompare(Session &session) {
       return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);
   }
   printDiagnostics(session, files);
-  FailuresComparison comparison;
-  if (Error error = options.failures ? compareFailures(*systems[0], *systems[1], session.budget()).moveInto(comparison)
-                                     : compareLts(*systems[0], *systems[1], options.relation, session.budget())
-                                           .moveInto(static_cast<ComparisonResult &>(comparison)))
+  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
+    FailuresComparison comparison;
+    if (Error error = options.failures ? compareFailures(*one, *other, session.budget()).moveInto(comparison)
+                                       : compareLts(*one, *other, options.relation, session.budget())
+                                             .moveInto(static_cast<ComparisonResult &>(comparison)))
+      return error;
+    return describe(comparison, relation, left, right);
+  };
+  Answer result;
+  if (Error error = compare(systems[0], systems[1]).moveInto(result))
     return session.fail(std::move(error), ExitCode::Undecided);
-  Answer result = describe(comparison, relation, left, right);
+  compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
+                     {right.file->workspace->lowering(), right.name}, compare);
   // Systems with the same traces may still differ in their deadlocks.
-  if (!comparison.equivalent || options.relation == Equivalence::Trace)
+  if (result.verdict == Verdict::Violated || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());
   return conclude(session, {join(paths, " "), {std::move(result)}});
 }

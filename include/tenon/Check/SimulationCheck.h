@@ -22,7 +22,7 @@ struct SimulationSide {
 /// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
 /// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
 /// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
-/// why.
+/// why. Variables that the two share with others count, as compareAmongOthers() says.
 std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
                                       const SimulationOptions &options, bool certify);
 
