@@ -75,7 +75,7 @@ public:
         model(lowering.theModel()), settings(settings) {}
 
   std::vector<std::string> run() {
-    std::optional<RunGraph::Path> path = prepare() ? graph->pathOf(counterexample) : std::nullopt;
+    std::optional<RunSpace::Path> path = prepare() ? graph->pathOf(counterexample) : std::nullopt;
     if (!path)
       return {};
     size_t stemLength = path->size() - (counterexample.rests() ? 0 : counterexample.cycle.size());
@@ -109,7 +109,7 @@ private:
     const AssertionModel *assertion =
         violation.kind == CheckKind::Ltl ? model.findAssertion(question.property) : nullptr;
     if (counterexample.network)
-      graph = runGraphOf(counterexample.network, question.property, model);
+      graph = runSpaceOf(counterexample.network, question.property, model);
     else if (!data || !counterexample.programs || !prepareWhole(*data, assertion))
       return false;
     const Network &network = whole ? whole->network : *counterexample.network;
@@ -138,7 +138,7 @@ private:
              !addMonitor(programs, data, question.property, nullptr, lowering))
       return false;
     graph =
-        runGraphOf(std::move(programs), data, counterexample, numbersOf(question.system, lowering, question.property));
+        runSpaceOf(std::move(programs), data, counterexample, numbersOf(question.system, lowering, question.property));
     return true;
   }
 
@@ -154,7 +154,7 @@ private:
     }
     whole = violation.method == "reduced" ? nullptr : lowering.graph(data, view);
     lowering.setLimit(Budget::Limit::None);
-    graph = whole ? runGraphOf(*whole) : nullptr;
+    graph = whole ? runSpaceOf(*whole) : nullptr;
     return whole != nullptr;
   }
 
@@ -192,7 +192,7 @@ private:
   }
 
   /// As in: `get() = 0` by w[1] (line 4) and count (line 9), with w[1].n = 0.
-  std::string describeLastStep(const RunGraph::Path &path, size_t length) const {
+  std::string describeLastStep(const RunSpace::Path &path, size_t length) const {
     Run run = graph->runAlong(ArrayRef(path).take_front(length));
     locate({&run}, lowering);
     const Run::Step &step = run.trace.back();
@@ -227,7 +227,7 @@ private:
     return values.empty() ? "" : ", with " + values;
   }
 
-  std::string describeCertainty(const TurningPoint &point, const RunGraph::Path &path) {
+  std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
     if (!point.certainAfter)
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
     // As in a printed trace, the choice of the initial values is not counted.
@@ -308,7 +308,7 @@ private:
   const Model &model;
   const RepairSettings &settings;
   std::shared_ptr<const SystemGraph> whole;
-  std::unique_ptr<RunGraph> graph;
+  std::unique_ptr<RunSpace> graph;
   Success success;
   std::string fatalStep; ///< The words for the step after which the failure is certain.
 };

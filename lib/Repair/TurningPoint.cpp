@@ -18,10 +18,10 @@ namespace {
 /// Searches the product of a graph and the automaton of a formula. A run that ends goes on by silent links.
 class RescueSearch {
 public:
-  RescueSearch(RunGraph &graph, const Success &success, const Budget &budget)
+  RescueSearch(RunSpace &graph, const Success &success, const Budget &budget)
       : graph(graph), success(success), budget(budget), start(graph.work) {}
 
-  std::optional<TurningPoint> run(const RunGraph::Path &counterexample, size_t stemLength) {
+  std::optional<TurningPoint> run(const RunSpace::Path &counterexample, size_t stemLength) {
     std::vector<std::vector<uint32_t>> after{{nodeOf(0, Lts::initial())}};
     for (uint32_t move : counterexample) {
       SetVector<uint32_t> next;
@@ -76,7 +76,7 @@ private:
     return entry->second;
   }
 
-  void addLinks(Node &node, const RunGraph::State &state, const RunGraph::Move &move, uint32_t position) {
+  void addLinks(Node &node, const RunSpace::State &state, const RunSpace::Move &move, uint32_t position) {
     SmallBitVector serves = success.needsAllThreads ? move.acting | state.resting : move.threads;
     serves.push_back(success.formula ? success.formula->accepting[node.automaton]
                                      : success.recurring.empty() || success.recurring.contains(move.label));
@@ -93,7 +93,7 @@ private:
     if (node.links)
       return *node.links;
     node.links.emplace();
-    const RunGraph::State &state = graph.at(node.state);
+    const RunSpace::State &state = graph.at(node.state);
     node.demands.resize(graph.threadCount, success.needsAllThreads);
     for (auto [position, move] : enumerate(state.moves)) {
       if (!move.isCrash)
@@ -107,8 +107,8 @@ private:
     return *node.links;
   }
 
-  static bool standsStill(const RunGraph::State &state) {
-    return all_of(state.moves, std::mem_fn(&RunGraph::Move::isCrash));
+  static bool standsStill(const RunSpace::State &state) {
+    return all_of(state.moves, std::mem_fn(&RunSpace::Move::isCrash));
   }
   bool isOpen(const Link &link) const { return !link.isCrash && !nodes[link.target].isDoomed; }
   bool hasWorkLeft() const { return graph.work - start < MaxWork; }
@@ -167,10 +167,10 @@ private:
 
   void doom(Node &node) {
     node.isDoomed = true;
-    const RunGraph::State &state = graph.at(node.state);
+    const RunSpace::State &state = graph.at(node.state);
     result.isSampled |= state.isSampled;
     result.byDeadlock |= standsStill(state) && !state.mayRest && !success.mayDeadlock;
-    for (const RunGraph::Move &move : state.moves) {
+    for (const RunSpace::Move &move : state.moves) {
       result.byError |= move.target == ErrorState;
       result.byCrash |= move.isCrash;
     }
@@ -272,7 +272,7 @@ private:
     return rescue;
   }
 
-  RunGraph &graph;
+  RunSpace &graph;
   const Success &success;
   const Budget &budget;
   const Work start;
@@ -285,7 +285,7 @@ private:
 
 } // namespace
 
-std::optional<TurningPoint> findTurningPoint(RunGraph &graph, const RunGraph::Path &counterexample, size_t stemLength,
+std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
                                              const Success &success, const Budget &budget) {
   return RescueSearch(graph, success, budget).run(counterexample, stemLength);
 }

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_REPAIR_TURNINGPOINT_H
 #define TENON_LIB_REPAIR_TURNINGPOINT_H
 
-#include "RunGraph.h"
+#include "RunSpace.h"
 
 #include "tenon/Check/Buchi.h"
 
@@ -32,7 +32,7 @@ struct TurningPoint {
   /// The nearest run that succeeds. Its first `shared` steps are those of the counterexample, and those from
   /// `cycleStart` on are repeated for ever. There are none of the latter if the run ends.
   struct Rescue {
-    RunGraph::Path path;
+    RunSpace::Path path;
     size_t shared = 0, cycleStart = 0;
     bool deadlocks = false;
   };
@@ -44,7 +44,7 @@ struct TurningPoint {
 /// are found by taking the states that starve a thread out of the strongly connected components until none is left, so
 /// the time is O(threads × moves). The search ends after about a second's work, or with the budget, and has no result
 /// if it then knows nothing.
-std::optional<TurningPoint> findTurningPoint(RunGraph &graph, const RunGraph::Path &counterexample, size_t stemLength,
+std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
                                              const Success &success, const Budget &budget);
 
 } // namespace tenon

@@ -1,6 +1,6 @@
-//===- RunGraph.cpp - The runs around a counterexample --------------------===//
+//===- RunSpace.cpp - The runs around a counterexample --------------------===//
 
-#include "RunGraph.h"
+#include "RunSpace.h"
 
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Program/FiniteValues.h"
@@ -19,11 +19,11 @@ namespace {
 // Networks
 //===----------------------------------------------------------------------===//
 
-class NetworkRunGraph final : public RunGraph {
+class NetworkRunSpace final : public RunSpace {
 public:
   /// `source` is what runs are told in, and `separated` is the same with the rules that `roles` are about. The first
   /// `watchers` components have no say in whether the system may rest.
-  NetworkRunGraph(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t watchers)
+  NetworkRunSpace(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t watchers)
       : written(std::move(source)), network(std::move(separated)), threads(std::move(roles)), watchers(watchers),
         rest(restRuleWithout(network, watchers)) {
     threadCount = threads.names.size();
@@ -128,9 +128,9 @@ private:
 // Programs
 //===----------------------------------------------------------------------===//
 
-class ProgramRunGraph final : public RunGraph {
+class ProgramRunSpace final : public RunSpace {
 public:
-  ProgramRunGraph(ProgramSystem programs, const SystemModel &source, const Run &run, ArrayRef<Rational> constants)
+  ProgramRunSpace(ProgramSystem programs, const SystemModel &source, const Run &run, ArrayRef<Rational> constants)
       : system(std::move(programs)), leaves(source.leaves), watched(system.variables.size()) {
     threadCount = system.components.size() + 1;
     for (const Rational &number : constants)
@@ -319,22 +319,22 @@ private:
 
 } // namespace
 
-std::unique_ptr<RunGraph> runGraphOf(std::shared_ptr<const Network> network, StringRef property, const Model &model) {
+std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, StringRef property, const Model &model) {
   Network separated = *network;
   ThreadRoles threads = separateThreads(
       separated, [&](const Component &part) { return part.name == property || isDeclaredProperty(*part.lts, model); });
   size_t watchers = separated.components.size() > 1 && separated.components.front().name == property ? 1 : 0;
-  return std::make_unique<NetworkRunGraph>(std::move(network), std::move(separated), std::move(threads), watchers);
+  return std::make_unique<NetworkRunSpace>(std::move(network), std::move(separated), std::move(threads), watchers);
 }
 
-std::unique_ptr<RunGraph> runGraphOf(const SystemGraph &graph) {
-  return std::make_unique<NetworkRunGraph>(std::make_shared<const Network>(graph.network), graph.network, graph.threads,
+std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph) {
+  return std::make_unique<NetworkRunSpace>(std::make_shared<const Network>(graph.network), graph.network, graph.threads,
                                            0);
 }
 
-std::unique_ptr<RunGraph> runGraphOf(ProgramSystem programs, const SystemModel &source, const Run &run,
+std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      ArrayRef<Rational> numbers) {
-  return std::make_unique<ProgramRunGraph>(std::move(programs), source, run, numbers);
+  return std::make_unique<ProgramRunSpace>(std::move(programs), source, run, numbers);
 }
 
 } // namespace tenon

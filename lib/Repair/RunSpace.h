@@ -1,7 +1,7 @@
-//===- RunGraph.h - The runs around a counterexample ----------------------===//
+//===- RunSpace.h - The runs around a counterexample ----------------------===//
 
-#ifndef TENON_LIB_REPAIR_RUNGRAPH_H
-#define TENON_LIB_REPAIR_RUNGRAPH_H
+#ifndef TENON_LIB_REPAIR_RUNSPACE_H
+#define TENON_LIB_REPAIR_RUNSPACE_H
 
 #include "tenon/Explore/Run.h"
 #include "tenon/Lower/SystemGraph.h"
@@ -15,9 +15,9 @@ namespace tenon {
 
 /// The states of the system that a run is one of, built on demand. Unlike a StateSpace it knows who moves, and it turns
 /// its paths into runs. State 0 is the initial one, and ErrorState stands for ERROR and for a violation.
-class RunGraph {
+class RunSpace {
 public:
-  virtual ~RunGraph() = default;
+  virtual ~RunSpace() = default;
 
   struct Move {
     StateId target = 0;
@@ -59,17 +59,17 @@ private:
 };
 
 /// The graph of a network of processes or components. A first component with the name `property` only watches.
-std::unique_ptr<RunGraph> runGraphOf(std::shared_ptr<const Network> network, llvm::StringRef property,
+std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, llvm::StringRef property,
                                      const Model &model);
 
 /// The graph of a whole system with finite data.
-std::unique_ptr<RunGraph> runGraphOf(const SystemGraph &graph);
+std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph);
 
 /// The graph of programs that `source` was lowered to, from the initial values of `run`. Where the environment can send
 /// many values, it sends those of the run, and the `numbers` and their neighbors.
-std::unique_ptr<RunGraph> runGraphOf(ProgramSystem programs, const SystemModel &source, const Run &run,
+std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      llvm::ArrayRef<Rational> numbers);
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_RUNGRAPH_H
+#endif // TENON_LIB_REPAIR_RUNSPACE_H
