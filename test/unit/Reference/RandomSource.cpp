@@ -1,0 +1,313 @@
+//===- RandomSource.cpp - Small models from the grammar of components -----===//
+
+#include "RandomSource.h"
+
+#include "SourceComponents.h"
+#include "SourceText.h"
+#include "SourceWatchers.h"
+
+#include <algorithm>
+
+namespace tenon::test::source {
+
+namespace {
+
+/// An operand of the system.
+struct Part {
+  std::string name;
+  std::string arguments = {};
+  std::vector<Variable> variables = {};
+  /// This is what stands before the colon, and before the names of variables.
+  std::string prefix = {}, owner = {};
+};
+
+/// A component of the library, with types that are narrower than its own, so that it has few states.
+struct LibraryPart {
+  std::string file;
+  Part part;
+  std::vector<Callable> calls = {};
+  std::vector<Bracket> brackets = {};
+};
+
+class SystemWriter {
+public:
+  explicit SystemWriter(uint64_t seed)
+      : draft(seed), choices(draft.choices), clientCount(choices.pick<int>({1, 1, 2, 2, 2, 2, 3})) {}
+
+  std::string write();
+
+private:
+  void addConstants();
+  void addShared();
+  void addChannels();
+  void addLibrary();
+  void addFunctions();
+  void addProvider();
+  void addClient(int number);
+  void addPart(const Component &component);
+  std::vector<std::string> usedLabels();
+  std::string renaming(std::vector<std::string> &labels, bool mayHide);
+  void addSystem();
+
+  Draft draft;
+  Choices &choices;
+  int clientCount;
+  /// The first client has two copies with prefixes, which share all other parts.
+  bool hasCopies = false;
+  Scope file;
+  std::vector<Part> parts;
+  std::string text;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Definitions of the file
+//===----------------------------------------------------------------------===//
+
+void SystemWriter::addConstants() {
+  int value = choices.below(3);
+  text += concat({"const K = ", value, "\ndef Flip(n) = 1 - n\n"});
+  file.variables.push_back({"K", Type::range(value, value), Variable::Kind::Constant});
+}
+
+void SystemWriter::addShared() {
+  for (int i = 0, count = choices.between(1, 2); i < count; ++i) {
+    Variable variable{concat({"s", i}), draft.palette.any(), Variable::Kind::Shared, 3};
+    const Type &type = variable.type;
+    bool isUnset = type.isFinite() && type.valueCount() <= 4 && choices.uses(Feature::Unset, 20);
+    text += concat(
+        {"shared ", type.declaring(variable.name), isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
+    file.variables.push_back(variable);
+  }
+}
+
+void SystemWriter::addChannels() {
+  for (int i = 0, count = choices.pick<int>({1, 1, 1, 2}); i < count; ++i) {
+    Channel channel{concat({"c", i}), draft.palette.small()};
+    channel.isIndexed = choices.uses(Feature::Indices, 30);
+    channel.isBuffered = i == 0 && choices.uses(Feature::Buffers, 80);
+    text += concat(
+        {"channel ", channel.name, channel.isIndexed ? "[0..1] : " : " : ", channel.type.name, channel.type.sizes()});
+    if (channel.isBuffered) {
+      bool isLarge = channel.isIndexed || channel.type.valueCount() > 3;
+      text += concat({" buffer ", isLarge ? 1 : choices.between(1, 2)});
+      for (const char *trait : {" lossy", " duplicating", " reordering"})
+        text += choices.percent(25) ? trait : "";
+    }
+    text += ";\n";
+    file.channels.push_back(channel);
+  }
+}
+
+void SystemWriter::addLibrary() {
+  Type few = Type::range(0, 2);
+  LibraryPart chosen = choices.pick<LibraryPart>({
+      {"variable",
+       {"Variable"},
+       {{"get", {}, few}, {"set", {few}}, {"is", {few}, Type()}, {"compareAndSet", {few, few}, Type()}}},
+      {"mutex", {"Mutex"}, {}, {{"lock", "unlock"}}},
+      {"semaphore", {"Semaphore", "(1)"}, {}, {{"down", "up"}}},
+      {"monitor",
+       {"Monitor", "(2)"},
+       {},
+       {{"lock", "unlock", {{"wait", {}, {}, Rights()}, {"notify"}, {"notifyAll"}}}}},
+      {"barrier", {"Barrier", concat({"(", std::min(clientCount, 2), ")"})}, {{"await", {}, {}, Rights()}}},
+      {"readwrite", {"ReadWrite"}, {}, {{"lockRead", "unlockRead"}, {"lockWrite", "unlockWrite"}}},
+      {"clock", {"Clock", "(2)"}, {{"now", {}, few}, {"sleepUntil", {few}}}},
+      {"link", {"Link"}, {{"send", {few}}, {"receive", {}, few}, {"connected", {}, Type()}}},
+  });
+  text = concat({"include <", chosen.file, ">\n", text});
+  parts.push_back(chosen.part);
+  file.callables.insert(file.callables.end(), chosen.calls.begin(), chosen.calls.end());
+  file.brackets = chosen.brackets;
+}
+
+/// A prefix would also apply to the channels of a function, and there are no such channels.
+void SystemWriter::addFunctions() {
+  bool hasPrefix = choices.uses(Feature::Prefixes, 50);
+  Scope scope = file;
+  if (hasPrefix)
+    scope.channels.clear();
+  for (int i = 0; i < 2 && choices.uses(Feature::Functions, i == 0 ? 55 : 20); ++i) {
+    text += randomFunction(draft, scope, concat({"g", i}));
+    file.callables.push_back(scope.callables.back());
+    if (hasPrefix)
+      file.callables.back().prefix =
+          choices.pick<Callable::Prefix>({Callable::Prefix::Plain, Callable::Prefix::Indexed});
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Components
+//===----------------------------------------------------------------------===//
+
+void SystemWriter::addPart(const Component &component) {
+  text += component.text;
+  parts.push_back(
+      {component.name, component.hasParameter ? concat({"(", choices.below(2), ")"}) : "", component.variables});
+}
+
+void SystemWriter::addProvider() {
+  Scope scope = file;
+  scope.ownAction = "serve";
+  scope.channels.clear();
+  Component provider = randomComponent(draft, scope, "Provider", choices.percent(25) ? 1 : 0, /*isProvider=*/true);
+  addPart(provider);
+  auto prefix = Callable::Prefix::None;
+  if (!hasCopies && choices.uses(Feature::Prefixes, 60)) {
+    bool isIndexed = choices.percent(50);
+    prefix = isIndexed ? Callable::Prefix::Indexed : Callable::Prefix::Plain;
+    parts.back().prefix = isIndexed ? "m[0..1]" : "m";
+    parts.back().owner = isIndexed ? "m[1]" : "m";
+  }
+  for (Callable operation : provider.operations) {
+    operation.prefix = prefix;
+    file.callables.push_back(operation);
+    draft.labels.insert(parts.back().owner + (prefix == Callable::Prefix::None ? "" : ".") + operation.name);
+  }
+  if (choices.uses(Feature::Functions, 12))
+    text += randomWrapper(draft, file, file.callables.size() - 1);
+}
+
+void SystemWriter::addClient(int number) {
+  Scope scope = file;
+  scope.ownAction = concat({"act", number});
+  // Most channels lead from one client to the next, because partners that both write would only wait.
+  int writer = 0;
+  for (Channel &channel : scope.channels) {
+    if (clientCount > 1 && choices.percent(85)) {
+      channel.mayWrite = number == writer % clientCount;
+      channel.mayRead = number == (writer + 1) % clientCount;
+    }
+    ++writer;
+  }
+  int actors = clientCount + (hasCopies ? 1 : 0);
+  int size = actors == 1   ? choices.between(3, 4)
+             : actors == 2 ? choices.between(2, number == 0 ? 3 : 2)
+                           : choices.between(1, 2);
+  addPart(randomComponent(draft, scope, concat({"C", number}), size, /*isProvider=*/false));
+  if (hasCopies && number == 0) {
+    parts.back().prefix = "w[i:0..1]";
+    parts.back().owner = concat({"w[", choices.below(2), "]"});
+    if (!parts.back().arguments.empty())
+      parts.back().arguments = "(i)";
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// The system
+//===----------------------------------------------------------------------===//
+
+/// Now and then, a channel is named by one of its values, or by the reading end of its buffer.
+std::vector<std::string> SystemWriter::usedLabels() {
+  std::vector<std::string> labels;
+  for (std::string label : draft.labels) {
+    for (const Channel &channel : file.channels) {
+      if (!label.starts_with(channel.name))
+        continue;
+      if (channel.isBuffered && choices.percent(50))
+        label += ".out";
+      if (channel.type.kind == Type::Kind::Range && choices.percent(40))
+        label += concat({"[", choices.between(channel.type.low, channel.type.high), "]"});
+      else if (channel.type.kind == Type::Kind::Bool && choices.percent(40))
+        label += choices.word({".true", ".false"});
+    }
+    labels.push_back(label);
+  }
+  return labels;
+}
+
+/// Relabels or hides whole actions and channels, and updates the list of the labels that remain.
+std::string SystemWriter::renaming(std::vector<std::string> &labels, bool mayHide) {
+  if (draft.labels.empty() || !choices.uses(Feature::Renaming, 60))
+    return "";
+  std::vector<std::string> whole(draft.labels.begin(), draft.labels.end());
+  std::string old = choices.pick(whole), other = choices.pick(whole);
+  auto isAction = [](const std::string &label) { return label == "a" || label == "b" || label.starts_with("act"); };
+  std::erase_if(labels, [&](const std::string &label) { return label.starts_with(old); });
+  auto renamed = [&](const std::string &clauses) {
+    if (std::find(labels.begin(), labels.end(), "e") == labels.end())
+      labels.emplace_back("e");
+    return concat({"/{", clauses, "}"});
+  };
+  auto keepOnly = [&] {
+    labels = {other};
+    return concat({"@{", other, "}"});
+  };
+  bool areActions = isAction(old) && isAction(other) && old != other;
+  return choices.oneOf({
+      {3, [&] { return renamed("e/" + old); }},
+      {areActions ? 3 : 0,
+       [&] {
+         return concat({"/{", other, "/", old, "}"});
+       }},
+      {isAction(old) ? 2 : 0, [&] { return renamed("{e, h}/" + old); }},
+      {mayHide ? 5 : 0,
+       [&] {
+         return concat({"\\{", old, "}"});
+       }},
+      {mayHide ? 1 : 0, keepOnly},
+  });
+}
+
+void SystemWriter::addSystem() {
+  std::vector<std::string> labels = usedLabels(), operands;
+  if (!labels.empty() && choices.has(Feature::Processes)) {
+    text += randomProcess(choices, "Process", labels);
+    parts.push_back({"Process"});
+  }
+  bool hasCommonPrefix = !hasCopies && choices.uses(Feature::Prefixes, 20);
+  Scope outside;
+  outside.mayFail = choices.uses(Feature::Errors, 20);
+  outside.variables = file.variables;
+  for (const Part &part : parts) {
+    std::string prefix = !part.prefix.empty() ? part.prefix + ":" : hasCopies ? "w[0..1]::" : "";
+    operands.push_back(concat({prefix, part.name, part.arguments}));
+    std::string owner = concat({hasCommonPrefix ? "p." : "", part.owner.empty() ? part.name : part.owner});
+    for (const Variable &variable : part.variables)
+      outside.variables.push_back({concat({owner, ".", variable.name}), variable.type, Variable::Kind::Own, 2});
+  }
+  if (!hasCopies && operands.size() > 1 && choices.uses(Feature::Renaming, 40)) {
+    text +=
+        concat({"||Inner = (", operands[0], " || ", operands[1], ")", renaming(labels, operands.size() == 2), ".\n"});
+    operands.erase(operands.begin());
+    operands.front() = "Inner";
+  }
+  std::string body = concat({"(", joined(operands, " || "), ")"});
+  if (hasCopies || hasCommonPrefix) {
+    for (std::string &label : labels)
+      label.insert(0, hasCopies ? choices.word({"w[0].", "w[1].", "w[0..1]."}) : "p.");
+    body = hasCopies ? body : concat({"(p:", body, ")"});
+  } else {
+    body += renaming(labels, /*mayHide=*/true);
+  }
+  text += concat({"||S = ", body, ".\n", randomGoals(draft, outside, labels)});
+}
+
+std::string SystemWriter::write() {
+  hasCopies = clientCount < 3 && choices.uses(Feature::Prefixes, 45);
+  text = draft.palette.definitions();
+  file.ownAction = "note";
+  if (choices.has(Feature::Constants))
+    addConstants();
+  if (choices.has(Feature::Shared))
+    addShared();
+  if (choices.has(Feature::Channels))
+    addChannels();
+  addFunctions();
+  if (choices.has(Feature::Operations))
+    addProvider();
+  if (choices.has(Feature::Library))
+    addLibrary();
+  for (int number = 0; number < clientCount; ++number)
+    addClient(number);
+  addSystem();
+  return text;
+}
+
+} // namespace tenon::test::source
+
+std::string tenon::test::randomSource(uint64_t seed) {
+  return source::SystemWriter(seed).write();
+}

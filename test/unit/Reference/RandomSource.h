@@ -1,0 +1,21 @@
+//===- RandomSource.h - Small models from the grammar of components -------===//
+
+#ifndef TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H
+#define TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H
+
+#include <cstdint>
+#include <string>
+
+namespace tenon::test {
+
+/// The text defines the composition `S`, and perhaps properties or observers with data `Watch0`, `Watch1`, and
+/// invariants `Inv0`, `Inv1`, which all fit `S`. Each of them has a goal `check S satisfies …;`.
+///
+/// A seed gives the same text everywhere. Each text uses a random subset of the language, as in Groce et al., "Swarm
+/// Testing", and has few reachable states. Statements have lines of their own, so that deleting lines shrinks a model.
+/// A few texts break a limit of the language, and the compiler refuses them.
+std::string randomSource(uint64_t seed);
+
+} // namespace tenon::test
+
+#endif // TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H

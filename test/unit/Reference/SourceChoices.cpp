@@ -1,0 +1,54 @@
+//===- SourceChoices.cpp - The random decisions for one model -------------===//
+
+#include "SourceChoices.h"
+
+namespace tenon::test::source {
+
+/// Features that meet most others are frequent, and those that push others aside are rare.
+static int chanceOf(Feature feature) {
+  switch (feature) {
+  case Feature::Functions:
+  case Feature::Shared:
+  case Feature::Branches:
+    return 60;
+  case Feature::Arrays:
+  case Feature::Atomic:
+  case Feature::Loops:
+  case Feature::Errors:
+  case Feature::Junctions:
+  case Feature::Locals:
+  case Feature::Shadowing:
+    return 50;
+  case Feature::Reals:
+  case Feature::Marks:
+  case Feature::Library:
+    return 8;
+  case Feature::Bits:
+  case Feature::Enumerations:
+  case Feature::Records:
+  case Feature::Unset:
+  case Feature::Crashes:
+  case Feature::Automata:
+  case Feature::Processes:
+  case Feature::Prefixes:
+  case Feature::Renaming:
+    return 18;
+  default:
+    return 35;
+  }
+}
+
+Choices::Choices(uint64_t seed) : state(seed) {
+  for (size_t i = 0; i < stress.size(); ++i)
+    if (percent(chanceOf(static_cast<Feature>(i))))
+      stress[i] = percent(25) ? 3 : 1;
+}
+
+int Choices::below(int count) {
+  uint64_t mixed = state += 0x9e3779b97f4a7c15;
+  mixed = (mixed ^ (mixed >> 30)) * 0xbf58476d1ce4e5b9;
+  mixed = (mixed ^ (mixed >> 27)) * 0x94d049bb133111eb;
+  return static_cast<int>((mixed ^ (mixed >> 31)) % static_cast<uint64_t>(count));
+}
+
+} // namespace tenon::test::source

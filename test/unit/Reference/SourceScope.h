@@ -1,0 +1,100 @@
+//===- SourceScope.h - What generated code may name and do ----------------===//
+
+#ifndef TENON_TEST_UNIT_REFERENCE_SOURCESCOPE_H
+#define TENON_TEST_UNIT_REFERENCE_SOURCESCOPE_H
+
+#include "SourceTypes.h"
+
+#include <optional>
+#include <set>
+
+namespace tenon::test::source {
+
+struct Variable {
+  /// A counter belongs to its loop, so nothing else changes it. A constant is known when the model is compiled.
+  enum class Kind { Own, Local, Shared, Counter, Constant };
+
+  std::string name;
+  Type type;
+  Kind kind = Kind::Own;
+  /// This says how often the variable is picked, compared with others.
+  int weight = 1;
+};
+
+/// The limits that the language sets within `atomic`, `when` and operations.
+struct Rights {
+  /// The code must fit into one step. It then has only bounded loops, no marks, and one action on each path.
+  bool isOneStep = false;
+  bool mayShare = true;
+  bool mayAct = true;
+  /// This covers channels and calls of operations.
+  bool mayCommunicate = true;
+
+  static Rights computing() { return {true, false, false, false}; }
+  static Rights sharing() { return {true, true, false, false}; }
+  static Rights communicating() { return {true, false, true, true}; }
+
+  bool allows(const Rights &needed) const {
+    return (needed.isOneStep || !isOneStep) && (mayShare || !needed.mayShare) && (mayAct || !needed.mayAct) &&
+           (mayCommunicate || !needed.mayCommunicate);
+  }
+  /// Notes an action, a communication or a call of an operation.
+  void spend() {
+    if (isOneStep)
+      mayAct = mayCommunicate = false;
+  }
+};
+
+/// A function or an operation.
+struct Callable {
+  /// A call has a prefix `m.`, or a prefix such as `m[1].` with an index from 0 to 1.
+  enum class Prefix { None, Plain, Indexed };
+
+  std::string name;
+  std::vector<Type> parameters = {};
+  std::optional<Type> result = {};
+  Rights needs = {true, false, false, true};
+  Prefix prefix = Prefix::None;
+};
+
+struct Channel {
+  std::string name;
+  Type type;
+  /// Such a channel has an index from 0 to 1.
+  bool isIndexed = false;
+  bool isBuffered = false;
+  bool mayRead = true, mayWrite = true;
+};
+
+/// Two calls of the library that belong together, and the calls that are legal only between them.
+struct Bracket {
+  std::string open, close;
+  std::vector<Callable> within = {};
+};
+
+struct Scope {
+  /// A later variable hides an earlier one of its name.
+  std::vector<Variable> variables;
+  std::vector<Callable> callables;
+  std::vector<Channel> channels;
+  std::vector<Bracket> brackets;
+  Rights rights;
+  /// No other component has an action of this name.
+  std::string ownAction;
+  /// Code may go to ERROR only if this is set.
+  bool mayFail = false;
+};
+
+/// What all parts of a model have in common.
+struct Draft {
+  explicit Draft(uint64_t seed) : choices(seed), palette(choices) {}
+
+  Choices choices;
+  Palette palette;
+  /// The labels that the components have used so far, for processes and properties to name.
+  std::set<std::string> labels;
+};
+
+} // namespace tenon::test::source
+
+#endif // TENON_TEST_UNIT_REFERENCE_SOURCESCOPE_H

@@ -1,0 +1,251 @@
+//===- SourceStatements.cpp - Random statements that contain others -------===//
+
+#include "SourceStatements.h"
+
+#include "SourceText.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace tenon::test::source {
+
+std::string StatementWriter::statement(int depth) {
+  int nested = depth > 0 ? 1 : 0, rich = isPlain ? 0 : 1;
+  int between = scope.rights.isOneStep ? 0 : rich;
+  auto idle = [&] { return "idle " + statement(depth); };
+  return choices.oneOf({
+      {20, [&] { return step() + ";"; }},
+      {4, [&] { return update(); }},
+      {nested * choices.weight(Feature::Branches, 6), [&] { return branches(depth); }},
+      {nested * choices.weight(Feature::Locals, isPlain ? 6 : 2), [&] { return braced(lines(depth - 1, false)); }},
+      {nested * rich * choices.weight(Feature::Loops, scope.rights.isOneStep ? 9 : 4), [&] { return loop(depth); }},
+      {nested * rich * choices.weight(Feature::Select, 6), [&] { return select(depth); }},
+      {nested * choices.weight(Feature::Atomic, 6 * between + rich), [&] { return atomic(depth); }},
+      {rich * choices.weight(Feature::When, 2), [&] { return guarded(depth); }},
+      {rich * choices.weight(Feature::Assume, 3),
+       [&] {
+         return concat({"assume(", expressions.condition(), ");"});
+       }},
+      {scope.mayFail ? 2 * rich : 0, [&] { return claim(); }},
+      {canJump() ? choices.weight(Feature::Jumps, 2) + (result ? 3 : 0) : 0,
+       [&] {
+         return concat({"if (", expressions.condition(), ") ", jump()});
+       }},
+      {between * choices.weight(Feature::Idle, 4), idle},
+      {between * choices.weight(Feature::Marks, 4), [] { return std::string("accept;"); }},
+      {scope.brackets.empty() ? 0 : 20 * nested * between, [&] { return bracket(depth); }},
+  });
+}
+
+std::string StatementWriter::sequence(int count, int depth) {
+  std::string text;
+  for (int i = 0; i < count; ++i) {
+    if (choices.uses(Feature::Locals, isPlain ? 45 : 15)) {
+      std::string name = localName();
+      text += declaration(name, localType(), Variable::Kind::Local) + "\n";
+    }
+    text += statement(depth) + "\n";
+  }
+  return text;
+}
+
+std::string StatementWriter::lines(int depth, bool mayJump) {
+  size_t outer = scope.variables.size();
+  std::string text = sequence(choices.pick<int>({1, 1, 2}), depth);
+  if (mayJump && canJump() && choices.uses(Feature::Jumps, 15))
+    text += jump() + "\n";
+  scope.variables.resize(outer);
+  return text;
+}
+
+std::string StatementWriter::body(int depth, bool mayJump) {
+  return choices.percent(30) ? step() + ";" : braced(lines(depth, mayJump));
+}
+
+/// Each alternative starts with the same rights, and what follows them has those that all of them leave.
+std::vector<std::string> StatementWriter::alternatives(int count, llvm::function_ref<std::string(int)> write) {
+  Rights before = scope.rights, after = before;
+  std::vector<std::string> texts;
+  for (int i = 0; i < count; ++i) {
+    texts.push_back(write(i));
+    after.mayAct &= scope.rights.mayAct;
+    after.mayCommunicate &= scope.rights.mayCommunicate;
+    scope.rights = before;
+  }
+  scope.rights = after;
+  return texts;
+}
+
+std::string StatementWriter::branches(int depth) {
+  std::vector<std::string> heads;
+  for (int count = choices.percent(15) ? 2 : 1; count > 0; --count)
+    heads.push_back(concat({"if (", expressions.condition(), ") "}));
+  if (choices.percent(40))
+    heads.emplace_back();
+  return joined(alternatives(static_cast<int>(heads.size()), [&](int i) { return heads[i] + body(depth - 1, true); }),
+                "\nelse ");
+}
+
+std::string StatementWriter::select(int depth) {
+  auto branch = [&](int) {
+    std::string first = choices.oneOf({
+        {6, [] { return std::string(); }},
+        {choices.weight(Feature::When, 4), [&] { return guarded(depth - 1) + "\n"; }},
+        {choices.weight(Feature::Assume, 4),
+         [&] {
+           return concat({"assume(", expressions.condition(), ");\n"});
+         }},
+    });
+    std::string mark = !scope.rights.isOneStep && choices.uses(Feature::Idle, 25) ? "idle " : "";
+    if (!first.empty() && choices.percent(40))
+      return indented(mark + first);
+    return indented(choices.percent(4) ? ";\n" : concat({mark, first, lines(depth - 1, true)}));
+  };
+  return concat({"select {\n", joined(alternatives(choices.pick<int>({2, 2, 2, 3}), branch), "or\n"), "}"});
+}
+
+std::string StatementWriter::bracket(int depth) {
+  Bracket calls = choices.pick(scope.brackets);
+  std::vector<Bracket> brackets = std::exchange(scope.brackets, {});
+  size_t outer = scope.callables.size();
+  scope.callables.insert(scope.callables.end(), calls.within.begin(), calls.within.end());
+  std::string text = concat({calls.open, "();\n", lines(depth - 1, false), calls.close, "();\n"});
+  scope.callables.resize(outer);
+  scope.brackets = brackets;
+  return braced(text);
+}
+
+//===----------------------------------------------------------------------===//
+// Single steps
+//===----------------------------------------------------------------------===//
+
+std::string StatementWriter::withinStep(llvm::function_ref<std::string()> write) {
+  if (scope.rights.isOneStep)
+    return write();
+  Rights before = scope.rights;
+  bool hasPartner = !scope.channels.empty() || !scope.callables.empty();
+  bool shares = before.mayShare && choices.has(Feature::Shared) && choices.percent(hasPartner ? 65 : 90);
+  scope.rights = shares ? Rights::sharing() : Rights::communicating();
+  scope.rights.mayAct = before.mayAct && (!shares || choices.percent(50));
+  scope.rights.mayCommunicate &= before.mayCommunicate;
+  std::string text = write();
+  scope.rights = before;
+  return text;
+}
+
+std::string StatementWriter::atomic(int depth) {
+  return withinStep([&] {
+    bool wasAutomaton = std::exchange(isAutomaton, false);
+    // The block is one step, so it can afford more depth than the statements around it.
+    std::string text = "atomic " + braced(lines(choices.percent(60) ? depth : depth - 1, true));
+    isAutomaton = wasAutomaton;
+    return text;
+  });
+}
+
+std::string StatementWriter::guarded(int depth) {
+  return withinStep([&] {
+    std::string head = concat({"when (", expressions.condition(), ") "});
+    return head + choices.oneOf({
+                      {12, [&] { return step() + ";"; }},
+                      {depth > 0 ? choices.weight(Feature::Atomic, 4) : 0, [&] { return atomic(depth); }},
+                      {canJump() ? choices.weight(Feature::Jumps, 1) : 0, [&] { return jump(); }},
+                      {1, [&] { return guarded(0); }},
+                  });
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// Loops
+//===----------------------------------------------------------------------===//
+
+std::string StatementWriter::loopBody(const std::string &first, int depth) {
+  bool wasInLoop = std::exchange(isInLoop, true);
+  Rights before = scope.rights;
+  scope.rights.spend();
+  std::string text = first + lines(depth - 1, false), test = expressions.condition();
+  scope.rights = before;
+  // Within a step, only a round that leaves the loop can act.
+  if (choices.uses(Feature::Jumps, 20))
+    text += concat({"if (", test, ") ", braced(concat({step(), ";\nbreak;\n"})), "\n"});
+  isInLoop = wasInLoop;
+  return braced(text);
+}
+
+std::string StatementWriter::endlessLoop(int count, int depth) {
+  bool wasInLoop = std::exchange(isInLoop, true);
+  size_t outer = scope.variables.size();
+  std::string text =
+      concat({choices.word({"while (true) ", "while (true) ", "for (;;) "}), braced(sequence(count, depth))});
+  scope.variables.resize(outer);
+  isInLoop = wasInLoop;
+  return text;
+}
+
+std::string StatementWriter::loop(int depth) {
+  if (scope.rights.isOneStep || choices.percent(45))
+    return countingLoop(depth);
+  auto optionalStep = [&] { return choices.percent(70) ? step() : ""; };
+  return choices.oneOf({
+      {3,
+       [&] {
+         return concat({"while (", expressions.condition(), ") ", loopBody("", depth)});
+       }},
+      {1,
+       [&] {
+         return concat({"while (", expressions.condition(), ") ;"});
+       }},
+      {3,
+       [&] {
+         return concat({"do ", loopBody("", depth), " while (", expressions.condition(), ");"});
+       }},
+      {2,
+       [&] {
+         return concat(
+             {"for (", optionalStep(), "; ", expressions.condition(), "; ", optionalStep(), ") ", loopBody("", depth)});
+       }},
+  });
+}
+
+/// The counter often runs over an array. If a variable bounds it, it could pass the end of that array, though perhaps
+/// no run gets there.
+std::string StatementWriter::countingLoop(int depth) {
+  size_t outer = scope.variables.size();
+  std::string counter = concat({"i", static_cast<int>(outer)});
+  auto isBound = [](const Type &type) { return type.kind == Type::Kind::Range && type.high > 0; };
+  std::vector<Variable> arrays;
+  for (const Variable &variable : scope.variables) {
+    bool isHidden = std::any_of(&variable + 1, &std::as_const(scope.variables).back() + 1,
+                                [&](const Variable &later) { return later.name == variable.name; });
+    if (variable.type.isArray() && !isHidden && (variable.kind != Variable::Kind::Shared || scope.rights.mayShare))
+      arrays.push_back(variable);
+  }
+  std::optional<Variable> array;
+  if (!arrays.empty() && choices.percent(80))
+    array = choices.pick(arrays);
+  int rounds = array ? array->type.high + 1 : choices.between(1, 2);
+  std::string bound = concat({rounds});
+  if (expressions.canRead(isBound) && choices.percent(55)) {
+    Term limit = expressions.read(isBound, 0);
+    if (!array || limit.type.high <= rounds || scope.mayFail || choices.percent(30)) {
+      bound = limit.text;
+      rounds = limit.type.high;
+    }
+  }
+  Type type = choices.uses(Feature::Ints, 30) ? Type::integer() : Type::range(0, rounds);
+  std::string start = type.declaring(counter) + " = 0", test = concat({counter, " < ", bound});
+  bool isFor = array || choices.percent(60);
+  type.low = 0;
+  type.high = isFor ? rounds - 1 : rounds;
+  scope.variables.push_back({counter, type, Variable::Kind::Counter, 2});
+  if (array)
+    scope.variables.push_back({concat({array->name, "[", counter, "]"}), array->type.parts.front(), array->kind, 6});
+  std::string body = loopBody(isFor ? "" : counter + "++;\n", depth);
+  scope.variables.resize(outer);
+  if (isFor)
+    return concat({"for (", start, "; ", test, "; ", counter, "++) ", body});
+  return braced(choices.percent(50) ? concat({start, ";\nwhile (", test, ") ", body, "\n"})
+                                    : concat({start, ";\ndo ", body, " while (", test, ");\n"}));
+}
+
+} // namespace tenon::test::source
