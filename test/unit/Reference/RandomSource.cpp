@@ -46,7 +46,8 @@ private:
   void addClient(int number);
   void addPart(const Component &component);
   std::vector<std::string> usedLabels();
-  std::string renaming(std::vector<std::string> &labels, bool mayHide);
+  std::string renaming(std::vector<std::string> &labels, bool isWhole);
+  std::vector<Variable> fileVariables(bool keepsChannels) const;
   void addSystem();
 
   Draft draft;
@@ -73,7 +74,8 @@ void SystemWriter::addConstants() {
 
 void SystemWriter::addShared() {
   for (int i = 0, count = choices.between(1, 2); i < count; ++i) {
-    Variable variable{concat({"s", i}), draft.palette.any(), Variable::Kind::Shared, 3};
+    Variable variable{concat({"s", i}), draft.palette.pick([](const Type &type) { return type.valueCount() <= 81; }),
+                      Variable::Kind::Shared, 3};
     const Type &type = variable.type;
     bool isUnset = type.isFinite() && type.valueCount() <= 4 && choices.uses(Feature::Unset, 20);
     text += concat(
@@ -183,9 +185,7 @@ void SystemWriter::addClient(int number) {
     ++writer;
   }
   int actors = clientCount + (hasCopies ? 1 : 0);
-  int size = actors == 1   ? choices.between(3, 4)
-             : actors == 2 ? choices.between(2, number == 0 ? 3 : 2)
-                           : choices.between(1, 2);
+  int size = actors == 1 ? choices.between(4, 6) : actors == 2 ? choices.between(2, 4) : choices.between(1, 3);
   addPart(randomComponent(draft, scope, concat({"C", number}), size, /*isProvider=*/false));
   if (hasCopies && number == 0) {
     parts.back().prefix = "w[i:0..1]";
@@ -199,7 +199,21 @@ void SystemWriter::addClient(int number) {
 // The system
 //===----------------------------------------------------------------------===//
 
-/// Now and then, a channel is named by one of its values, or by the reading end of its buffer.
+static std::string valueInLabel(Choices &choices, const Type &type) {
+  if (type.kind == Type::Kind::Bool)
+    return choices.word({".true", ".false"});
+  if (type.kind == Type::Kind::Enum)
+    return "." + choices.pick(type.members);
+  if (type.parts.empty())
+    return concat({"[", choices.between(type.low, type.high), "]"});
+  std::string text;
+  for (int i = 0; i <= type.high; ++i)
+    for (const Type &part : type.parts)
+      text += valueInLabel(choices, part);
+  return text;
+}
+
+/// Now and then, a channel or operation is named with its values, or a channel by the reading end of its buffer.
 std::vector<std::string> SystemWriter::usedLabels() {
   std::vector<std::string> labels;
   for (std::string label : draft.labels) {
@@ -208,23 +222,30 @@ std::vector<std::string> SystemWriter::usedLabels() {
         continue;
       if (channel.isBuffered && choices.percent(50))
         label += ".out";
-      if (channel.type.kind == Type::Kind::Range && choices.percent(40))
-        label += concat({"[", choices.between(channel.type.low, channel.type.high), "]"});
-      else if (channel.type.kind == Type::Kind::Bool && choices.percent(40))
-        label += choices.word({".true", ".false"});
+      if (choices.percent(40))
+        label += valueInLabel(choices, channel.type);
     }
+    for (const Callable &callee : file.callables)
+      if (label.ends_with(callee.name) && (!callee.result || callee.result->isFinite()) && choices.percent(25)) {
+        for (const Type &parameter : callee.parameters)
+          label += valueInLabel(choices, parameter);
+        label += callee.result ? valueInLabel(choices, *callee.result) : "";
+      }
     labels.push_back(label);
   }
   return labels;
 }
 
 /// Relabels or hides whole actions and channels, and updates the list of the labels that remain.
-std::string SystemWriter::renaming(std::vector<std::string> &labels, bool mayHide) {
+std::string SystemWriter::renaming(std::vector<std::string> &labels, bool isWhole) {
   if (draft.labels.empty() || !choices.uses(Feature::Renaming, 60))
     return "";
   std::vector<std::string> whole(draft.labels.begin(), draft.labels.end());
   std::string old = choices.pick(whole), other = choices.pick(whole);
   auto isAction = [](const std::string &label) { return label == "a" || label == "b" || label.starts_with("act"); };
+  // A part of the system must not take an operation away from the rest.
+  if (!isWhole && old.find("op") != std::string::npos)
+    return "";
   std::erase_if(labels, [&](const std::string &label) { return label.starts_with(old); });
   auto renamed = [&](const std::string &clauses) {
     if (std::find(labels.begin(), labels.end(), "e") == labels.end())
@@ -243,12 +264,28 @@ std::string SystemWriter::renaming(std::vector<std::string> &labels, bool mayHid
          return concat({"/{", other, "/", old, "}"});
        }},
       {isAction(old) ? 2 : 0, [&] { return renamed("{e, h}/" + old); }},
-      {mayHide ? 5 : 0,
+      {isWhole || isAction(old) ? 5 : 0,
        [&] {
          return concat({"\\{", old, "}"});
        }},
-      {mayHide ? 1 : 0, keepOnly},
+      {isWhole ? 1 : 0, keepOnly},
   });
+}
+
+/// These are the names that conditions can use besides the variables of components.
+std::vector<Variable> SystemWriter::fileVariables(bool keepsChannels) const {
+  std::vector<Variable> variables = file.variables;
+  // A shared variable that nobody uses is not a part of the system.
+  std::erase_if(variables, [&](const Variable &variable) {
+    return variable.kind == Variable::Kind::Shared &&
+           text.find(variable.name, text.find("component")) == std::string::npos;
+  });
+  for (const Channel &channel : file.channels)
+    if (keepsChannels && channel.isBuffered && draft.labels.contains(channel.name)) {
+      variables.push_back({channel.name + ".length", Type::range(0, 2)});
+      variables.push_back({channel.name + ".item[0]", channel.type});
+    }
+  return variables;
 }
 
 void SystemWriter::addSystem() {
@@ -260,7 +297,7 @@ void SystemWriter::addSystem() {
   bool hasCommonPrefix = !hasCopies && choices.uses(Feature::Prefixes, 20);
   Scope outside;
   outside.mayFail = choices.uses(Feature::Errors, 20);
-  outside.variables = file.variables;
+  outside.variables = fileVariables(!hasCopies && !hasCommonPrefix && !choices.has(Feature::Renaming));
   for (const Part &part : parts) {
     std::string prefix = !part.prefix.empty() ? part.prefix + ":" : hasCopies ? "w[0..1]::" : "";
     operands.push_back(concat({prefix, part.name, part.arguments}));
@@ -280,7 +317,7 @@ void SystemWriter::addSystem() {
       label.insert(0, hasCopies ? choices.word({"w[0].", "w[1].", "w[0..1]."}) : "p.");
     body = hasCopies ? body : concat({"(p:", body, ")"});
   } else {
-    body += renaming(labels, /*mayHide=*/true);
+    body += renaming(labels, /*isWhole=*/true);
   }
   text += concat({"||S = ", body, ".\n", randomGoals(draft, outside, labels)});
 }

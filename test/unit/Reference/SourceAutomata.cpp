@@ -17,6 +17,8 @@ public:
         count(choices.between(1, size > 2 ? 3 : 2)), isLastIndexed(choices.uses(Feature::Indices, 50)) {
     statements.isAutomaton = true;
     statements.mayReturn = false;
+    // A step of an automaton cannot call a function that does several actions.
+    std::erase_if(scope.callables, [](const Callable &callee) { return !callee.needs.isOneStep; });
   }
 
   std::string write();
@@ -46,7 +48,8 @@ std::string AutomatonWriter::constant() {
   std::vector<std::string> found = {"0", "1"};
   for (const Variable &variable : scope.variables)
     if (variable.kind == Variable::Kind::Constant && variable.type.low == 0 && variable.type.high == 1)
-      found.insert(found.end(), {variable.name, "1 - " + variable.name});
+      found.insert(found.end(), {variable.name, choices.has(Feature::Constants) ? concat({"Flip(", variable.name, ")"})
+                                                                                : "1 - " + variable.name});
   return choices.pick(found);
 }
 

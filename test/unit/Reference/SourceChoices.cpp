@@ -18,7 +18,12 @@ static int chanceOf(Feature feature) {
   case Feature::Junctions:
   case Feature::Locals:
   case Feature::Shadowing:
-    return 50;
+  case Feature::Operations:
+  case Feature::When:
+  case Feature::Assume:
+  case Feature::Idle:
+  case Feature::Ints:
+    return 45;
   case Feature::Reals:
   case Feature::Marks:
   case Feature::Library:
@@ -27,12 +32,13 @@ static int chanceOf(Feature feature) {
   case Feature::Enumerations:
   case Feature::Records:
   case Feature::Unset:
-  case Feature::Crashes:
   case Feature::Automata:
   case Feature::Processes:
   case Feature::Prefixes:
   case Feature::Renaming:
     return 18;
+  case Feature::Crashes:
+    return 25;
   default:
     return 35;
   }

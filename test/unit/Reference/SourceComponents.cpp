@@ -81,6 +81,8 @@ static std::string randomOperation(Draft &draft, Scope scope, Component &provide
   std::string name = concat({"op", static_cast<int>(provider.operations.size())});
   // The environment may be the caller, so the types have few values.
   Callable operation = signatureOf(choices, name, [&] { return draft.palette.small(); });
+  if (operation.result && choices.uses(Feature::Ints, 15))
+    operation.result = Type::integer();
   provider.operations.push_back(operation);
   StatementWriter writer(draft, scope);
   return concat(
@@ -144,7 +146,7 @@ static std::string statementsOf(Draft &draft, Scope &scope, int size) {
     text += writer.statement(depth) + "\n";
     // An error in the first statement would hide all others.
     scope.mayFail = choices.has(Feature::Errors);
-    if (i == 0 && text.find("accept") == std::string::npos && choices.uses(Feature::LateDeclarations, 20))
+    if (i == 0 && choices.uses(Feature::LateDeclarations, 20))
       text += writer.declaration("late", draft.palette.small(), Variable::Kind::Local) + "\n";
   }
   scope.mayFail = choices.has(Feature::Errors);
@@ -161,7 +163,7 @@ Component randomComponent(Draft &draft, Scope scope, const std::string &name, in
   if (component.hasParameter)
     scope.variables.push_back({"Me", Type::range(0, 1), Variable::Kind::Constant});
   std::string items = firstDeclarations(draft, scope, size), automaton;
-  for (int i = 0; i < 2 && choices.uses(Feature::Functions, i == 0 ? 65 : 20); ++i)
+  for (int i = 0; i < 2 && choices.uses(Feature::Functions, i == 0 ? 65 : 15); ++i)
     items += randomFunction(draft, scope, concat({"f", i}));
   for (int count = isProvider ? choices.between(1, 2) : 0; count > 0; --count)
     items += randomOperation(draft, scope, component);
@@ -172,7 +174,7 @@ Component randomComponent(Draft &draft, Scope scope, const std::string &name, in
       items += readingDeclarations(draft, scope);
     items += statementsOf(draft, scope, size);
   }
-  bool crashes = choices.uses(Feature::Crashes, 60);
+  bool crashes = choices.uses(Feature::Crashes, 70);
   if (crashes)
     draft.labels.insert("crash");
   component.text = concat({"component ", name, component.hasParameter ? "(Me=0) " : " ", braced(items), automaton,

@@ -100,7 +100,8 @@ std::string ExpressionWriter::labelIndex(int depth) {
     if (index.isBounded && index.low >= 0)
       return concat({"[", operand(index.text), " % 2]"});
   }
-  return concat({"[", choices.below(2), "]"});
+  int index = choices.below(2);
+  return choices.uses(Feature::Constants, 20) ? concat({"[Flip(", index, ")]"}) : concat({"[", index, "]"});
 }
 
 //===----------------------------------------------------------------------===//
@@ -122,10 +123,22 @@ std::string ExpressionWriter::condition(int depth) {
        }},
       {nested * choices.weight(Feature::Conditionals, 1), choice},
       {nested * choices.weight(Feature::Quantifiers, 3), [&] { return quantifier(depth); }},
-      {choices.weight(Feature::Constants, 2),
+      {choices.weight(Feature::Constants, 3), [&] { return constantCondition(); }},
+  });
+}
+
+std::string ExpressionWriter::constantCondition() {
+  return concat({operand(constant().text), choices.word({" == ", " > ", " != "}), choices.below(2)});
+}
+
+std::string ExpressionWriter::guard() {
+  return choices.oneOf({
+      {10, [&] { return condition(); }},
+      {5,
        [&] {
-         return concat({operand(constant().text), choices.word({" == ", " > ", " != "}), choices.below(2)});
+         return concat({operand(comparison(2)), " || ", operand(comparison(2))});
        }},
+      {2 + choices.weight(Feature::Constants, 2), [&] { return constantCondition(); }},
   });
 }
 
@@ -182,9 +195,13 @@ std::string ExpressionWriter::quantifier(int depth) {
     body = concat({read(isMember).text, " != ", name, " || ", operand(condition(depth - 1))});
   } else {
     int high = choices.pick<int>({1, 1, 1, 1, 2, 0, -1});
-    head = concat({"[", name, ":0..", high, "]"});
-    scope.variables.push_back({name, Type::range(0, std::max(high, 0)), Variable::Kind::Constant, 4});
-    if (choices.percent(15)) {
+    Type range = Type::range(0, high);
+    if (Type known = draft.palette.small(); known.kind == Kind::Range && choices.percent(30))
+      range = known;
+    head = concat({"[", name, ":", range.name, "]"});
+    range.high = std::max(range.high, range.low);
+    scope.variables.push_back({name, range, Variable::Kind::Constant, 4});
+    if (range.low == 0 && choices.percent(15)) {
       head += concat({"[", name, "b:", name, "+1..2]"});
       scope.variables.push_back({name + "b", Type::range(1, 2), Variable::Kind::Constant, 4});
     }

@@ -36,6 +36,10 @@ public:
   std::string condition(int depth = 2);
   /// A condition that names a variable. In brackets or as a guard, any other would not be a test of data.
   std::string dataCondition(int depth = 2);
+  /// A condition that the compiler can decide, so that it may drop code.
+  std::string constantCondition();
+  /// A condition to wait for, which holds more often than not.
+  std::string guard();
   Number number(int depth);
   /// A number that is between the bounds, unless it is meant to fail.
   std::string numberIn(int low, int high, int depth);

@@ -86,6 +86,8 @@ Number ExpressionWriter::number(int depth) {
 
 Number ExpressionWriter::constant() {
   std::vector<Number> found = {literalOf(choices.between(0, 2))};
+  if (Type set = draft.palette.pick([](const Type &type) { return type.kind == Kind::Enum; }); set.kind == Kind::Enum)
+    found.push_back({"#" + set.name, set.high + 1, set.high + 1});
   for (const Variable &variable : scope.variables)
     if (variable.kind == Variable::Kind::Constant)
       found.push_back(numberOf({variable.name, variable.type, true}));
@@ -138,10 +140,7 @@ Number ExpressionWriter::otherNumber(int depth) {
       {1, [&] { return spelled("+" + operand(inner.text), inner.low, inner.high); }},
       {2, [&] { return combined(inner, " << ", literalOf(1), 2 * inner.low, 2 * inner.high); }},
       {inner.isBounded ? 2 : 0, [&] { return combined(inner, " ** ", literalOf(2), 0, most * most); }},
-      {choices.weight(Feature::Constants, 3),
-       [&] {
-         return spelled(concat({"Flip(", inner.text, ")"}), 1 - inner.high, 1 - inner.low);
-       }},
+
       {1, ofConstants},
   });
 }

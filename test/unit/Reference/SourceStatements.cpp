@@ -12,7 +12,14 @@ namespace tenon::test::source {
 std::string StatementWriter::statement(int depth) {
   int nested = depth > 0 ? 1 : 0, rich = isPlain ? 0 : 1;
   int between = scope.rights.isOneStep ? 0 : rich;
-  auto idle = [&] { return "idle " + statement(depth); };
+  auto idle = [&] {
+    // A mark on a statement without steps must not spread to its neighbors.
+    if (choices.percent(25))
+      return concat({"idle if (", expressions.constantCondition(), ") ", step(), ";"});
+    return "idle " + statement(depth);
+  };
+  // Leaving the component early would hide the rest of it.
+  int jumps = isInLoop || result ? choices.weight(Feature::Jumps, 3) : choices.has(Feature::Jumps);
   return choices.oneOf({
       {20, [&] { return step() + ";"; }},
       {4, [&] { return update(); }},
@@ -21,18 +28,21 @@ std::string StatementWriter::statement(int depth) {
       {nested * rich * choices.weight(Feature::Loops, scope.rights.isOneStep ? 9 : 4), [&] { return loop(depth); }},
       {nested * rich * choices.weight(Feature::Select, 6), [&] { return select(depth); }},
       {nested * choices.weight(Feature::Atomic, 6 * between + rich), [&] { return atomic(depth); }},
-      {rich * choices.weight(Feature::When, 2), [&] { return guarded(depth); }},
+      {rich * choices.weight(Feature::When, 4), [&] { return guarded(depth); }},
       {rich * choices.weight(Feature::Assume, 3),
        [&] {
-         return concat({"assume(", expressions.condition(), ");"});
+         return concat({"assume(", expressions.guard(), ");"});
        }},
       {scope.mayFail ? 2 * rich : 0, [&] { return claim(); }},
-      {canJump() ? choices.weight(Feature::Jumps, 2) + (result ? 3 : 0) : 0,
+      {canJump() ? jumps + (result ? 3 : 0) : 0,
        [&] {
          return concat({"if (", expressions.condition(), ") ", jump()});
        }},
-      {between * choices.weight(Feature::Idle, 4), idle},
-      {between * choices.weight(Feature::Marks, 4), [] { return std::string("accept;"); }},
+      {between * choices.weight(Feature::Idle, 5), idle},
+      {between * choices.weight(Feature::Marks, 4),
+       [&] {
+         return concat({"{\n  accept;\n  ", step(), ";\n}"});
+       }},
       {scope.brackets.empty() ? 0 : 20 * nested * between, [&] { return bracket(depth); }},
   });
 }
@@ -145,7 +155,7 @@ std::string StatementWriter::atomic(int depth) {
 
 std::string StatementWriter::guarded(int depth) {
   return withinStep([&] {
-    std::string head = concat({"when (", expressions.condition(), ") "});
+    std::string head = concat({"when (", expressions.guard(), ") "});
     return head + choices.oneOf({
                       {12, [&] { return step() + ";"; }},
                       {depth > 0 ? choices.weight(Feature::Atomic, 4) : 0, [&] { return atomic(depth); }},
@@ -175,8 +185,8 @@ std::string StatementWriter::loopBody(const std::string &first, int depth) {
 std::string StatementWriter::endlessLoop(int count, int depth) {
   bool wasInLoop = std::exchange(isInLoop, true);
   size_t outer = scope.variables.size();
-  std::string text =
-      concat({choices.word({"while (true) ", "while (true) ", "for (;;) "}), braced(sequence(count, depth))});
+  std::string text = concat({choices.word({"while (true) ", "while (true) ", "for (;;) "}),
+                             braced(concat({choices.percent(50) ? step() + ";\n" : "", sequence(count, depth)}))});
   scope.variables.resize(outer);
   isInLoop = wasInLoop;
   return text;
@@ -225,9 +235,9 @@ std::string StatementWriter::countingLoop(int depth) {
     array = choices.pick(arrays);
   int rounds = array ? array->type.high + 1 : choices.between(1, 2);
   std::string bound = concat({rounds});
-  if (expressions.canRead(isBound) && choices.percent(55)) {
+  if (expressions.canRead(isBound) && choices.percent(65)) {
     Term limit = expressions.read(isBound, 0);
-    if (!array || limit.type.high <= rounds || scope.mayFail || choices.percent(30)) {
+    if (!array || limit.type.high <= rounds || scope.mayFail || choices.percent(50)) {
       bound = limit.text;
       rounds = limit.type.high;
     }

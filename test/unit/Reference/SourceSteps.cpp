@@ -17,7 +17,7 @@ std::string StatementWriter::step() {
       {10 * assigns, [&] { return assignment(); }},
       {canAct ? 5 : 0, [&] { return action(); }},
       {usableChannels().empty() ? 0 : 12 * acts, [&] { return communication(); }},
-      {expressions.canCallAny() ? 8 * acts : 0, [&] { return expressions.anyCall(); }},
+      {expressions.canCallAny() ? 10 * acts : 0, [&] { return expressions.anyCall(); }},
       {assigns != 0 || canAct ? 0 : 1, [] { return std::string(); }},
   });
 }
@@ -63,7 +63,7 @@ std::string StatementWriter::action() {
 /// A number may be received into another range, but never into an `int`, which has to keep its bounds.
 static bool canHold(const Type &place, const Type &sent, bool mayFail) {
   if (place.kind != Kind::Range || sent.kind != Kind::Range)
-    return place == sent;
+    return place == sent || (place.kind == Kind::Real && sent.kind == Kind::Range);
   return mayFail || (place.low <= sent.low && place.high >= sent.high);
 }
 
@@ -82,7 +82,9 @@ std::string StatementWriter::communication() {
   scope.rights.spend();
   if (channel.isBuffered && choices.percent(10))
     return concat({channel.name, channel.isIndexed ? "[0]" : "", ".clear"});
-  std::string name = channel.name + (channel.isIndexed ? expressions.labelIndex(1) : "");
+  std::string name = channel.name;
+  if (channel.isIndexed)
+    name += isAutomaton && !scope.rights.isOneStep && choices.percent(15) ? "[0..1]" : expressions.labelIndex(1);
   draft.labels.insert(channel.name + (channel.isIndexed ? "[0]" : ""));
   if (!channel.mayRead || (channel.mayWrite && choices.percent(50)))
     return concat({name, "!", operand(expressions.value(channel.type))});
@@ -100,7 +102,7 @@ std::string StatementWriter::assignment() {
   Term target = expressions.canWrite(takesCall) && choices.percent(60) ? expressions.target(takesCall)
                                                                        : expressions.target(isAnyType);
   auto fits = [&](const Type &type) {
-    return type == target.type ||
+    return type == target.type || (type.isNumber() && target.type.kind == Kind::Real) ||
            (type.isNumber() && target.type.isNumber() && type.low >= target.type.low && type.high <= target.type.high);
   };
   std::string value;

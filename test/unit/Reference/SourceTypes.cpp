@@ -55,7 +55,7 @@ Palette::Palette(Choices &choices) : choices(choices) {
 }
 
 void Palette::addScalars() {
-  int low = choices.pick<int>({0, 0, 0, 0, 1, 1, 2, -1, -2});
+  int low = choices.pick<int>({0, 0, 0, 0, 1, 1, 1, 2, -1, -2});
   Type range = Type::range(low, low + choices.between(1, 2));
   if (choices.uses(Feature::Constants, 30)) {
     text += concat({"range Span = ", range.name, "\n"});
@@ -86,7 +86,7 @@ void Palette::addRecord() {
   std::string lines;
   for (const std::string &member : record.members) {
     Type part = small();
-    record.parts.push_back(choices.uses(Feature::Arrays, 15) ? Type::arrayOf(part, 2) : part);
+    record.parts.push_back(part.valueCount() <= 3 && choices.uses(Feature::Arrays, 15) ? Type::arrayOf(part, 2) : part);
     lines += concat({record.parts.back().declaring(member), ";\n"});
   }
   text += concat({"struct Pair ", braced(lines), "\n"});
@@ -94,10 +94,10 @@ void Palette::addRecord() {
 }
 
 void Palette::addArrays() {
-  Type element = pick([](const Type &type) { return type.kind != Kind::Real; });
-  Type array = Type::arrayOf(element, choices.pick<int>({1, 2, 2, 2, 2, 3}));
+  Type element = pick([](const Type &type) { return type.kind != Kind::Real && type.valueCount() <= 9; });
+  Type array = Type::arrayOf(element, element.valueCount() > 4 ? 2 : choices.pick<int>({1, 2, 2, 2, 2, 3}));
   types.insert(types.end(), 2 + choices.weight(Feature::Arrays, 1), array);
-  if (choices.percent(20))
+  if (array.valueCount() <= 9 && choices.percent(30))
     types.insert(types.end(), 2, Type::arrayOf(array, 2));
 }
 

@@ -76,7 +76,7 @@ std::string WatcherWriter::testing() {
 
 std::string WatcherWriter::write(const std::string &name) {
   std::string head = concat({isObserver ? "observer " : "property ", name, " = "});
-  if (choices.percent(6))
+  if (!isObserver && choices.percent(8))
     return concat({head, "if (", choices.below(2), " == 0) then ERROR else (", alphabet.front(), " -> ", name, ").\n"});
   head += choices.percent(85) ? "Wait0" : "Test";
   return concat({head, ",\n  Wait0 = ", waiting(), ",\n  ", choices.percent(12) ? "reject " : "", "Wait1 = ", waiting(),
