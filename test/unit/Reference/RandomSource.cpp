@@ -10,6 +10,8 @@
 
 namespace tenon::test::source {
 
+static constexpr int MaxStarts = 27, MaxLines = 110, MaxInterleavings = 12000;
+
 namespace {
 
 /// An operand of the system.
@@ -35,6 +37,7 @@ public:
       : draft(seed), choices(draft.choices), clientCount(choices.pick<int>({1, 1, 2, 2, 2, 2, 3})) {}
 
   std::string write();
+  bool isSmall() const;
 
 private:
   void addConstants();
@@ -44,7 +47,7 @@ private:
   void addFunctions();
   void addProvider();
   void addClient(int number);
-  void addPart(const Component &component);
+  void addPart(const Component &component, int copies);
   std::vector<std::string> usedLabels();
   std::string renaming(std::vector<std::string> &labels, bool isWhole);
   std::vector<Variable> fileVariables(bool keepsChannels) const;
@@ -57,6 +60,8 @@ private:
   bool hasCopies = false;
   Scope file;
   std::vector<Part> parts;
+  /// This is a rough estimate of the states.
+  int64_t interleavings = 1;
   std::string text;
 };
 
@@ -77,7 +82,7 @@ void SystemWriter::addShared() {
     Variable variable{concat({"s", i}), draft.palette.pick([](const Type &type) { return type.valueCount() <= 81; }),
                       Variable::Kind::Shared, 3};
     const Type &type = variable.type;
-    bool isUnset = type.isFinite() && type.valueCount() <= 4 && choices.uses(Feature::Unset, 20);
+    bool isUnset = draft.leavesUnset(type);
     text += concat(
         {"shared ", type.declaring(variable.name), isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     file.variables.push_back(variable);
@@ -99,6 +104,7 @@ void SystemWriter::addChannels() {
     }
     text += ";\n";
     file.channels.push_back(channel);
+    interleavings *= channel.isBuffered ? 2 * channel.type.valueCount() : 2;
   }
 }
 
@@ -144,8 +150,10 @@ void SystemWriter::addFunctions() {
 // Components
 //===----------------------------------------------------------------------===//
 
-void SystemWriter::addPart(const Component &component) {
+void SystemWriter::addPart(const Component &component, int copies) {
   text += component.text;
+  for (int i = 0; i < copies; ++i)
+    interleavings *= component.positions;
   parts.push_back(
       {component.name, component.hasParameter ? concat({"(", choices.below(2), ")"}) : "", component.variables});
 }
@@ -153,9 +161,12 @@ void SystemWriter::addPart(const Component &component) {
 void SystemWriter::addProvider() {
   Scope scope = file;
   scope.ownAction = "serve";
+  // The body of an operation cannot call a function with a prefix.
+  for (Callable &callee : scope.callables)
+    callee.prefix = Callable::Prefix::None;
   scope.channels.clear();
   Component provider = randomComponent(draft, scope, "Provider", choices.percent(25) ? 1 : 0, /*isProvider=*/true);
-  addPart(provider);
+  addPart(provider, 1);
   auto prefix = Callable::Prefix::None;
   if (!hasCopies && choices.uses(Feature::Prefixes, 60)) {
     bool isIndexed = choices.percent(50);
@@ -186,7 +197,8 @@ void SystemWriter::addClient(int number) {
   }
   int actors = clientCount + (hasCopies ? 1 : 0);
   int size = actors == 1 ? choices.between(4, 6) : actors == 2 ? choices.between(2, 4) : choices.between(1, 3);
-  addPart(randomComponent(draft, scope, concat({"C", number}), size, /*isProvider=*/false));
+  addPart(randomComponent(draft, scope, concat({"C", number}), size, /*isProvider=*/false),
+          hasCopies && number == 0 ? 2 : 1);
   if (hasCopies && number == 0) {
     parts.back().prefix = "w[i:0..1]";
     parts.back().owner = concat({"w[", choices.below(2), "]"});
@@ -343,8 +355,21 @@ std::string SystemWriter::write() {
   return text;
 }
 
+/// The states multiply with the initial values, and with the statements of the parts that run side by side.
+bool SystemWriter::isSmall() const {
+  return draft.starts <= MaxStarts &&
+         interleavings * draft.starts * (hasCopies ? draft.starts : 1) <= MaxInterleavings &&
+         std::count(text.begin(), text.end(), '\n') <= MaxLines;
+}
+
 } // namespace tenon::test::source
 
 std::string tenon::test::randomSource(uint64_t seed) {
-  return source::SystemWriter(seed).write();
+  // A large model is dropped. Seeds that are close together do not get the same one in its place.
+  for (;; seed = seed * 6364136223846793005 + 1442695040888963407) {
+    source::SystemWriter writer(seed);
+    std::string text = writer.write();
+    if (writer.isSmall())
+      return text;
+  }
 }

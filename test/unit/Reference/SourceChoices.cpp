@@ -9,12 +9,13 @@ static int chanceOf(Feature feature) {
   switch (feature) {
   case Feature::Functions:
   case Feature::Shared:
+  case Feature::Errors:
   case Feature::Branches:
     return 60;
   case Feature::Arrays:
   case Feature::Atomic:
   case Feature::Loops:
-  case Feature::Errors:
+
   case Feature::Junctions:
   case Feature::Locals:
   case Feature::Shadowing:

@@ -55,8 +55,11 @@ std::string randomFunction(Draft &draft, Scope &scope, const std::string &name) 
   writer.isPlain = inner.rights.isOneStep && !inner.rights.mayAct && choices.percent(55);
   Callable function = signatureOf(choices, name, [&] { return writer.localType(); });
   function.needs = inner.rights;
+  std::string head = headOf(function, inner, writer);
+  std::string body = bodyOf(writer, choices.between(function.result ? 0 : 1, 2));
+  function.takesSteps = body.find(scope.ownAction) != std::string::npos;
   scope.callables.push_back(function);
-  return concat({headOf(function, inner, writer), bodyOf(writer, choices.between(function.result ? 0 : 1, 2))});
+  return head + body;
 }
 
 std::string randomWrapper(Draft &draft, Scope &scope, size_t operation) {
@@ -95,6 +98,10 @@ static std::string randomOperation(Draft &draft, Scope scope, Component &provide
 // Components
 //===----------------------------------------------------------------------===//
 
+static bool isSmall(const Type &type) {
+  return type.isFinite() && type.valueCount() <= 4;
+}
+
 static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
   Choices &choices = draft.choices;
   std::vector<Type> types;
@@ -108,7 +115,7 @@ static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
   for (const Type &type : types) {
     std::string name = number == 1 && choices.uses(Feature::Shadowing, 4) ? "s0" : concat({"v", number});
     ++number;
-    bool isUnset = type.isFinite() && type.valueCount() <= 4 && choices.uses(Feature::Unset, 25);
+    bool isUnset = draft.leavesUnset(type);
     text += concat({type.declaring(name), isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     scope.variables.push_back({name, type, Variable::Kind::Own, 2});
   }
@@ -117,9 +124,10 @@ static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
 
 /// The first initializer takes a step. Such a variable has any value until then, so its type is small.
 static std::string readingDeclarations(Draft &draft, Scope &scope) {
-  auto isSmall = [](const Type &type) { return type.isFinite() && type.valueCount() <= 4; };
+
   Scope outside = scope;
-  std::erase_if(outside.callables, [](const Callable &callee) { return Rights::computing().allows(callee.needs); });
+
+  std::erase_if(outside.callables, [](const Callable &callee) { return !callee.takesSteps; });
   for (Variable &variable : outside.variables)
     if (variable.kind != Variable::Kind::Shared)
       variable.weight = 0;
@@ -130,8 +138,12 @@ static std::string readingDeclarations(Draft &draft, Scope &scope) {
   Term first = reads && (!calls || draft.choices.percent(50)) ? expressions.read(isSmall) : expressions.call(isSmall);
   std::string text = concat({first.type.declaring("u0"), " = ", first.text, ";\n"});
   scope.variables.push_back({"u0", first.type, Variable::Kind::Own, 2});
-  if (draft.choices.percent(65))
-    text += StatementWriter(draft, scope).declaration("u1", draft.palette.small(), Variable::Kind::Own) + "\n";
+  draft.noteUnset(first.type);
+  if (draft.choices.percent(65)) {
+    Type type = draft.palette.pick(isSmall);
+    text += StatementWriter(draft, scope).declaration("u1", type, Variable::Kind::Own) + "\n";
+    draft.noteUnset(type);
+  }
   return text;
 }
 
@@ -147,7 +159,7 @@ static std::string statementsOf(Draft &draft, Scope &scope, int size) {
     // An error in the first statement would hide all others.
     scope.mayFail = choices.has(Feature::Errors);
     if (i == 0 && choices.uses(Feature::LateDeclarations, 20))
-      text += writer.declaration("late", draft.palette.small(), Variable::Kind::Local) + "\n";
+      text += writer.declaration("late", draft.palette.pick(isSmall), Variable::Kind::Local) + "\n";
   }
   scope.mayFail = choices.has(Feature::Errors);
   if (isEndless)
@@ -167,6 +179,7 @@ Component randomComponent(Draft &draft, Scope scope, const std::string &name, in
     items += randomFunction(draft, scope, concat({"f", i}));
   for (int count = isProvider ? choices.between(1, 2) : 0; count > 0; --count)
     items += randomOperation(draft, scope, component);
+  size_t declared = items.size();
   if (size > 0 && choices.uses(Feature::Automata, 70)) {
     automaton = randomAutomaton(draft, scope, size);
   } else if (size > 0) {
@@ -174,6 +187,10 @@ Component randomComponent(Draft &draft, Scope scope, const std::string &name, in
       items += readingDeclarations(draft, scope);
     items += statementsOf(draft, scope, size);
   }
+  std::string code = items.substr(declared) + automaton;
+  bool isEndless =
+      !automaton.empty() || code.find("(true) {") != std::string::npos || code.find("(;;)") != std::string::npos;
+  component.positions = (isProvider ? 2 : 1) * (isEndless ? 2 : 1) * (1 + static_cast<int>(code.size()) / 25);
   bool crashes = choices.uses(Feature::Crashes, 70);
   if (crashes)
     draft.labels.insert("crash");

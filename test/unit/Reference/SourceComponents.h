@@ -15,6 +15,8 @@ struct Component {
   std::vector<Callable> operations = {};
   /// The parameter is 0 or 1.
   bool hasParameter = false;
+  /// This is a rough estimate of the states that the component has by itself.
+  int positions = 1;
 };
 
 /// Defines a function, and adds it to the scope.

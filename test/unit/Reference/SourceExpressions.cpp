@@ -58,7 +58,7 @@ std::string ExpressionWriter::index(const Type &array, int depth) {
   auto isPosition = [&](const Type &type) {
     return (type.kind == Kind::Bits || type.kind == Kind::Enum) && (type.high <= array.high || scope.mayFail);
   };
-  if (depth <= 0 || isInIndex || choices.percent(20))
+  if (depth <= 0 || isInIndex || choices.percent(10))
     return concat({choices.between(0, array.high)});
   isInIndex = true;
   std::string text = canRead(isPosition) && choices.percent(40)
@@ -153,7 +153,8 @@ std::string ExpressionWriter::dataCondition(int depth) {
 std::string ExpressionWriter::comparison(int depth) {
   if (termWeight(isAnyType, depth) == 0)
     return draft.palette.literal(Type());
-  Term left = term(isAnyType, depth);
+  auto isBool = [](const Type &type) { return type.kind == Kind::Bool; };
+  Term left = depth > 0 && canCall(isBool) && choices.percent(30) ? call(isBool, depth) : term(isAnyType, depth);
   Type type = left.type;
   if (type.kind == Kind::Bool && choices.percent(85))
     return concat({choices.word({"", "", "!"}), left.text});
@@ -270,6 +271,8 @@ std::string ExpressionWriter::value(const Type &type, int depth) {
       {5 * termWeight(isSame, depth), [&] { return term(isSame, depth).text; }},
       {depth > 0 ? choices.weight(Feature::Conditionals, 2) : 0, choice},
       {type.kind == Kind::Bool && depth >= 0 ? 8 : 0, [&] { return condition(depth); }},
+      {type.kind == Kind::Bool && depth > 1 ? choices.weight(Feature::Junctions, 10) : 0,
+       [&] { return junction(depth); }},
       {type.kind == Kind::Bits && depth >= 0 ? 10 : 0, [&] { return bits(type, depth); }},
       {type.kind == Kind::Real && depth >= 0 ? 3 : 0, real},
       {type.kind == Kind::Real && depth >= 0 ? 1 : 0, [&] { return numberIn(0, 1, depth - 1); }},

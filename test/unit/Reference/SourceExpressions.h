@@ -57,7 +57,7 @@ public:
   std::string callOf(const Callable &callee, int depth);
 
   /// Whether the next piece of code should be allowed to fail.
-  bool takesRisk() { return scope.mayFail && choices.percent(35); }
+  bool takesRisk() { return scope.mayFail && choices.percent(65); }
 
 private:
   std::vector<const Variable *> candidates(TypeTest test, bool isWritten) const;

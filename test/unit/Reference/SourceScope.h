@@ -5,6 +5,7 @@
 
 #include "SourceTypes.h"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 
@@ -55,6 +56,8 @@ struct Callable {
   std::optional<Type> result = {};
   Rights needs = {true, false, false, true};
   Prefix prefix = Prefix::None;
+  /// This is set only where it is certain, since a function need not do all that it may.
+  bool takesSteps = true;
 };
 
 struct Channel {
@@ -93,6 +96,17 @@ struct Draft {
   Palette palette;
   /// The labels that the components have used so far, for processes and properties to name.
   std::set<std::string> labels;
+  /// This is the number of ways in which the variables can start.
+  int starts = 1;
+
+  void noteUnset(const Type &type) { starts = std::min(starts * type.valueCount(), 1 << 12); }
+  /// Decides whether a variable of the type does without an initializer.
+  bool leavesUnset(const Type &type) {
+    bool isUnset = type.isFinite() && type.valueCount() <= 4 && choices.uses(Feature::Unset, 20);
+    if (isUnset)
+      noteUnset(type);
+    return isUnset;
+  }
 };
 
 } // namespace tenon::test::source

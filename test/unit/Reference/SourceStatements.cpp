@@ -33,7 +33,7 @@ std::string StatementWriter::statement(int depth) {
        [&] {
          return concat({"assume(", expressions.guard(), ");"});
        }},
-      {scope.mayFail ? 2 * rich : 0, [&] { return claim(); }},
+      {scope.mayFail ? 3 * rich : 0, [&] { return claim(); }},
       {canJump() ? jumps + (result ? 3 : 0) : 0,
        [&] {
          return concat({"if (", expressions.condition(), ") ", jump()});
@@ -107,6 +107,9 @@ std::string StatementWriter::select(int depth) {
          }},
     });
     std::string mark = !scope.rights.isOneStep && choices.uses(Feature::Idle, 25) ? "idle " : "";
+    // The lines may begin with a declaration, before which `idle` could be read as a part of a range.
+    if (first.empty() && !mark.empty())
+      first = statement(depth - 1) + "\n";
     if (!first.empty() && choices.percent(40))
       return indented(mark + first);
     return indented(choices.percent(4) ? ";\n" : concat({mark, first, lines(depth - 1, true)}));

@@ -106,7 +106,7 @@ std::string StatementWriter::assignment() {
            (type.isNumber() && target.type.isNumber() && type.low >= target.type.low && type.high <= target.type.high);
   };
   std::string value;
-  if (expressions.canCall(fits) && choices.percent(35))
+  if (expressions.canCall(fits) && choices.percent(target.type.kind == Kind::Bool ? 20 : 35))
     value = expressions.call(fits).text;
   // An assignment of a variable to itself would show nothing.
   for (int attempt = 0; attempt < 3 && (value.empty() || value == target.text); ++attempt)
@@ -180,8 +180,9 @@ std::string StatementWriter::localName() {
 
 /// The values of a type without a range cannot fail to fit, so such a function may be nothing but an expression.
 Type StatementWriter::localType() {
+  // A local may start with any value, so a large one would make many states.
   if (!isPlain || choices.percent(15))
-    return draft.palette.any();
+    return draft.palette.pick([](const Type &type) { return type.valueCount() <= 9; });
   if (choices.uses(Feature::Ints, 70))
     return Type::integer();
   return draft.palette.pick([](const Type &type) { return type.kind != Kind::Range && type.parts.empty(); });
@@ -191,9 +192,13 @@ std::string StatementWriter::declaration(const std::string &name, const Type &ty
   // The name already hides a shared variable in its own initializer, where it must not be used.
   scope.variables.push_back({name, type, kind, 0});
   std::string initializer;
-  if (!type.isFinite() || type.valueCount() > 4 || !choices.uses(Feature::Unset, 20)) {
+  if (!draft.leavesUnset(type)) {
     bool isConstant = choices.percent(kind == Variable::Kind::Own ? 50 : 15);
-    initializer = " = " + (isConstant ? draft.palette.initializer(type) : expressions.value(type));
+    std::string value = isConstant ? draft.palette.initializer(type) : expressions.value(type);
+    // An array's initializer with a `?:` would be taken for one element.
+    if (type.isArray() && value.find('?') != std::string::npos && choices.percent(80))
+      value = draft.palette.literal(type);
+    initializer = " = " + value;
   }
   scope.variables.back().weight = 2;
   return concat({type.declaring(name), initializer, ";"});
