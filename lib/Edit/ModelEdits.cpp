@@ -192,6 +192,11 @@ private:
   }
   void add(EditKind kind, std::vector<SourceEdit> changes, std::string description,
            std::optional<SourceEdit> probe = {}) {
+    // A statement cannot be moved to a place within itself.
+    for (const SourceEdit &outer : changes)
+      for (const SourceEdit &inner : changes)
+        if (outer.offset < inner.offset && inner.offset < outer.offset + outer.length)
+          return;
     edits.push_back({kind, name, function, std::move(changes), std::move(description), std::move(probe)});
   }
   /// Returns a part of the text after changes that lie within it.
