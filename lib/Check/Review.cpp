@@ -176,7 +176,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
     if (!system)
       return false;
-    system->monitor = monitorOf(*forbidding(labels));
+    system->monitor = monitorOf(*forbidding(labels), *system->terms);
     followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
     Task task{.aim = SafetyAim(), .programs = &*system, .maxSets = isAsked ? 0 : FewSets};
     return decide(task, *options.engines, lowering.theBudget()).verdict() == Verdict::Holds;

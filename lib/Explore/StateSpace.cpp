@@ -482,8 +482,8 @@ std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const 
     if (!programs)
       return nullptr;
     if (options.formula)
-      followValues(programs->monitor.emplace(monitorOf(*options.formula)).program, *data, lowering.theModel(),
-                   *programs->terms);
+      followValues(programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program,
+                   *data, lowering.theModel(), *programs->terms);
     programs->reading = options.reading;
     return std::make_unique<DataSpace>(std::move(*programs), options);
   }

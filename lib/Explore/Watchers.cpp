@@ -114,7 +114,8 @@ static std::optional<Watcher> watcherOf(StringRef name, StringRef system, Loweri
   if (!programs || (!formula && !addMonitor(*programs, *data, name, nullptr, lowering)))
     return std::nullopt;
   if (formula)
-    followValues(programs->monitor.emplace(monitorOf(*formula)).program, *data, model, *programs->terms);
+    followValues(programs->monitor.emplace(Monitor{programOf(*formula, formula->name())}).program, *data, model,
+                 *programs->terms);
   programs->reading = reading;
   return Watcher{name.str(), std::make_shared<const ProgramSystem>(std::move(*programs))};
 }

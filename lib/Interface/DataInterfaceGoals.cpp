@@ -140,7 +140,7 @@ bool DataInterfaceTask::addProperty(const SystemModel *data) {
     }
     LtsRef property = lowering.lts(*question.property);
     if (property)
-      system->monitor = monitorOf(*property);
+      system->monitor = monitorOf(*property, *system->terms);
     return property != nullptr;
   }
   return addMonitor(*system, *data, result.property, nullptr, lowering) &&

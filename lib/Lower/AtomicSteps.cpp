@@ -22,17 +22,17 @@ public:
         terms(terms), problem(problem),
         expressions(terms, variables, [this](const VariableRef &variable) { return idOf(variable.variable); }) {}
 
-  std::vector<AtomicStep> steps(const DataAction &action, const DataExpr *test, bool outcome) {
-    Way start;
-    start.now.failure = start.before.failure = never;
-    running = action.range;
+  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces) {
+    Ways ways(1);
+    ways.front().now.failure = ways.front().before.failure = never;
+    needsPartner = any_of(pieces, [](const StepPath::Piece &piece) { return meetsPartner(*piece.edge->action); });
+    for (const StepPath::Piece &piece : pieces)
+      for (Way &way : std::exchange(ways, {}))
+        llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
     std::vector<AtomicStep> all;
-    for (Way &way : run(action, start)) {
-      if (Term condition = test ? valueOf(*test, way) : nullptr)
-        assume(way, outcome ? condition : terms.notOf(condition));
+    for (Way &way : ways)
       if (!problem)
         checkShared(all.emplace_back(finished(way)));
-    }
     return all;
   }
 
@@ -51,6 +51,7 @@ private:
     Phase before, now;
     std::map<VariableId, Term> values; ///< Of what has been assigned.
     unsigned choice = 0;
+    bool surelyFails = false;
   };
   using Ways = std::vector<Way>;
 
@@ -136,6 +137,7 @@ private:
     Term broken = terms.notOf(simplified(condition));
     if (broken == never)
       return;
+    way.surelyFails |= isConstant(broken);
     cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
     cause.range = running;
     way.now.failure = terms.orOf({way.now.failure, cause.condition});
@@ -171,6 +173,25 @@ private:
     (isEarly ? way.before : way.now).guard.push_back(condition);
   }
 
+  /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
+  /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
+  Term evaluateBranch(const DataExpr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
+    earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
+    return simplified(valueOf(condition, way));
+  }
+
+  void keepFailure(Way &way, Term earlierFailure, Term outcome) {
+    if (earlierFailure != never)
+      way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
+  }
+
+  void require(Way &way, const DataExpr &condition, bool isNegated, bool isBranch) {
+    Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
+    Term outcome = isNegated ? terms.notOf(value) : value;
+    keepFailure(way, earlierFailure, outcome);
+    assume(way, outcome);
+  }
+
   /// All indices are computed before anything is stored.
   void store(Way &way, const DataTarget &target, ArrayRef<Term> scalars) {
     SmallVector<std::pair<VariableId, Term>, 4> places;
@@ -197,6 +218,18 @@ private:
   //===--------------------------------------------------------------------===//
   // Actions
   //===--------------------------------------------------------------------===//
+
+  static bool meetsPartner(const DataAction &action) {
+    using Action = DataAction::Kind;
+    return action.body
+               ? meetsPartner(*action.body)
+               : !action.labels.empty() || is_contained({Action::Read, Action::Write, Action::Call}, action.kind);
+  }
+
+  static bool meetsPartner(const Statement &statement) {
+    return meetsPartner(statement.action) ||
+           any_of(statement.children, [](const StatementRef &child) { return meetsPartner(*child); });
+  }
 
   void meet(Way &way, const DataAction &source, ActionKind kind, LabelId label) {
     if (way.step.communication)
@@ -241,8 +274,10 @@ private:
   Ways run(const DataAction &action, Way way) {
     SaveAndRestore within(running, action.range.isValid() ? action.range : running);
     switch (action.kind) {
-    case DataAction::Kind::Atomic:
+    case DataAction::Kind::Atomic: {
+      SaveAndRestore cuts(cutsLoops, cutsLoops || action.cutsLoops);
       return run(*action.body, std::move(way));
+    }
     case DataAction::Kind::Sequence:
       llvm_unreachable("it is several steps");
     case DataAction::Kind::Label: {
@@ -263,7 +298,7 @@ private:
       store(way, action.target, scalarsOf(*action.value, way));
       break;
     case DataAction::Kind::Constraint:
-      assume(way, valueOf(*action.value, way));
+      require(way, *action.value, /*isNegated=*/false, action.isBranch);
       break;
     }
     return {std::move(way)};
@@ -275,6 +310,7 @@ private:
 
   /// Makes `way` stand for `other`, too.
   void join(Way &way, const Way &other) {
+    way.surelyFails &= other.surelyFails;
     std::vector<Term> &guard = way.now.guard;
     size_t common = std::ranges::mismatch(guard, other.now.guard).in1 - guard.begin();
     ArrayRef<Term> ownRest = ArrayRef(guard).drop_front(common),
@@ -328,11 +364,15 @@ private:
   Ways branch(const Statement &statement, Ways ways, Ways &others) {
     Ways taken;
     for (Way &way : statement.action.body ? advance(*statement.action.body, std::move(ways)) : std::move(ways)) {
-      Term condition = statement.condition ? simplified(valueOf(*statement.condition, way)) : terms.boolean(true);
+      Term earlierFailure = never;
+      Term condition = statement.condition ? evaluateBranch(*statement.condition, way, earlierFailure, needsPartner)
+                                           : terms.boolean(true);
       if (!isConstant(condition)) {
         others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
+        keepFailure(others.back(), earlierFailure, terms.notOf(condition));
         way.now.guard.push_back(condition);
       }
+      keepFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
       (condition == never ? others : taken).push_back(std::move(way));
     }
     return taken;
@@ -344,12 +384,17 @@ private:
     if (loop.testFirst)
       ways = branch(loop, std::move(ways), left);
     for (unsigned round = 0; !ways.empty() && !problem; ++round) {
+      if (round == MaxRounds && cutsLoops)
+        break;
       if (round == MaxRounds)
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
       for (Way &way : joined(advance(*loop.children.front(), std::exchange(ways, {})), Kind::Continue))
         (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
-      ways = branch(loop, loop.hasStep ? advance(*loop.children.back(), std::move(ways)) : std::move(ways), left);
+      // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
+      for (Way &way : loop.hasStep ? advance(*loop.children.back(), std::exchange(ways, {})) : std::exchange(ways, {}))
+        (way.surelyFails && !needsPartner ? left : ways).push_back(std::move(way));
+      ways = branch(loop, std::move(ways), left);
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);
   }
@@ -379,6 +424,7 @@ private:
     case Kind::Action:
       return run(statement.action, std::move(way));
     case Kind::Block:
+    case Kind::Prelude:
     case Kind::Call: {
       Ways ways{std::move(way)};
       for (const StatementRef &child : statement.children)
@@ -405,6 +451,7 @@ private:
     case Kind::Accept:
     case Kind::Idle:
       llvm_unreachable("Sema refuses marks within a step");
+    case Kind::Access:
     case Kind::Assume:
     case Kind::Test:
     case Kind::All:
@@ -413,6 +460,23 @@ private:
       llvm_unreachable("these are several steps");
     }
     return {std::move(way)};
+  }
+
+  Ways follow(const StepPath::Piece &piece, Way way) {
+    using Wanted = StepPath::Piece::Ways;
+    const ControlEdge &edge = *piece.edge;
+    running = edge.test && !edge.action->body ? edge.test->range : edge.action->range;
+    Ways ways = edge.test && !edge.action->body ? Ways{std::move(way)} : run(*edge.action, std::move(way));
+    if (piece.ways != Wanted::All)
+      erase_if(ways,
+               [&](const Way &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
+    for (Way &one : ways) {
+      if (piece.ways == Wanted::Returning)
+        one.step.exit = Kind::Block;
+      if (edge.test)
+        require(one, *edge.test->condition, edge.isNegated, edge.isBranch);
+    }
+    return ways;
   }
 
   AtomicStep finished(Way &way) {
@@ -465,6 +529,8 @@ private:
   DenseMap<VariableId, SMRange> sharedUses; ///< The first statement that uses each shared variable.
   SMRange running;                          ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
+  bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
+  bool cutsLoops = false;    ///< As in DataAction.
 };
 
 } // namespace
@@ -475,10 +541,10 @@ FailureCauses::Cause causeOf(const Statement &assertion) {
   return {isWritten ? FailureCauses::Kind::Assertion : FailureCauses::Kind::Undefined, nullptr, assertion.range};
 }
 
-std::vector<AtomicStep> atomicSteps(const DataAction &action, const DataExpr *test, bool outcome, const Model &model,
+std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem) {
-  return AtomicRunner(model, component, variables, terms, problem).steps(action, test, outcome);
+  return AtomicRunner(model, component, variables, terms, problem).steps(pieces);
 }
 
 } // namespace tenon

@@ -9,6 +9,7 @@
 #define TENON_LIB_LOWER_ATOMICSTEPS_H
 
 #include "DataTerms.h"
+#include "StepPaths.h"
 
 #include "tenon/Sema/Model.h"
 
@@ -24,10 +25,10 @@ struct AtomicStep {
 /// How an `assert` fails, without the condition.
 FailureCauses::Cause causeOf(const Statement &assertion);
 
-/// The steps of an action, after which `test` has to have the value `outcome` unless it is null. `variables` are those
-/// of the component, followed by the shared ones that it uses and its temporaries. It sets `problem` if a way has two
-/// communications, or one and a shared variable, or if a loop has no bound.
-std::vector<AtomicStep> atomicSteps(const DataAction &action, const DataExpr *test, bool outcome, const Model &model,
+/// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
+/// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared
+/// variable, or if a loop has no bound.
+std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem);
 

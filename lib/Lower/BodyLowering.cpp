@@ -1,97 +1,152 @@
-//===- BodyLowering.cpp - Statements to an automaton ----------------------===//
+//===- BodyLowering.cpp - Statements to a graph of control ----------------===//
 
-#include "ComponentBuilder.h"
+#include "ControlGraph.h"
 
-#include "tenon/Support/Portable.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace tenon;
 
 namespace {
 
-/// One pass over the statements. A statement begins at a point and says where control is after it, if it gets there.
+/// One pass over the statements. A statement begins at a point without edges, and returns such a point for its end.
 class BodyLowering {
 public:
-  BodyLowering(const ComponentModel &source, const Model &model, TermContext &terms, std::optional<Diagnostic> &problem)
-      : component(source), builder(source, model, terms, problem) {
-    failure.labels = {LabelTable::Tau};
-  }
+  explicit BodyLowering(const ComponentModel &source) : component(source), isAccepting(!source.hasAccept) {}
 
-  Program run() {
-    if (component.isAutomaton)
-      return runAutomaton();
-    Point start = builder.newPoint();
-    finish = builder.newPoint();
-    builder.setEnd(finish);
-    if (std::optional<Point> end = lower(*component.body, start))
-      builder.pass(*end, finish);
-    return builder.build(start);
+  ControlGraph run() {
+    if (component.isAutomaton) {
+      lowerAutomaton();
+      return std::move(graph);
+    }
+    graph.initial = restPoint();
+    graph.end = breakTo = continueTo = returnTo = restPoint();
+    link(lower(component.body, graph.initial), Edge::Pass, *graph.end);
+    return std::move(graph);
   }
 
 private:
-  struct LoopTargets {
-    Point breakTo, continueTo;
+  using Edge = ControlEdge::Kind;
+  /// Where a test goes on, and whether its step ends there.
+  struct Outcome {
+    Point to;
+    bool endsStep;
   };
 
-  Program runAutomaton() {
+  //===--------------------------------------------------------------------===//
+  // Points and edges
+  //===--------------------------------------------------------------------===//
+
+  Point newPoint() {
+    graph.points.emplace_back().isAccepting = isAccepting;
+    return static_cast<Point>(graph.points.size() - 1);
+  }
+
+  Point restPoint() { return graph.restPoints.emplace_back(newPoint()); }
+  Point pointAfterWork() { return isInPrelude ? newPoint() : restPoint(); }
+
+  Point link(Point from, Edge kind, Point to) {
+    graph.points[from].edges.push_back({kind, to});
+    return to;
+  }
+
+  Point follow(Point from, Edge kind) { return link(from, kind, newPoint()); }
+
+  void suggestName(Point point, llvm::StringRef name, llvm::SMRange range) {
+    ControlPoint &data = graph.points[point];
+    if (data.name.empty())
+      data.name = name.str();
+    if (!data.range.isValid())
+      data.range = range;
+  }
+
+  ControlEdge work(const DataAction &action, Outcome outcome) {
+    ControlEdge edge{Edge::Work, outcome.to, &action};
+    edge.breakTo = breakTo;
+    edge.continueTo = continueTo;
+    edge.returnTo = returnTo;
+    edge.endsStep = outcome.endsStep;
+    edge.returnEndsStep = !returnsIntoExpression;
+    edge.isIdle = isMarked || isCovered;
+    edge.order = works++;
+    return edge;
+  }
+
+  void addTest(Point from, const Statement &test, std::optional<Outcome> yes, std::optional<Outcome> no) {
+    for (const std::optional<Outcome> *outcome : {&yes, &no})
+      if (*outcome) {
+        ControlEdge &edge = graph.points[from].edges.emplace_back(work(test.action, **outcome));
+        edge.test = &test;
+        edge.isNegated = outcome == &no;
+        edge.isBranch = yes && no;
+      }
+  }
+
+  /// A statement that is done uses up the `idle` in front of it.
+  void useMark() { isMarked &= isInPrelude; }
+
+  //===--------------------------------------------------------------------===//
+  // The automaton form
+  //===--------------------------------------------------------------------===//
+
+  void lowerAutomaton() {
+    graph.initial = component.states.empty() ? ErrorPoint : 0;
     for (const ComponentState &state : component.states) {
-      Point point = builder.newPoint();
-      builder.suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
-      builder.setAccepting(point, state.accepting);
-      if (state.isEnd)
-        builder.setEnd(point);
-      if (state.isIdle)
-        builder.setIdle(point);
+      isAccepting = state.accepting;
+      Point point = restPoint();
+      graph.points[point].state = &state;
+      suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
     }
-    for (Point point = 0; point < component.states.size(); ++point)
-      for (const ComponentTransition &transition : component.states[point].transitions)
-        if (Point to = transition.target == ErrorTarget ? ErrorPoint : transition.target;
-            transition.action.kind == DataAction::Kind::Sequence)
-          lowerSequence(*transition.action.body, point, to);
+    for (auto [number, state] : llvm::enumerate(component.states))
+      for (const ComponentTransition &transition : state.transitions) {
+        // The places between the steps of an action are marked as the state that it leaves.
+        isAccepting = state.accepting;
+        isCovered = state.isIdle;
+        auto from = static_cast<Point>(number);
+        Point to = transition.target == ErrorTarget ? ErrorPoint : transition.target;
+        if (transition.action.kind == DataAction::Kind::Sequence)
+          link(lower(transition.action.body, follow(from, Edge::Choice)), Edge::Finish, to);
         else
-          builder.addAction(point, transition.action, to);
-    return builder.build(component.states.empty() ? ErrorPoint : 0);
+          graph.points[from].edges.push_back(work(transition.action, {to, true}));
+      }
   }
 
-  /// The points between its steps are marked as the state that it leaves.
-  void lowerSequence(const Statement &steps, Point from, Point to) {
-    llvm::SaveAndRestore covers(isInIdleCall, component.states[from].isIdle);
-    builder.setChoice(from);
-    Point first = builder.newPoint();
-    std::optional<Point> end = lower(steps, from);
-    for (Point last = builder.newPoint(); first < last; ++first)
-      builder.setAccepting(first, component.states[from].accepting);
-    if (end && to == ErrorPoint)
-      builder.addAction(*end, failure, to);
-    else if (end)
-      builder.pass(*end, to);
-  }
+  //===--------------------------------------------------------------------===//
+  // Statements
+  //===--------------------------------------------------------------------===//
 
-  std::optional<Point> lower(const Statement &statement, Point at) {
+  Point lower(const StatementRef &given, Point at) {
+    const Statement &statement = *given;
     switch (statement.kind) {
     case Statement::Kind::Block:
-      return statement.callee.empty() ? lowerBlock(statement, at) : enterCall(statement, at);
+      return statement.passesVariables ? lowerArguments(statement, at) : lowerBlock(statement, at);
+    case Statement::Kind::Prelude: {
+      llvm::SaveAndRestore within(isInPrelude, true);
+      return lowerBlock(statement, at);
+    }
     case Statement::Kind::Action:
       return lowerAction(statement, at);
     case Statement::Kind::Assert:
       return lowerAssert(statement, at);
     case Statement::Kind::Accept:
-      builder.setAccepting(at, true);
-      return at;
+      return follow(at, component.isAutomaton ? Edge::Pass : Edge::Accept);
+    case Statement::Kind::Access:
+      return follow(at, Edge::Access);
     case Statement::Kind::Idle:
-      builder.setIdle(at);
-      return at;
+      return lowerIdle(statement, at);
     case Statement::Kind::If:
-      return lowerIf(statement, at);
+      return isInPrelude && staysWithinStep(statement) ? lowerAsOneAction(given, at) : lowerIf(statement, at);
     case Statement::Kind::Loop:
       return lowerLoop(statement, at);
     case Statement::Kind::Select:
       return lowerSelect(statement, at);
     case Statement::Kind::Break:
-
+      return jump(at, breakTo);
     case Statement::Kind::Continue:
+      return jump(at, continueTo);
     case Statement::Kind::Return:
-      return jump(at, exits().targetOf(statement.kind, at));
+      return jump(at, returnTo);
     case Statement::Kind::Call:
       return lowerCall(statement, at);
     case Statement::Kind::Assume:
@@ -105,187 +160,206 @@ private:
     llvm_unreachable("the parts of a condition are lowered by branch()");
   }
 
-  ComponentBuilder::Exits exits() const {
-    return {loop ? loop->breakTo : finish, loop ? loop->continueTo : finish, returnTo.value_or(finish)};
-  }
-
-  std::nullopt_t jump(Point from, Point to) {
-    builder.pass(from, to);
-    return std::nullopt;
-  }
-
-  std::optional<Point> lowerBlock(const Statement &statement, Point at) {
-    for (const StatementRef &child : statement.children) {
-      std::optional<Point> next = lower(*child, at);
-      // What follows cannot be reached, but its locations are the program's all the same until it is cleaned.
-      at = next ? *next : builder.newPoint();
-      if (!next && child == statement.children.back())
-        return std::nullopt;
-    }
+  Point lowerBlock(const Statement &statement, Point at) {
+    for (const StatementRef &child : statement.children)
+      at = lower(child, at);
     return at;
   }
 
-  std::optional<Point> lowerAction(const Statement &statement, Point at) {
-    Point next = builder.newPoint();
+  /// What follows cannot be reached, but its locations are the program's all the same until it is cleaned.
+  Point jump(Point from, Point to) {
+    link(from, Edge::Pass, to);
+    useMark();
+    return returnsIntoExpression ? newPoint() : restPoint();
+  }
+
+  Point lowerAction(const Statement &statement, Point at) {
     if (statement.action.kind == DataAction::Kind::Constraint)
-      builder.suggestName(at, "Assume", statement.range);
-    builder.suggestName(at, "", statement.range);
-    mayWait(at);
-    builder.addAction(at, statement.action, next, exits());
+      suggestName(at, "Assume", statement.range);
+    if (!isInPrelude || statement.action.kind != DataAction::Kind::Assign)
+      suggestName(at, "", statement.range);
+    Point next = pointAfterWork();
+    graph.points[at].edges.push_back(work(statement.action, {next, !isInPrelude}));
+    useMark();
     return next;
   }
 
-  std::optional<Point> lowerAssert(const Statement &statement, Point at) {
-    Point next = builder.newPoint();
-    builder.suggestName(at, "Assert", statement.range);
-    builder.addTest(at, statement, false, next);
-    builder.addTest(at, statement, true, ErrorPoint);
+  Point lowerAssert(const Statement &statement, Point at) {
+    Point next = restPoint();
+    suggestName(at, "Assert", statement.range);
+    addTest(at, statement, Outcome{next, true}, Outcome{ErrorPoint, true});
+    useMark();
     return next;
   }
 
-  /// Adds the steps that test a condition, and go on at `yes` or `no`. Without such a point, they wait instead, and
-  /// `waits` gets the points at which they do.
-  void branch(const Statement &test, Point at, std::optional<Point> yes, std::optional<Point> no,
-              llvm::SmallVectorImpl<Point> &waits) {
+  /// The mark belongs to the edges with which the statement begins, and not to a point, which others may share.
+  Point lowerIdle(const Statement &statement, Point at) {
+    bool wasMarked = std::exchange(isMarked, true);
+    at = lowerBlock(statement, at);
+    isMarked &= wasMarked;
+    return at;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Conditions
+  //===--------------------------------------------------------------------===//
+
+  /// Adds the edges that test a condition, and go on at `yes` or `no`. Without such an outcome, they wait instead.
+  void branch(const Statement &test, Point at, std::optional<Outcome> yes, std::optional<Outcome> no) {
     if (test.kind == Statement::Kind::Not)
-      return branch(*test.children.front(), at, no, yes, waits);
+      return branch(*test.children.front(), at, no, yes);
     if (test.kind == Statement::Kind::All || test.kind == Statement::Kind::Any) {
+      llvm::SaveAndRestore outer(isConditional);
       for (const StatementRef &part : llvm::ArrayRef(test.children).drop_back()) {
-        Point next = builder.newPoint();
+        Outcome next{newPoint(), false};
         bool needsAll = test.kind == Statement::Kind::All;
-        branch(*part, std::exchange(at, next), needsAll ? next : yes, needsAll ? no : next, waits);
+        branch(*part, std::exchange(at, next.to), needsAll ? next : yes, needsAll ? no : next);
+        isConditional = true;
       }
-      return branch(*test.children.back(), at, yes, no, waits);
+      return branch(*test.children.back(), at, yes, no);
     }
-    if (std::optional<Point> end = test.before ? lower(*test.before, at) : at)
-      at = *end;
-    else
-      return;
-    mayWait(at);
-    builder.suggestName(at, "If", test.range);
-    if (yes)
-      builder.addTest(at, test, false, *yes);
-    if (no)
-      builder.addTest(at, test, true, *no);
-    if (!yes || !no)
-      waits.push_back(at);
+    if (test.before)
+      at = lower(test.before, at);
+    suggestName(at, "If", test.range);
+    addTest(at, test, yes, no);
   }
 
-  llvm::SmallVector<Point> addCondition(const Statement &statement, llvm::StringRef name, Point at, Point yes,
-                                        std::optional<Point> no) {
-    llvm::SaveAndRestore covers(isInIdleCall, isInIdleCall || (statement.test && builder.isIdle(at)));
-    builder.suggestName(at, name, statement.range);
-    llvm::SmallVector<Point> waits;
-    branch(statement.test ? *statement.test : statement, at, yes, no, waits);
-    return waits;
+  void addCondition(const Statement &statement, llvm::StringRef name, Point at, Point yes, std::optional<Point> no) {
+    suggestName(at, name, statement.range);
+    branch(statement.test ? *statement.test : statement, at, Outcome{yes, !isInPrelude},
+           no ? std::optional(Outcome{*no, !isInPrelude}) : std::nullopt);
+    useMark();
   }
 
-  std::optional<Point> lowerAssume(const Statement &statement, Point at) {
-    Point next = builder.newPoint();
-    for (Point waiting : addCondition(statement, "Assume", at, next, std::nullopt))
-      if (waiting != at && !statement.children.empty())
-        builder.addAction(waiting, statement.children.front()->action, next);
+  Point lowerAssume(const Statement &statement, Point at) {
+    Point next = restPoint();
+    suggestName(at, "Assume", statement.range);
+    auto first = static_cast<Point>(graph.points.size());
+    addCondition(statement, "Assume", follow(at, Edge::Gate), next, std::nullopt);
+    if (statement.children.empty())
+      return next;
+    ControlEdge retest = work(statement.children.front()->action, {next, true});
+    for (ControlPoint &point : llvm::drop_begin(graph.points, first))
+      if (!point.retest)
+        point.retest = retest;
     return next;
   }
 
-  std::optional<Point> lowerIf(const Statement &statement, Point at) {
-    Point then = builder.newPoint(), otherwise = builder.newPoint();
+  static bool staysWithinStep(const Statement &statement) {
+    return statement.kind != Statement::Kind::Access && statement.kind != Statement::Kind::Call && !statement.test &&
+           llvm::all_of(llvm::make_pointee_range(statement.children), staysWithinStep);
+  }
+
+  /// An atomic action joins its ways again, whereas the paths of a step would double with each `if`.
+  Point lowerAsOneAction(const StatementRef &statement, Point at) {
+    DataAction &action = graph.actions.emplace_back();
+    action.kind = DataAction::Kind::Atomic;
+    action.body = statement;
+    Point next = newPoint();
+    graph.points[at].edges.push_back(work(action, {next, false}));
+    return next;
+  }
+
+  Point lowerIf(const Statement &statement, Point at) {
+    Point then = pointAfterWork(), otherwise = pointAfterWork();
     addCondition(statement, "If", at, then, otherwise);
-    std::optional<Point> ends[] = {lower(*statement.children[0], then), otherwise};
+    llvm::SaveAndRestore operand(isConditional, isInPrelude);
+    then = lower(statement.children[0], then);
     if (statement.children.size() > 1)
-      ends[1] = lower(*statement.children[1], otherwise);
-    return join(ends);
+      otherwise = lower(statement.children[1], otherwise);
+    return link(then, Edge::Pass, follow(otherwise, Edge::Pass));
   }
 
-  std::optional<Point> join(llvm::ArrayRef<std::optional<Point>> ends) {
-    std::optional<Point> joined;
-    for (std::optional<Point> end : ends) {
-      if (!end)
-        continue;
-      if (!joined)
-        joined = builder.newPoint();
-      builder.pass(*end, *joined);
+  Point lowerSelect(const Statement &statement, Point at) {
+    suggestName(at, "Select", statement.range);
+    Point after = newPoint();
+    for (bool wasMarked = isMarked; const StatementRef &branch : statement.children) {
+      isMarked = wasMarked;
+      link(lower(branch, follow(at, Edge::Choice)), Edge::Pass, after);
     }
-    return joined;
+    useMark();
+    return after;
   }
 
-  std::optional<Point> lowerSelect(const Statement &statement, Point at) {
-    builder.suggestName(at, "Select", statement.range);
-    builder.setChoice(at);
-    std::vector<std::optional<Point>> ends;
-    for (const StatementRef &branch : statement.children)
-      ends.push_back(lower(*branch, at));
-    return join(ends);
-  }
-
-  std::optional<Point> lowerLoop(const Statement &statement, Point at) {
-    // Control comes back to the head: where other things can be done first, the head is a point of its own.
-    Point head = at;
-    if (builder.isOccupied(at)) {
-      head = builder.newPoint();
-      builder.pass(at, head);
-    }
-    Point after = builder.newPoint();
-    // Where control is after the body: at the step, or else at the test, which is the head of a `while`.
-    bool testsAtHead = statement.testFirst || !statement.condition;
-    Point next = statement.hasStep || !testsAtHead ? builder.newPoint() : head;
-    Point body = head;
+  Point lowerLoop(const Statement &statement, Point head) {
+    Point after = restPoint(), next = newPoint(), body = head;
     if (statement.testFirst && statement.condition) {
-      body = builder.newPoint();
+      body = restPoint();
       addCondition(statement, "While", head, body, after);
     }
     {
-      ScopeExit restore([this, outer = loop] { loop = outer; });
-      loop = LoopTargets{after, next};
-      if (std::optional<Point> end = lower(*statement.children[0], body))
-        builder.pass(*end, next);
+      llvm::SaveAndRestore outerBreak(breakTo, after), outerContinue(continueTo, next);
+      link(lower(statement.children[0], body), Edge::Pass, next);
     }
     if (statement.hasStep)
-      if (std::optional<Point> end = lower(*statement.children[1], next))
-        builder.pass(*end, head);
-    if (!testsAtHead)
+      next = lower(statement.children[1], next);
+    if (statement.testFirst || !statement.condition)
+      link(next, Edge::Pass, head);
+    else if (!statement.test && !statement.action.body && statement.condition->isConstant())
+      link(next, Edge::Pass, after);
+    else
       addCondition(statement, "While", next, head, after);
+    graph.restPoints.push_back(head);
     return after;
   }
 
-  void mayWait(Point at) {
-    if (isInIdleCall)
-      builder.setIdle(at);
+  //===--------------------------------------------------------------------===//
+  // Calls
+  //===--------------------------------------------------------------------===//
+
+  /// Whether control can get from one point to a later one without any work.
+  bool passesFreely(Point from, Point to) const {
+    llvm::SmallSetVector<Point, 8> reached;
+    reached.insert(from);
+    for (size_t i = 0; i < reached.size(); ++i)
+      for (const ControlEdge &edge : graph.points[reached[i]].edges)
+        if (edge.kind != Edge::Work)
+          reached.insert(edge.to);
+    return reached.contains(to);
   }
 
-  std::optional<Point> enterCall(const Statement &block, Point at) {
-    llvm::ArrayRef<StatementRef> arguments = llvm::ArrayRef(block.children).drop_back();
-    bool isIdle = block.children.front()->kind == Statement::Kind::Idle;
-    llvm::SaveAndRestore covers(isInIdleCall, isInIdleCall || isIdle);
-    arguments = arguments.drop_front(isIdle);
-    return lowerCall(*block.children.back(), arguments.empty() ? at : builder.passArguments(at, arguments));
+  /// The arguments belong to the next step, also where they stand for their parameters and the function has no step.
+  Point lowerArguments(const Statement &statement, Point at) {
+    Point end = lowerBlock(statement, follow(at, Edge::Pass));
+    if (passesFreely(at, end))
+      graph.points[at].edges.front().kind = Edge::Gate;
+    return end;
   }
 
-  std::optional<Point> lowerCall(const Statement &statement, Point at) {
-    ScopeExit restore([this, outer = returnTo, outerLoop = loop] {
-      returnTo = outer;
-      loop = outerLoop;
-    });
-    Point after = builder.newPoint();
-    returnTo = after;
-    loop = std::nullopt;
-    if (std::optional<Point> end = lower(*statement.children[0], at))
-      builder.pass(*end, after);
-    return after;
+  Point lowerCall(const Statement &statement, Point at) {
+    bool isInExpression = isInPrelude, wasMarked = isMarked;
+    Point after = isInExpression ? newPoint() : restPoint();
+    {
+      llvm::SaveAndRestore outerReturn(returnTo, after);
+      llvm::SaveAndRestore outerUse(returnsIntoExpression, isInExpression);
+      llvm::SaveAndRestore covers(isCovered, isCovered || (isMarked && statement.takesIdle));
+      llvm::SaveAndRestore within(isInPrelude, statement.onlyComputes);
+      Point entry = follow(at, statement.onlyComputes ? Edge::Pass : Edge::Entry);
+      graph.points[at].edges.back().isConditional = isConditional && !isMarked && !isCovered;
+      llvm::SaveAndRestore body(isConditional, false);
+      Point end = lower(statement.children.front(), entry);
+      // A function with a value always leaves by `return`.
+      if (!isInExpression)
+        return link(end, Edge::Pass, after);
+    }
+    isMarked = wasMarked;
+    return statement.onlyComputes ? after : follow(after, Edge::Exit);
   }
 
   const ComponentModel &component;
-  ComponentBuilder builder;
-  Point finish = 0;
-  DataAction failure; ///< The step from the end of a sequence to ERROR.
-  std::optional<LoopTargets> loop;
-  std::optional<Point> returnTo;
-  bool isInIdleCall = false;
+  ControlGraph graph;
+  Point breakTo = 0, continueTo = 0, returnTo = 0;
+  uint32_t works = 0;
+  bool isAccepting;
+  bool isInPrelude = false;           ///< No statement ends a step.
+  bool returnsIntoExpression = false; ///< Nor does a `return`.
+  bool isConditional = false;         ///< An operator may leave out the operand at work.
+  bool isMarked = false;              ///< An `idle` stands in front of the statement at work.
+  bool isCovered = false;             ///< One covers the call or the action that the statement is in.
 };
 
 } // namespace
 
-Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem) {
-  return BodyLowering(component, model, terms, problem).run();
+ControlGraph tenon::controlGraphOf(const ComponentModel &component) {
+  return BodyLowering(component).run();
 }

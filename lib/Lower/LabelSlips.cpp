@@ -1,6 +1,6 @@
 //===- LabelSlips.cpp - Misspelt labels in hiding and relabelling ---------===//
 
-#include "SyncRules.h"
+#include "NetworkRules.h"
 
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lts/LabelSpelling.h"

@@ -2,8 +2,8 @@
 
 #include "tenon/Lower/Lower.h"
 
+#include "NetworkRules.h"
 #include "ProcessLowering.h"
-#include "SyncRules.h"
 
 #include "tenon/Formats/Formats.h"
 #include "tenon/Lower/ProgramLowering.h"

@@ -127,7 +127,7 @@ static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> proces
       network.components.back().lts = std::make_shared<const Lts>(
           mapLabels(*lts, [&own = own](LabelId label, SmallVectorImpl<LabelId> &result) { result = own[label]; }));
   }
-  for (auto &[number, server] : rules.servers(system, processes, images, model)) {
+  for (auto &[number, server] : serverParts(rules, system, processes, images, model)) {
     Component &component = network.components[number];
     server.hasIdle = component.lts->hasIdle();
     server.awaited = component.lts->alphabet().labels();

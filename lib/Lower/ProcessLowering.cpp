@@ -265,6 +265,8 @@ bool ProcessLowering::emitAlternative(StateId from, const AlternativeModel &alte
     firstAction.try_emplace(from, alternative.actions[position]->range);
   bool last = position + 1 == alternative.actions.size();
   return evaluator.expand(*alternative.actions[position], env, [&](LabelId label) {
+    if (keepsPlaces)
+      offers[from].push_back({label, alternative.actions[position]->range});
     std::optional<StateId> to;
     if (last) {
       to = target(alternative.body, env);

@@ -45,6 +45,8 @@ private:
     StateId to;
   };
 
+  /// Gives offers the labels that finish() gives to their transitions.
+  void finishOffers();
   bool expand();
   bool layOut();
   bool layOutBlock(Block &block);
@@ -101,7 +103,8 @@ private:
   std::vector<Pending> pending;
   bool keepsPlaces = false;
   std::vector<StateId> firstWithin; ///< If places are kept: for each explicit state, the first that was made for it.
-  llvm::DenseMap<StateId, llvm::SMRange> firstAction; ///< Likewise, for each state with transitions.
+  llvm::DenseMap<StateId, llvm::SMRange> firstAction;               ///< Likewise, for each state with transitions.
+  llvm::DenseMap<StateId, std::vector<WrittenState::Offer>> offers; ///< Likewise, with the labels as they are written.
 
   const BodyModel *undefinedReference = nullptr; ///< The first reference to a state that does not exist.
   std::string undefinedExample;

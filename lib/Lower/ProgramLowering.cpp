@@ -3,9 +3,11 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "ComponentBuilder.h"
+#include "DataTerms.h"
 
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Lower/VariableTypes.h"
 #include "tenon/Program/Clean.h"
 #include "tenon/Program/Printer.h"
 #include "tenon/Sema/Conditions.h"
@@ -272,6 +274,25 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
   return monitor;
 }
 
+/// An observer that has failed waits for the components to accept, and blocks its alphabet meanwhile. In ERROR it would
+/// block all values of a channel of which it names only some, so it gets a location that rejects instead.
+static void failAtOwnLocation(Program &observer, TermContext &terms) {
+  auto failed = static_cast<Location>(observer.locations.size());
+  observer.locations.push_back({"Failed", /*accepting=*/false, /*end=*/false, {}});
+  for (ProgramTransition transition : std::exchange(observer.transitions, {})) {
+    ProgramAction &action = transition.action;
+    if (Term defined = std::exchange(action.defined, nullptr)) {
+      ProgramTransition &undefined = observer.transitions.emplace_back(transition);
+      undefined.action.guard = terms.notOf(defined);
+      undefined.to = failed;
+      action.guard = action.guard ? terms.andOf({defined, action.guard}) : defined;
+    }
+    if (transition.to == ErrorLocation)
+      transition.to = failed;
+    observer.transitions.push_back(std::move(transition));
+  }
+}
+
 bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
                        std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
   const Model &model = lowering.theModel();
@@ -283,7 +304,7 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
   else if (LtsRef process = lowering.lts(*model.findDefinition(property)))
-    lowered.monitor = monitorOf(*process);
+    lowered.monitor = monitorOf(*process, *lowered.terms);
   else
     return false;
   SystemChannels channels(system, model);
@@ -294,6 +315,13 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
                                       : system.range,
                             lowering.theDiagnostics()))
     return false;
+  auto namesValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
+  auto mayReject = [](const Program &part) {
+    return !llvm::all_of(part.locations, std::mem_fn(&ProgramLocation::accepting));
+  };
+  if (lowered.monitor->partial && llvm::any_of(lowered.monitor->program.events, namesValue) &&
+      llvm::any_of(lowered.components, mayReject))
+    failAtOwnLocation(lowered.monitor->program, *lowered.terms);
   channels.followValues(lowered.monitor->program, *lowered.terms);
   if (isTarget(property) || isInvariant(property, model)) {
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
@@ -302,8 +330,12 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
   return true;
 }
 
-Monitor tenon::monitorOf(const Lts &property) {
+/// A property that starts in ERROR has a silent step to it, and a monitor moves alone only by constraints.
+Monitor tenon::monitorOf(const Lts &property, TermContext &terms) {
   Monitor monitor;
   monitor.program = programOf(property, property.name());
+  for (ProgramTransition &transition : monitor.program.transitions)
+    if (transition.action.label == LabelTable::Tau)
+      transition.action = ProgramAction::constraint(terms.boolean(true));
   return monitor;
 }

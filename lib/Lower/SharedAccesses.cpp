@@ -85,6 +85,13 @@ unsigned AccessCutter::ownersOf(Term term) {
   return owners[term] = all;
 }
 
+/// An index of an unrolled loop is a constant, and can still be outside of its array.
+static bool isSurelyInside(Term element) {
+  Term index = element->operand(1);
+  return isConstant(index) && index->constant().numerator >= 0 &&
+         index->constant().numerator < static_cast<int64_t>(element->operand(0)->sort().length);
+}
+
 /// The type with which a term passes. There is none if its operands had better pass, because they have fewer values.
 std::optional<DataType> AccessCutter::typeOf(Term term) const {
   constexpr int64_t FewValues = 256;
@@ -102,7 +109,7 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   // It is computed even where the step does not need it, and an element outside of its array is then 0.
   std::vector<ProgramVariable> widened;
   for (Term part : subtermsOf(term))
-    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isConstant(part->operand(1)))
+    if (part->op() == TermOp::Select && part->operand(0)->op() == TermOp::Variable && !isSurelyInside(part))
       if (VariableId id = part->operand(0)->variable(); variables[id].low) {
         if (widened.empty())
           widened = variables;
@@ -345,6 +352,8 @@ bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramT
     error.note("do the action in a step of its own");
     return false;
   }
+  // Its partners get the same rules, so these do not tell who uses the variables.
+  programs.servers[user].needsMark = true;
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
     std::vector<Term> message;
     for (const DataValue &value : values)

@@ -11,10 +11,26 @@ using namespace llvm;
 
 namespace tenon {
 
+void ProcessLowering::finishOffers() {
+  Environment env = parameters;
+  std::vector<std::pair<LabelId, LabelId>> oldToNew;
+  evaluator.expandRelabels(process.relabels, env, oldToNew);
+  Relabelling relabelling(lowering.theModel().labels, oldToNew);
+  std::optional<Hiding> hiding = process.hiding ? lowering.hiding(*process.hiding, env) : std::nullopt;
+  for (std::vector<WrittenState::Offer> &own : make_second_range(offers))
+    for (const WrittenState::Offer &offer : std::exchange(own, {})) {
+      SmallVector<LabelId, 1> images;
+      relabelling.apply(offer.label, images);
+      for (LabelId image : images)
+        own.push_back({hiding && hiding->hides(image) ? LabelTable::Tau : image, offer.range});
+    }
+}
+
 std::vector<WrittenState> ProcessLowering::written() {
   keepsPlaces = true;
   if (!expand() || resolved(0) == ErrorState)
     return {};
+  finishOffers();
   std::vector<std::string> names(states), locals;
   names[stopState] = "STOP";
   names[endState] = "END";
@@ -45,6 +61,7 @@ std::vector<WrittenState> ProcessLowering::written() {
   std::vector<WrittenState> result;
   for (StateId state : order) {
     WrittenState &own = result.emplace_back(WrittenState{names[state], names[state], firstAction.lookup(state)});
+    own.offers = offers.lookup(state);
     if (own.name.empty())
       own.name = std::to_string(result.size() - 1);
     if (state == stopState || state == endState)

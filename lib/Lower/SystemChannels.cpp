@@ -375,7 +375,7 @@ std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering
     return std::nullopt;
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
-  result.servers = rules->servers(system, processes, images, lowering.theModel());
+  result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
     applyRules(number, result.components[number], images[number], *result.terms);
   if (system.isFlat)

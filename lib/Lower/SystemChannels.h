@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_LOWER_SYSTEMCHANNELS_H
 #define TENON_LIB_LOWER_SYSTEMCHANNELS_H
 
-#include "SyncRules.h"
+#include "NetworkRules.h"
 
 #include "tenon/Lower/SystemParts.h"
 

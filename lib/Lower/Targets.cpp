@@ -56,12 +56,8 @@ void suitToMonitor(ProgramSystem &system) {
       location.accepting = true;
   if (system.monitor->role != Monitor::Role::Target)
     return;
-  for (ProgramTransition &transition : system.monitor->program.transitions) {
-    // A fluent that is true initially gives a silent step, and a monitor moves alone only by constraints.
-    if (transition.action.kind == ActionKind::Event && transition.action.label == LabelTable::Tau)
-      transition.action = ProgramAction::constraint(system.terms->boolean(true));
+  for (ProgramTransition &transition : system.monitor->program.transitions)
     blockFailuresOf(transition.action, system);
-  }
   for (Program &program : system.components) {
     if (program.initial == ErrorLocation) { // The system has no run at all.
       program.initial = static_cast<Location>(program.locations.size());

@@ -73,9 +73,6 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
     }
-  for (const Program &provider : system.components)
-    profile.needsMark |=
-        provider.isShared && llvm::any_of(provider.events, [&](LabelId rule) { return has(program.events, rule); });
   return profile;
 }
 

@@ -52,7 +52,7 @@ static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &syst
   LtsRef watcher = watcherNamed(property, lowering);
   if (!watcher)
     return std::nullopt;
-  Monitor monitor = monitorOf(data ? *watcher : *network->seenPartOf(*network->overRules(watcher)));
+  Monitor monitor = monitorOf(data ? *watcher : *network->seenPartOf(*network->overRules(watcher)), *system.terms);
   if (data)
     followValues(monitor.program, *data, lowering.theModel(), *system.terms);
   return monitor;

@@ -189,7 +189,7 @@ Error TargetFinder::addNetwork() {
   system.hidden.assign(hidden.begin(), hidden.end());
   sort(system.hidden);
   if (property)
-    system.monitor = monitorOf(*property);
+    system.monitor = monitorOf(*property, *system.terms);
   return Error::success();
 }
 

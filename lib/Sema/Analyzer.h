@@ -79,6 +79,7 @@ private:
   void defineMenu(const ast::MenuDefinition &definition);
   void checkOverrides();
   void copyValues(NamedValues &values) const;
+  void keepSource(std::vector<const ast::Definition *> definitions);
   std::optional<Value> overrideValue(llvm::StringRef name, llvm::SMRange where);
   std::vector<ParameterModel> resolveParameters(llvm::ArrayRef<ast::Parameter> parameters);
   const Entry *lookup(const Table &table, llvm::StringRef name) const;

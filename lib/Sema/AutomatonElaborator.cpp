@@ -120,6 +120,7 @@ void AutomatonElaborator::findAliases() {
                          (current->mark == ast::LocalProcess::Mark::None && !onlyMarkedAccept);
         instances[i].state = addState(instances[i].name, current->name.range, accepting);
         states[instances[i].state].isEnd = isStop && reference->target.name == "END";
+        states[instances[i].state].isStop = !body || (isStop && reference->target.name == "STOP");
         states[instances[i].state].isIdle = current->idle;
         analyzer.model->hasIdle |= current->idle;
       }
@@ -266,6 +267,7 @@ uint32_t AutomatonElaborator::targetOf(const ast::ProcessBody *body, bool accept
   if (!body) {
     if (stopState == NoState)
       stopState = addState("STOP", owner.range, !onlyMarkedAccept);
+    states[stopState].isStop = true;
     return stopState;
   }
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(body))
@@ -289,6 +291,7 @@ uint32_t AutomatonElaborator::referenceTarget(const ast::ReferenceBody &referenc
     if (state == NoState) {
       state = addState(name.str(), reference.target.range, !onlyMarkedAccept);
       states[state].isEnd = name == "END";
+      states[state].isStop = name == "STOP";
     }
     return state;
   }

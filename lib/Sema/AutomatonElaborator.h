@@ -25,7 +25,7 @@ struct RawState {
   std::string name;
   llvm::SMRange range;
   bool accepting = true;
-  bool isEnd = false, isIdle = false;
+  bool isEnd = false, isStop = false, isIdle = false;
   std::vector<RawTransition> transitions;
 };
 

@@ -18,18 +18,17 @@ void ComponentElaborator::run() {
   if (definition.isAutomaton) {
     for (const ast::Statement *item : definition.items) {
       if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
-        declareGlobal(declare->declaration);
+        for (const ast::Declarator &declarator : declare->declaration.items)
+          declareGlobal(declare->declaration, declarator);
       else if (!isa<ast::FunctionStatement>(item))
         diagnostics.error(item->range, "only declarations and functions can stand here: what '" + definition.name.name +
                                            "' does is said behind the `=`");
     }
-    outermostSymbols = symbols.size();
     takeStates();
   } else {
     Flow body = block(definition.items, definition.braces, /*isOutermost=*/true);
     component.body = std::move(body.statement);
   }
-  outermostSymbols = symbols.size();
   for (const ast::Statement *item : definition.items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
       function->isOperation ? offer(*function) : checkFunction(*function);
@@ -170,19 +169,18 @@ std::optional<DataType> ComponentElaborator::declaredType(const ast::Declaration
   return analyzer.arrayOf(analyzer.resolveType(declaration.type, typer), item.sizes, typer);
 }
 
-void ComponentElaborator::declareGlobal(const ast::Declaration &declaration) {
-  for (const ast::Declarator &item : declaration.items) {
-    StringRef name = item.name.name;
-    std::optional<DataType> type = declaredType(declaration, item);
-    DataTarget place = addVariable(&item, item.name, type, false);
-    DataExprRef value = type && item.initial ? typer.initializer(*item.initial, *type, name) : nullptr;
-    if (!value)
-      continue;
-    typer.checkInitial(value, *type, item,
-                       definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
-                                              : "assign it in a statement: `" + name + " = …;`");
-    initialize(component.variables, place, value);
-  }
+void ComponentElaborator::declareGlobal(const ast::Declaration &declaration, const ast::Declarator &item) {
+  StringRef name = item.name.name;
+  std::optional<DataType> type = declaredType(declaration, item);
+  DataTarget place = addVariable(&item, item.name, type, false);
+  DataExprRef value = type && item.initial ? typer.initializer(*item.initial, *type, name) : nullptr;
+  outermostSymbols = symbols.size();
+  if (!value)
+    return;
+  typer.checkInitial(value, *type, item,
+                     definition.isAutomaton ? "assign it in an action: `" + name + " := …`"
+                                            : "assign it in a statement: `" + name + " = …;`");
+  initialize(component.variables, place, value);
 }
 
 void ComponentElaborator::finishAlphabet() {
@@ -273,11 +271,7 @@ DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
       return nullptr;
     if (!symbol->isValue)
       return load(wholeOf(symbol->variable, symbol->type, name.range));
-    if (!symbol->isArgument)
-      return symbol->value;
-    auto value = std::make_shared<DataExpr>(*symbol->value);
-    value->range = name.range;
-    return value;
+    return DataTyper::placed(symbol->value, name.range);
   }
   bool found = false;
   DataExprRef constant = analyzer.constantNamed(name, found);
@@ -424,7 +418,6 @@ bool ComponentElaborator::read(uint32_t number, const ast::LabelElement &where, 
     DataTarget received = scratch(target->type, target->range);
     prelude->after = makeAction(makeAtomic(prelude->range, {makeAssign(*target, valueAt(received), prelude->range)}));
     target = withParts(received);
-    ++spread;
   }
   receive(action.target = *target);
   DataType from = source.type.valueType(), to = target->type.valueType();
@@ -473,7 +466,7 @@ bool ComponentElaborator::isConstraint(const ast::Expr &e) {
 size_t ComponentElaborator::constraint(const ast::Expr &e) {
   SaveAndRestore atomic(isAtomic, true);
   constraintPreludes.push_back(
-      preludeOf(e.range, &e, /*isLocal=*/true, [&] { constraints.push_back(typer.condition(e, "a constraint")); }));
+      preludeOf(e.range, &e, Use::Local, [&] { constraints.push_back(typer.condition(e, "a constraint")); }));
   return constraints.size() - 1;
 }
 
@@ -526,10 +519,11 @@ bool ComponentElaborator::communicate(LabelId label, const ast::Action &action, 
   };
   Operands operands = indicesOf(action.place);
   operands.push_back(action.value);
-  if (!hasAccess(operands) && !(action.place && isShared(action.place->parts.front().name)))
+  bool changesShared = action.place && isShared(action.place->parts.front().name);
+  if (!needsPrelude(operands) && !changesShared)
     return pass(result);
   result = actionOf(action, [&] {
-    return inOrder(action.range, operands, /*isLocal=*/false, [&] {
+    return inOrder(action.range, operands, changesShared ? Use::Accesses : Use::Access, [&] {
       DataAction one;
       one.range = action.range;
       return pass(one) ? Flow{makeAction(one)} : Flow();
@@ -557,13 +551,56 @@ bool ComponentElaborator::isData(const ast::Expr &e) {
          isDataOnly(e);
 }
 
+/// The guard and the constraint of a transition as statements. It is null if a plain constraint can say it all.
+StatementRef ComponentElaborator::requirement(const Transition &transition, const State &state) {
+  bool isCompound = transition.guard && !transition.isConstraint;
+  auto conditionsOf = [&](const Transition &tested) {
+    SmallVector<size_t, 2> numbers;
+    if (tested.guard)
+      numbers.push_back(*tested.guard);
+    if (tested.isConstraint && !tested.action.isElse)
+      numbers.push_back(tested.number);
+    for (size_t number : numbers)
+      isCompound |= constraintPreludes[number].usesShared || !constraintPreludes[number].parts.empty();
+    return numbers;
+  };
+  auto behindPrelude = [&](size_t number, const StatementRef &statement) {
+    std::vector<StatementRef> parts = constraintPreludes[number].parts;
+    parts.push_back(statement);
+    return makeStatement(Statement::Kind::Block, transition.action.range, std::move(parts));
+  };
+  if (diagnostics.hasErrors())
+    return nullptr;
+  std::vector<StatementRef> all;
+  for (size_t number : conditionsOf(transition))
+    all.push_back(behindPrelude(number, makeAssume(constraints[number])));
+  for (const Transition &rival : transition.action.isElse ? ArrayRef(state.transitions) : ArrayRef<Transition>()) {
+    SmallVector<size_t, 2> numbers = conditionsOf(rival);
+    if (rival.action.isElse || numbers.empty())
+      continue;
+    StatementRef fails = behindPrelude(numbers.back(), makeAssume(DataTyper::negation(constraints[numbers.back()])));
+    if (numbers.size() > 1) { // The constraint is evaluated only where the guard holds.
+      std::shared_ptr<Statement> guarded = makeStatement(Statement::Kind::If, transition.action.range, {fails});
+      guarded->condition = constraints[numbers.front()];
+      fails = behindPrelude(numbers.front(), guarded);
+    }
+    all.push_back(fails);
+  }
+  return isCompound ? makeStatement(Statement::Kind::Block, transition.action.range, std::move(all)) : nullptr;
+}
+
 void ComponentElaborator::takeStates() {
+  // The place behind a crash is no local process, so it cannot have the mark.
+  component.hasAccept |=
+      definition.crash.isValid() && is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)),
+                                                 ast::LocalProcess::Mark::Accept);
   for (State &state : build(definition.locals)) {
     ComponentState &result = component.states.emplace_back();
     result.name = std::move(state.name);
     result.range = state.range;
     result.accepting = state.accepting;
     result.isEnd = state.isEnd;
+    result.isStop = state.isStop;
     result.isIdle = state.isIdle;
     if (state.isIdle)
       extend(state.range);
@@ -571,26 +608,11 @@ void ComponentElaborator::takeStates() {
       DataAction action = transition.action;
       if (transition.guard)
         extend(action.range);
-      std::vector<StatementRef> first;
-      bool isCompound = false;
-      auto prepare = [&](size_t number) {
-        append_range(first, constraintPreludes[number].within);
-        isCompound |= constraintPreludes[number].usesShared || !first.empty();
-      };
-      for (const Transition &tested : action.isElse ? ArrayRef(state.transitions) : ArrayRef(transition)) {
-        if (tested.guard)
-          prepare(*tested.guard);
-        if (tested.isConstraint && !tested.action.isElse)
-          prepare(tested.number);
-      }
       if (transition.isConstraint)
         action.value = conditionOf(transition, state, constraints);
-      else if (transition.guard)
-        first.push_back(makeAssume(constraints[*transition.guard]));
-      if (isCompound || !first.empty()) {
-        first.push_back(makeAction(action));
-        action = makeAtomic({transition.guard ? transition.start : action.range.Start, action.range.End}, first);
-      }
+      if (StatementRef first = requirement(transition, state))
+        action = makeAtomic({transition.guard ? transition.start : action.range.Start, action.range.End},
+                            {first, transition.isConstraint ? nullptr : makeAction(action)});
       result.transitions.push_back({std::move(action), transition.target});
     }
   }

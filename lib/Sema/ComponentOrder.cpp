@@ -1,8 +1,9 @@
 //===- ComponentOrder.cpp - Expressions that take steps -------------------===//
 //
-// A read of a shared variable and a call are steps. While an expression is typed, from left to right, each of them adds
-// its step to the prelude of the statement, and leaves its value in a scratch variable. The last one needs none if the
-// statement only computes, because it can be part of the statement's own step. Within an `atomic` block, all are.
+// A step has at most one access: a read or write of a shared variable, a call or a communication. While an expression
+// is typed, from left to right, each access adds its statement to the prelude, and leaves its value in a scratch
+// variable. The last one needs none if the statement only computes, because it is part of the statement's own step.
+// Lower then cuts the prelude into steps where a second access begins.
 //
 //===----------------------------------------------------------------------===//
 
@@ -51,53 +52,75 @@ ComponentElaborator::Operands ComponentElaborator::operandsOf(const ast::Expr &e
   return operands;
 }
 
-bool ComponentElaborator::isAccess(const ast::Expr &e) {
+size_t ComponentElaborator::ownAccesses(const ast::Expr &e) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e))
-    return isShared(name->name);
+    return isShared(name->name) ? 1 : 0;
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
-    return isShared(path->root.name);
-  return statementCall(e) != nullptr;
+    return isShared(path->root.name) ? 1 : 0;
+  CallForm form = formOf(e);
+  return form == CallForm::Operation ? 1 : form == CallForm::Reads || form == CallForm::Steps ? 2 : 0;
+}
+
+size_t ComponentElaborator::accessCount(ArrayRef<const ast::Expr *> operands) {
+  size_t count = 0;
+  for (const ast::Expr *e : operands)
+    if (e)
+      count += ownAccesses(*e) + accessCount(operandsOf(*e)) * (isa<ast::QuantifierExpr>(e) ? 2 : 1);
+  return std::min<size_t>(count, 2);
 }
 
 /// For an access within a quantifier, which happens several times, it returns the quantifier.
 const ast::Expr *ComponentElaborator::lastAccess(ArrayRef<const ast::Expr *> operands) {
   for (const ast::Expr *e : reverse(operands))
-    if (const ast::Expr *found = !e || isAccess(*e) ? e : lastAccess(operandsOf(*e)))
+    if (const ast::Expr *found = !e || ownAccesses(*e) != 0 ? e : lastAccess(operandsOf(*e)))
       return isa<ast::QuantifierExpr>(e) ? e : found;
   return nullptr;
 }
 
-/// The call that begins last, of those that take steps. With `ofComponent`, only its own functions count.
-const ast::Expr *ComponentElaborator::lastCall(ArrayRef<const ast::Expr *> operands, bool ofComponent) {
-  for (const ast::Expr *e : reverse(operands)) {
-    if (const ast::Expr *inner = e ? lastCall(operandsOf(*e), ofComponent) : nullptr)
-      return inner;
-    if (const ast::CallExpr *call = e ? statementCall(*e) : nullptr;
-        call && (!ofComponent || functions.contains(call->label->parts.back().name)))
-      return call;
-  }
-  return nullptr;
+bool ComponentElaborator::hasCall(ArrayRef<const ast::Expr *> operands,
+                                  function_ref<bool(const ast::CallExpr &)> isSought) {
+  return any_of(operands, [&](const ast::Expr *e) {
+    const auto *call = dyn_cast_or_null<ast::CallExpr>(e);
+    return e && ((call && call->label && isSought(*call)) || hasCall(operandsOf(*e), isSought));
+  });
+}
+
+bool ComponentElaborator::needsPrelude(ArrayRef<const ast::Expr *> operands) {
+  return accessCount(operands) != 0 ||
+         hasCall(operands, [&](const ast::CallExpr &call) { return formOf(call) != CallForm::Formula; });
+}
+
+const ast::CallExpr *ComponentElaborator::directCall(const ast::Expr *e) {
+  CallForm form = e && !isRetest ? formOf(*e) : CallForm::Formula;
+  return form == CallForm::Formula || form == CallForm::Reads ? nullptr : cast<ast::CallExpr>(e);
+}
+
+/// The use of an assignment to a variable of the component, whose value may be a directCall().
+ComponentElaborator::Use ComponentElaborator::useOf(const ast::CallExpr *direct) {
+  CallForm form = direct ? formOf(*direct) : CallForm::Formula;
+  return form == CallForm::Steps ? Use::Call : form == CallForm::Operation ? Use::Access : Use::Local;
 }
 
 //===----------------------------------------------------------------------===//
-// Values
+// Preludes
 //===----------------------------------------------------------------------===//
 
 ComponentElaborator::Prelude ComponentElaborator::preludeOf(SMRange range, ArrayRef<const ast::Expr *> operands,
-                                                            bool isLocal, function_ref<void()> type) {
+                                                            Use use, function_ref<void()> type) {
   Prelude result{range};
-  result.quantifiers = typer.quantified.size();
-  // A list is typed after what it is compared with, so the order of the text is not the order of the steps.
-  auto isReordered = [&](const ast::Expr *e) {
-    return e && anyPart(*e, [&](const ast::Expr &part) {
-             return &part != e && isa<ast::ListExpr>(part) && hasAccess(&part);
-           });
-  };
-  if (const ast::Expr *last = lastAccess(operands)) {
-    if (isLocal && none_of(operands, isReordered))
+  result.callsFunction = use == Use::Call || hasCall(operands, [&](const ast::CallExpr &call) {
+                           return formOf(call) == CallForm::Steps && effectsOf(*functionOf(*call.label)).acts;
+                         });
+  if (isAtomic) {
+    result.isSplit = use == Use::Call || hasCall(operands, [&](const ast::CallExpr &call) {
+                       return formOf(call) == CallForm::Steps || formOf(call) == CallForm::Operation;
+                     });
+  } else {
+    size_t own = use == Use::Local ? 0 : use == Use::Access || use == Use::Arguments ? 1 : 2;
+    size_t count = accessCount(operands) + own;
+    result.isSplit = result.marksAccesses = count > (followsAccess ? 0 : 1);
+    if (const ast::Expr *last = use == Use::Local ? lastAccess(operands) : nullptr)
       result.last = last->range.Start;
-    if (const ast::Expr *call = lastCall(operands, /*ofComponent=*/true))
-      result.lastCall = call->range.Start;
   }
   SaveAndRestore own(prelude, &result);
   size_t inUse = scratchInUse.size();
@@ -106,30 +129,36 @@ ComponentElaborator::Prelude ComponentElaborator::preludeOf(SMRange range, Array
   return result;
 }
 
-ComponentElaborator::Flow ComponentElaborator::inOrder(SMRange range, ArrayRef<const ast::Expr *> operands,
-                                                       bool isLocal, function_ref<Flow()> own) {
-  Flow flow;
-  Prelude made = preludeOf(range, operands, isLocal, [&] { flow = own(); });
-  if (!flow.statement)
-    return flow;
-  if (!made.within.empty() || (made.usesShared && !isAtomic)) {
-    made.within.push_back(flow.statement);
-    flow.statement = makeAction(makeAtomic(range, made.within));
-  }
-  if (made.steps.empty() && !made.after)
-    return flow;
-  if (isIdleCall && flow.statement->kind == Statement::Kind::Action)
-    made.steps.push_back(makeStatement(Statement::Kind::Idle, range));
-  made.steps.insert(made.steps.end(), {flow.statement, made.after});
-  return {makeStatement(Statement::Kind::Block, range, made.steps), flow.completes};
+void ComponentElaborator::markAccess(Prelude &made) const {
+  ++made.accesses;
+  if (made.marksAccesses)
+    made.parts.push_back(makeStatement(Statement::Kind::Access, made.range));
 }
 
-void ComponentElaborator::addStep(StatementRef step) {
-  ++spread;
-  if (isIdleCall && step && step->kind == Statement::Kind::Action)
-    prelude->steps.push_back(makeStatement(Statement::Kind::Idle, step->range));
-  prelude->steps.push_back(std::move(step));
+ComponentElaborator::Flow ComponentElaborator::inOrder(SMRange range, ArrayRef<const ast::Expr *> operands, Use use,
+                                                       function_ref<Flow()> own) {
+  Flow flow;
+  Prelude made = preludeOf(range, operands, use, [&] { flow = own(); });
+  if (!flow.statement)
+    return flow;
+  if (use == Use::Access || use == Use::Accesses)
+    markAccess(made);
+  if (made.after) {
+    made.parts.push_back(std::exchange(flow.statement, made.after));
+    markAccess(made);
+  }
+  // Only an atomic action can name shared variables.
+  if (made.usesShared && !isAtomic)
+    flow.statement = makeAction(makeAtomic(range, {flow.statement}));
+  if (made.parts.empty())
+    return flow;
+  StatementRef before = makeStatement(isAtomic ? Statement::Kind::Block : Statement::Kind::Prelude, range, made.parts);
+  return {makeStatement(Statement::Kind::Block, range, {before, flow.statement}), flow.completes};
 }
+
+//===----------------------------------------------------------------------===//
+// Values
+//===----------------------------------------------------------------------===//
 
 /// Statements take turns with these variables, so that states stay short. It is none of those that have been handed out
 /// since the log had the size `unusedSince`.
@@ -148,39 +177,86 @@ DataTarget ComponentElaborator::scratch(const DataType &type, SMRange range, siz
     }
     initialize(component.variables, place, leastOf(type));
   }
-  extend(range);
   scratchLog.push_back(place.variable);
   return scratchInUse.emplace_back(place);
 }
 
-DataExprRef ComponentElaborator::load(const DataTarget &place) {
-  DataExprRef value = valueAt(place);
-  if (!prelude)
+bool ComponentElaborator::mayFail(const DataExpr &value) const {
+  return anyNode(value, [&](const DataExpr &part) {
+    if (part.op == DataOp::Divide || part.op == DataOp::Remainder)
+      return !part.operand(1).isConstant() || part.operand(1).constant.numerator == 0;
+    if (part.op != DataOp::Element)
+      return false;
+    DataType indices;
+    indices.kind = DataType::Kind::Range;
+    indices.high = DynamicAPInt(int64_t(declaredType(part.variable).size) - 1);
+    return !part.operand(0).isConstant() && !typer.staysWithin(part.operand(0), indices);
+  });
+}
+
+/// The variables at the top of a component can be changed by its functions and, between steps, by its operations.
+bool ComponentElaborator::mayChange(const DataExpr &value) const {
+  bool isProvider = !isAtomic && any_of(definition.items, [](const ast::Statement *item) {
+    const auto *function = dyn_cast<ast::FunctionStatement>(item);
+    return function && function->isOperation;
+  });
+  return (isProvider || (prelude && prelude->callsFunction)) && anyNode(value, [&](const DataExpr &part) {
+           uint32_t number = part.variable.variable;
+           return (part.op == DataOp::Variable || part.op == DataOp::Element) && number < FirstTemporary &&
+                  !component.variable(number).isLocal;
+         });
+}
+
+void ComponentElaborator::computed(const DataExprRef &value) {
+  if (prelude && prelude->isSplit && mayFail(*value))
+    prelude->parts.push_back(makeAssign(addTemporary("value", value->type, value->range), value, prelude->range));
+}
+
+DataExprRef ComponentElaborator::keep(const DataExprRef &value, const DataType &type) {
+  if (!prelude || !prelude->isSplit)
     return value;
-  if (isSharedPlace(place) && (isAtomic || place.range.Start == prelude->last)) {
-    prelude->usesShared = true;
-    spread += isAtomic ? 0 : 1;
-    if (place.range.Start == prelude->last)
-      prelude->lastCall = {};
+  if (!mayChange(*value)) {
+    computed(value);
     return value;
   }
-  auto mayChange = [&](const Symbol &symbol) {
-    return !symbol.isValue &&
-           component.variable(symbol.variable).range.Start == component.variable(place.variable).range.Start;
-  };
-  if (!isSharedPlace(place) &&
-      (!prelude->lastCall.isValid() || none_of(ArrayRef(symbols).take_front(outermostSymbols), mayChange)))
-    return value;
-  DataTarget kept = isAtomic ? addTemporary("value", place.type, place.range) : scratch(place.type, place.range);
-  StatementRef copy = makeAssign(kept, value, prelude->range);
-  if (isAtomic)
-    prelude->within.push_back(copy);
-  else
-    addStep(makeAction(makeAtomic(prelude->range, {copy})));
+  DataTarget kept = isAtomic ? addTemporary("value", type, value->range) : scratch(type, value->range);
+  prelude->parts.push_back(makeAssign(kept, value, prelude->range));
   return valueAt(kept);
 }
 
-DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call) {
+DataExprRef ComponentElaborator::load(const DataTarget &place) {
+  DataExprRef value = valueAt(place);
+  if (!prelude || !isSharedPlace(place))
+    return keep(value, place.type);
+  if (isAtomic) {
+    prelude->usesShared = true;
+    return keep(value, place.type);
+  }
+  markAccess(*prelude);
+  bool isLast = place.range.Start == prelude->last;
+  prelude->isSplit &= !isLast;
+  // Where a read is left out, the statement shares its step with an earlier access, and must not name this variable.
+  if (isLast && !(prelude->isConditional && prelude->marksAccesses)) {
+    prelude->usesShared = true;
+    return value;
+  }
+  DataTarget kept = isLast ? addTemporary("value", place.type, place.range) : scratch(place.type, place.range);
+  prelude->parts.push_back(makeAction(makeAtomic(prelude->range, {makeAssign(kept, value, prelude->range)})));
+  return valueAt(kept);
+}
+
+DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
+  CallForm form = formOf(call);
+  return form == CallForm::Formula ? formula(call) : valueOfCall(call, form);
+}
+
+/// Testing a condition again must not repeat what it has done, so a way that gets to such a call ends there.
+DataExprRef ComponentElaborator::refuseInRetest(const DataType &type) {
+  prelude->parts.push_back(makeAssume(DataTyper::constantBool(false, prelude->range)));
+  return valueAt(addTemporary("result", type, prelude->range));
+}
+
+DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call, CallForm form) {
   if (!prelude) {
     diagnostics
         .error(call.callee.range,
@@ -195,200 +271,85 @@ DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call) {
     return nullptr;
   if (const auto &message = function ? nullptr : analyzer.operations[call.label->parts.back().name].message)
     type = message->result;
-  bool isLast = call.range.Start == prelude->last, isWithin = isAtomic || (isLast && !function);
-  if (isLast || (call.range.Start == prelude->lastCall && typer.quantified.size() == prelude->quantifiers))
-    if (!lastCall(operandsOf(call), /*ofComponent=*/true))
-      prelude->lastCall = {};
-  // Without a type, the call reports that it has no value.
-  size_t variables = component.variables.size();
-  DataTarget result =
-      isWithin || !type ? addTemporary("result", type.value_or(DataType()), call.range) : scratch(*type, call.range);
   // An `int` would make finite data infinite, so its variable gets the range of what the function returns.
-  bool isNarrowed = function && type == DataType() && result.variable == variables;
+  bool isNarrowed = function && type == DataType();
+  if (isRetest && (!function || effectsOf(*function).acts))
+    return refuseInRetest(isNarrowed ? narrowedResults.lookup(&call) : type.value_or(DataType()));
+
+  bool isLast = call.range.Start == prelude->last, outlastsStep = !isAtomic && prelude->isSplit && !isLast;
+  // Without a type, the call reports that it has no value.
+  DataTarget result = outlastsStep && type ? scratch(*type, call.range, isNarrowed ? 0 : SIZE_MAX)
+                                           : addTemporary("result", type.value_or(DataType()), call.range);
   SaveAndRestore returned(narrowed, {isNarrowed ? &result : nullptr, std::nullopt});
-  StatementRef steps =
-      invoke(*call.label, call.arguments, isWithin && !isAtomic ? prelude->range : call.range, &result).statement;
+  SMRange shown = isLast && !function ? prelude->range : call.range;
+  StatementRef steps = invoke({*call.label, call.arguments, shown, &result, form, /*isInExpression=*/true}).statement;
   if (!steps || !type)
     return nullptr;
   if (const std::optional<DataType> &range = narrowed.second) {
-    VariableModel &variable = component.variables[result.variable];
-    variable.declared = variable.type = *range;
+    VariableModel &variable = result.variable < FirstTemporary
+                                  ? component.variables[result.variable]
+                                  : component.temporaries[result.variable - FirstTemporary];
+    variable.declared = variable.type = narrowedResults[&call] = *range;
     variable.initial = {leastOf(*range)->constant};
   }
   extend(call.range);
-  if (isWithin)
-    prelude->within.push_back(steps);
-  else
-    addStep(steps);
+  if (form == CallForm::Operation)
+    markAccess(*prelude);
+  else if (form != CallForm::Computes)
+    ++prelude->accesses;
+  prelude->parts.push_back(steps);
+  prelude->isSplit &= !isLast;
   return valueAt(result);
-}
-
-static StatementRef makeIf(const DataExprRef &condition, bool when, std::vector<StatementRef> statements,
-                           DataAction first = {}) {
-  std::shared_ptr<Statement> result =
-      makeStatement(Statement::Kind::If, condition->range,
-                    {makeStatement(Statement::Kind::Block, condition->range, std::move(statements))});
-  if (!when)
-    result->children.insert(result->children.begin(), makeStatement(Statement::Kind::Block, condition->range));
-  result->condition = condition;
-  result->action = std::move(first);
-  return result;
 }
 
 DataExprRef ComponentElaborator::onlyIf(DataExprRef &condition, bool when, function_ref<DataExprRef()> operand) {
   if (!prelude)
     return operand();
-  std::vector<StatementRef> steps = std::exchange(prelude->steps, {}), within = std::exchange(prelude->within, {});
-  size_t inUse = scratchInUse.size(), logged = scratchLog.size();
+  std::vector<StatementRef> parts = std::exchange(prelude->parts, {});
+  size_t inUse = scratchInUse.size(), logged = scratchLog.size(), accesses = prelude->accesses;
+  SaveAndRestore conditional(prelude->isConditional, true);
   DataExprRef value = operand();
-  std::swap(steps, prelude->steps);
-  std::swap(within, prelude->within);
-  if (steps.empty() && within.empty())
+  std::swap(parts, prelude->parts);
+  if (parts.empty())
     return value;
+  if (condition->isConstant()) {
+    // An operand that is left out may still name temporaries, and only a step of several parts has any.
+    if ((condition->constant.numerator != 0) != when)
+      parts = {makeAssign(addTemporary("value", condition->type, prelude->range), condition, prelude->range)};
+    append_range(prelude->parts, parts);
+    return value;
+  }
   SMRange range = condition->range.isValid() ? condition->range : prelude->range;
-  // Where the operand is left out, its variables must not keep values of an earlier round, which would be more states.
+  // Old values would only make more states. So the variables of an operand that is left out are reset, and of those
+  // that the condition has read only its outcome is kept.
   std::vector<StatementRef> resets;
   for (const DataTarget &place : drop_begin(scratchInUse, inUse))
     resets.push_back(makeAssign(place, leastOf(*component.variables[place.variable].declared), range));
-  DataTarget kept =
-      steps.empty() ? addTemporary("condition", condition->type, range) : scratch(condition->type, range, logged);
-  resets.insert(resets.begin(), makeAssign(kept, condition, range));
-  condition = valueAt(kept);
-  if (steps.empty())
-    prelude->within.push_back(resets.front());
-  else
-    addStep(makeIf(condition, when, std::move(steps), makeAtomic(range, resets)));
-  if (!within.empty())
-    prelude->within.push_back(makeIf(condition, when, std::move(within)));
+  if (prelude->marksAccesses && prelude->accesses != accesses) {
+    DataTarget kept = scratch(condition->type, range, logged);
+    prelude->parts.push_back(makeAssign(kept, std::exchange(condition, valueAt(kept)), range));
+  }
+  std::shared_ptr<Statement> choice = makeStatement(
+      Statement::Kind::If, range,
+      {makeStatement(Statement::Kind::Block, range, parts), makeStatement(Statement::Kind::Block, range, resets)});
+  if (!when)
+    std::ranges::reverse(choice->children);
+  choice->condition = condition;
+  prelude->parts.push_back(choice);
   return value;
 }
 
+/// Only the type of the result is of use, because the variables that it may name are taken back.
 DataExprRef ComponentElaborator::withoutSteps(function_ref<DataExprRef()> expression) {
   Prelude unused;
   SaveAndRestore aside(prelude, prelude ? &unused : nullptr);
-  SaveAndRestore atomic(isAtomic, true);
-  return expression();
-}
-
-//===----------------------------------------------------------------------===//
-// Conditions
-//===----------------------------------------------------------------------===//
-
-static bool onlyComputes(const Statement &test) {
-  return test.kind == Statement::Kind::Test && !test.before && !test.action.body;
-}
-
-std::optional<bool> ComponentElaborator::outcomeOf(const Statement &test) {
-  return onlyComputes(test) && test.condition->isConstant() ? std::optional(test.condition->constant.numerator != 0)
-                                                            : std::nullopt;
-}
-
-void ComponentElaborator::setTest(Statement &statement, const StatementRef &test) {
-  const Statement *last = test.get();
-  while (last->kind != Statement::Kind::Test)
-    last = last->children.back().get();
-  statement.condition = last->condition;
-  if (last == test.get() && !test->before)
-    statement.action = test->action;
-  else
-    statement.test = test;
-}
-
-/// The same steps with another condition, which the source has at `range`.
-static StatementRef withCondition(const Statement &test, const DataExprRef &condition, SMRange range) {
-  auto result = std::make_shared<Statement>(test);
-  auto placed = std::make_shared<DataExpr>(*condition);
-  result->range = result->action.range = placed->range = range;
-  result->condition = placed;
-  return result;
-}
-
-static StatementRef constantTest(bool outcome, SMRange range) {
-  return withCondition(*makeStatement(Statement::Kind::Test, range), DataTyper::constantBool(outcome, range), range);
-}
-
-StatementRef ComponentElaborator::singleTest(const ast::Expr &e, const Twine &what) {
-  std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Test, e.range);
-  Prelude made = preludeOf(e.range, &e, /*isLocal=*/true, [&] { result->condition = typer.condition(e, what); });
-  if (!made.steps.empty())
-    result->before = makeStatement(Statement::Kind::Block, e.range, made.steps);
-  if (!made.within.empty() || (made.usesShared && !isAtomic))
-    result->action = makeAtomic(e.range, made.within);
-  return result->condition ? result : nullptr;
-}
-
-/// A part that only computes shares the step of its neighbor, where that changes nothing.
-static StatementRef joinTests(Statement::Kind kind, const StatementRef &lhs, const StatementRef &rhs) {
-  SMRange range(lhs->range.Start, rhs->range.End);
-  auto onlyReads = [](const Statement &test) {
-    return test.kind == Statement::Kind::Test && !test.before &&
-           (!test.action.body || test.action.body->children.empty());
-  };
-  if ((lhs->kind == Statement::Kind::Test && onlyComputes(*rhs)) || (onlyComputes(*lhs) && onlyReads(*rhs)))
-    return withCondition(
-        onlyComputes(*rhs) ? *lhs : *rhs,
-        DataTyper::test(kind == Statement::Kind::All ? DataOp::And : DataOp::Or, lhs->condition, rhs->condition),
-        range);
-  if (lhs->kind != kind || lhs->children.back()->range.End != lhs->range.End)
-    return makeStatement(kind, range, {lhs, rhs});
-  std::vector<StatementRef> parts = lhs->children;
-  StatementRef last = parts.back(), both = last->kind == Statement::Kind::Test ? joinTests(kind, last, rhs) : nullptr;
-  if (both && both->kind == Statement::Kind::Test)
-    parts.back() = both;
-  else
-    parts.push_back(rhs);
-  return makeStatement(kind, range, std::move(parts));
-}
-
-StatementRef ComponentElaborator::junctionTest(const ast::BinaryExpr &e, const Twine &what) {
-  bool needsAll = e.op == ast::BinaryOperator::And;
-  StatementRef lhs = test(*e.lhs, what);
-  std::optional<bool> known = lhs ? outcomeOf(*lhs) : std::nullopt;
-  if (known == !needsAll && !typer.quantified.empty())
-    return lhs;
-  StatementRef rhs = test(*e.rhs, what);
-  if (!lhs || !rhs)
-    return nullptr;
-  return known ? (*known == needsAll ? rhs : lhs)
-               : joinTests(needsAll ? Statement::Kind::All : Statement::Kind::Any, lhs, rhs);
-}
-
-StatementRef ComponentElaborator::quantifierTest(const ast::QuantifierExpr &e, const Twine &what) {
-  std::vector<StatementRef> parts;
-  bool good = typer.forEachInstance(e, [&] {
-    StatementRef part = test(*e.operand, what);
-    if (part && outcomeOf(*part) == e.universal)
-      return true;
-    parts.push_back(part);
-    return part && !outcomeOf(*part);
-  });
-  if (!good || (!parts.empty() && !parts.back()))
-    return nullptr;
-  if (parts.empty() || (parts.size() == 1 && outcomeOf(*parts.front())))
-    return constantTest(parts.empty() == e.universal, e.range);
-  return makeStatement(e.universal ? Statement::Kind::All : Statement::Kind::Any, e.range, std::move(parts));
-}
-
-/// The operators that can stop early become control, so that `a && b` is two steps and keeps no value between them.
-StatementRef ComponentElaborator::test(const ast::Expr &e, const Twine &what) {
-  const ast::Expr *inner = &e;
-  bool isNegated = false;
-  while (isa<ast::ParenExpr>(inner) ||
-         (isa<ast::UnaryExpr>(inner) && cast<ast::UnaryExpr>(inner)->op == ast::UnaryOperator::Not)) {
-    isNegated ^= isa<ast::UnaryExpr>(inner);
-    inner = operandsOf(*inner).front();
-  }
-  const auto *binary = dyn_cast<ast::BinaryExpr>(inner);
-  bool isJunction = binary && (binary->op == ast::BinaryOperator::And || binary->op == ast::BinaryOperator::Or);
-  if (isAtomic || (!isJunction && !isa<ast::QuantifierExpr>(inner)) || !hasAccess(inner))
-    return singleTest(e, what);
-  StatementRef parts =
-      isJunction ? junctionTest(*binary, what) : quantifierTest(*cast<ast::QuantifierExpr>(inner), what);
-  if (!parts || inner == &e)
-    return parts;
-  if (parts->kind == Statement::Kind::Test)
-    return withCondition(*parts, isNegated ? DataTyper::negation(parts->condition) : parts->condition, e.range);
-  return makeStatement(isNegated ? Statement::Kind::Not : Statement::Kind::All, e.range, {parts});
+  SaveAndRestore together(component.sharedTogether);
+  SaveAndRestore callSites(component.calls);
+  SaveAndRestore inUse(scratchInUse);
+  std::function<void()> takeBack = checkpoint();
+  DataExprRef value = expression();
+  takeBack();
+  return value;
 }
 
 } // namespace tenon

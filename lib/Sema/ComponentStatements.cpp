@@ -20,7 +20,7 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
   if (!isOutermost)
     region.emplace(*this);
   std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Block, range);
-  bool completes = true, warned = false, declaring = isOutermost;
+  bool completes = true, warned = false;
   for (const ast::Statement *item : items) {
     if (isa<ast::FunctionStatement>(item)) {
       if (!isOutermost)
@@ -28,23 +28,12 @@ ComponentElaborator::Flow ComponentElaborator::block(ArrayRef<const ast::Stateme
                           "a function has to be defined directly in the component, not within a block");
       continue;
     }
-    const auto *declares = dyn_cast<ast::DeclareStatement>(item);
-    // Declarations end with the first one that takes a step.
-    if (declaring && declares && none_of(declares->declaration.items, [&](const ast::Declarator &declarator) {
-          return hasAccess(declarator.initial);
-        })) {
-      declareGlobal(declares->declaration);
-      outermostSymbols = symbols.size();
-      continue;
-    }
-    declaring = false;
+    isDeclaring &= isa<ast::DeclareStatement>(item);
     if (!completes && !warned && !isa<ast::EmptyStatement>(item)) {
       diagnostics.warning(Warning::UnreachableCode, item->range, "this statement cannot be reached");
       warned = true;
     }
     Flow flow = statement(*item);
-    for (; isOutermost && outermostSymbols < symbols.size(); ++outermostSymbols)
-      component.variables[symbols[outermostSymbols].variable].isLocal &= !component.extended.isValid();
     completes &= flow.completes;
     if (flow.statement)
       result->children.push_back(std::move(flow.statement));
@@ -82,56 +71,87 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
     return atomically(statement.range, [&] { return this->statement(*cast<ast::AtomicStatement>(statement).body); });
   case Kind::When:
     return guarded(cast<ast::WhenStatement>(statement));
-  case Kind::Idle: {
-    extend(statement.range);
-    analyzer.model->hasIdle = true;
-    SaveAndRestore covers(isIdleCall,
-                          isa<ast::StepStatement, ast::DeclareStatement>(cast<ast::IdleStatement>(statement).marked));
-    Flow idle = mark(Statement::Kind::Idle, statement.range),
-         marked = this->statement(*cast<ast::IdleStatement>(statement).marked);
-    return {makeStatement(Statement::Kind::Block, statement.range, {idle.statement, marked.statement}),
-            marked.completes};
-  }
+  case Kind::Idle:
+    return idle(cast<ast::IdleStatement>(statement));
   case Kind::Empty:
     return {makeStatement(Statement::Kind::Block, statement.range), true};
   }
   llvm_unreachable("all kinds of statement are covered");
 }
 
-/// Within a block or behind statements, an initializer is an assignment.
+ComponentElaborator::Flow ComponentElaborator::idle(const ast::IdleStatement &statement) {
+  extend(statement.range);
+  analyzer.model->hasIdle = true;
+  checkMark("idle", statement.range);
+  const auto *step = dyn_cast<ast::StepStatement>(statement.marked);
+  SaveAndRestore covers(idleCallee, step ? step->step.target : nullptr);
+  Flow marked = this->statement(*statement.marked);
+  return {makeStatement(Statement::Kind::Idle, statement.range, {marked.statement}), marked.completes};
+}
+
+static bool isConstantWithin(const DataExprRef &value, const DataType &type) {
+  return all_of(zip(scalarsOf(value), type.scalars()), [](const auto &part) {
+    const auto &[scalar, wanted] = part;
+    const DynamicAPInt &number = scalar->constant.numerator;
+    return scalar->isConstant() && (!wanted.hasBounds() || (number >= wanted.low && number <= wanted.high));
+  });
+}
+
+/// Whether the initializer of a variable at the top needs steps. A constant may leave out all operands that have some.
+bool ComponentElaborator::takesSteps(const ast::Declaration &declaration, const ast::Declarator &item) {
+  if (!needsPrelude(item.initial))
+    return false;
+  size_t mark = diagnostics.all().size();
+  std::optional<DataType> type = declaredType(declaration, item);
+  DataExprRef value;
+  preludeOf(item.initial->range, item.initial, Use::Local, [&] {
+    value = withoutSteps([&] { return type ? typer.initializer(*item.initial, *type, item.name.name) : nullptr; });
+  });
+  diagnostics.takeSince(mark);
+  return !value || !all_of(scalarsOf(value), std::mem_fn(&DataExpr::isConstant));
+}
+
+/// An initializer is an assignment, unless it is among the constant ones with which the component begins.
 ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &declaration) {
   std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Block, declaration.range);
+  bool isAtTop = blockDepth == 0;
   for (const ast::Declarator &item : declaration.items) {
+    bool isKnownAtStart = isAtTop && !takesSteps(declaration, item);
+    isDeclaring &= isKnownAtStart;
+    if (isDeclaring) {
+      declareGlobal(declaration, item);
+      continue;
+    }
     std::optional<DataType> type = declaredType(declaration, item);
-    DataTarget target = addVariable(&item, item.name, type, true);
+    DataTarget target = addVariable(&item, item.name, type, !isAtTop);
     if (!item.initial)
       uninitialized.push_back(item.name.range.Start);
-    if (!type || !item.initial)
-      continue;
     // Its own initializer must not mention it: take it out of scope meanwhile.
     Symbol own = symbols.back();
     symbols.pop_back();
-    if (StatementRef steps = assignInitial(item, target).statement)
+    if (StatementRef steps = type && item.initial ? assignInitial(item, target, isKnownAtStart).statement : nullptr)
       result->children.push_back(steps);
     symbols.push_back(own);
+    if (isAtTop)
+      outermostSymbols = symbols.size();
   }
-  return {result, true};
+  return {result->children.empty() && isAtTop ? nullptr : result, true};
 }
 
-ComponentElaborator::Flow ComponentElaborator::assignInitial(const ast::Declarator &item, const DataTarget &target) {
+ComponentElaborator::Flow ComponentElaborator::assignInitial(const ast::Declarator &item, const DataTarget &target,
+                                                             bool isKnownAtStart) {
   SMRange range(item.name.range.Start, item.initial->range.End);
-  if (const ast::CallExpr *call = statementCall(*item.initial))
-    return inOrder(range, operandsOf(*call), /*isLocal=*/false,
-                   [&] { return invoke(*call->label, call->arguments, call->range, &target); });
-  return inOrder(range, item.initial, /*isLocal=*/true, [&]() -> Flow {
+  // One value can stand for all elements of an array, which a call cannot store by itself.
+  const ast::CallExpr *call = target.type.isArray() ? nullptr : directCall(item.initial);
+  return inOrder(range, call ? operandsOf(*call) : Operands{item.initial}, useOf(call), [&]() -> Flow {
+    if (call)
+      return invoke({*call->label, call->arguments, call->range, &target, formOf(*call)});
     DataExprRef value = typer.initializer(*item.initial, target.type, item.name.name);
     warnOutside(value, target.type);
-    if (!value || !target.type.isArray() || target.type.isCompound())
-      return {makeAssign(target, value, range)};
-    std::vector<StatementRef> steps; // It takes a step for each element.
-    for (auto [element, scalar] : zip(scalarsOf(target), scalarsOf(value)))
-      steps.push_back(makeAssign(element, scalar, range));
-    return {makeStatement(Statement::Kind::Block, range, steps)};
+    // Conditions see a variable at the top from the start, so it has its constant before control gets here.
+    if (value && isKnownAtStart && isConstantWithin(value, target.type))
+      initialize(component.variables, target, value);
+    return {makeAssign(target, value, range)};
   });
 }
 
@@ -198,13 +218,13 @@ static bool mayBeIdle(const Statement &statement) {
     return true;
   }
   case Statement::Kind::Accept:
-  case Statement::Kind::Idle:
   case Statement::Kind::Continue:
     return true;
   case Statement::Kind::Select:
     return any_of(statement.children, [](const StatementRef &child) { return mayBeIdle(*child); });
+  case Statement::Kind::Idle:
   case Statement::Kind::Call:
-    return mayBeIdle(*statement.children.front());
+    return statement.children.empty() || mayBeIdle(*statement.children.front());
   default:
     return false;
   }
@@ -251,7 +271,7 @@ ComponentElaborator::Flow ComponentElaborator::loop(const ast::LoopStatement &st
                         "this statement cannot be reached: the condition never holds");
     return {whole, true};
   }
-  bool isKnown = !failed && diagnostics.errorCount() == errorsBefore;
+  bool isKnown = !failed && diagnostics.errorCount() == errorsBefore && !typer.defersFailures;
   if (!result->condition && isKnown && !result->hasStep && mayBeIdle(*result->children.front()))
     diagnostics.error(statement.head, "this loop can go round for ever without a step")
         .note("each round needs an action, an assignment or a condition");
@@ -276,7 +296,8 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
   if (statement.word == Word::Accept) {
     if (!component.isAutomaton)
       component.hasAccept = true;
-    return mark(Statement::Kind::Accept, statement.range);
+    checkMark("accept", statement.range);
+    return {makeStatement(Statement::Kind::Accept, statement.range)};
   }
   bool isBreak = statement.word == Word::Break;
   if (loops.empty()) {
@@ -302,21 +323,35 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
     (statement.isAssert ? result->condition : result->action.value) = condition;
     return result;
   };
-  if (tested->kind == Statement::Kind::Test && (statement.isAssert || !tested->before)) {
+  if (tested->kind == Statement::Kind::Test && (statement.isAssert || isAtomic || accessCount(&e) <= 1)) {
     StatementRef last = claimOf(tested->condition);
-    if (tested->action.body)
-      last = makeAction(makeAtomic(statement.range, {makeAction(tested->action), last}));
+    if (tested->action.body || tested->before)
+      last = makeAction(makeAtomic(statement.range, {tested->action.body, last}));
     return {tested->before ? makeStatement(Statement::Kind::Block, statement.range, {tested->before, last}) : last};
   }
   std::shared_ptr<Statement> result =
       makeStatement(statement.isAssert ? Statement::Kind::If : Statement::Kind::Assume, statement.range);
   setTest(*result, tested);
-  if (statement.isAssert)
-    result->children = {makeStatement(Statement::Kind::Block, statement.range),
-                        makeAction(makeAtomic(statement.range, {claimOf(DataTyper::constantBool(false, e.range))}))};
-  else if (!lastCall(&e, /*ofComponent=*/false)) // Values that were read earlier must not keep it waiting.
-    result->children = {atomically(statement.range, [&] { return Flow{assumption(e, what)}; }).statement};
-  return {result};
+  if (!statement.isAssert) {
+    if (StatementRef again = effectsOf(e).readsShared ? retest(statement, what) : nullptr)
+      result->children = {again};
+    return {result};
+  }
+  // The assertion fails in the step of its last access.
+  result->children = {makeStatement(Statement::Kind::Block, statement.range),
+                      makeAction(makeAtomic(statement.range, {claimOf(DataTyper::constantBool(false, e.range))}))};
+  return {makeStatement(Statement::Kind::Block, statement.range,
+                        {makeStatement(Statement::Kind::Prelude, statement.range, {result}),
+                         makeAction(makeAtomic(statement.range, {}))})};
+}
+
+/// The whole condition of an `assume` as one step, so that values which were read earlier do not keep it waiting.
+StatementRef ComponentElaborator::retest(const ast::ClaimStatement &statement, const Twine &what) {
+  SaveAndRestore again(isRetest, true);
+  DataAction action =
+      atomically(statement.range, [&] { return Flow{assumption(*statement.condition, what)}; }).statement->action;
+  action.cutsLoops = true;
+  return makeAction(std::move(action));
 }
 
 //===----------------------------------------------------------------------===//
@@ -326,16 +361,25 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
 ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement &step, SMRange range) {
   using Kind = ast::SimpleStatement::Kind;
   bool assigns = step.kind == Kind::Assign || step.kind == Kind::Step;
-  bool isLocal = assigns && !isShared(step.target->parts.front().name);
-  const ast::CallExpr *call = isLocal && step.value && !step.op ? statementCall(*step.value) : nullptr;
+  const ast::LabelElement *changed = assigns ? step.target : step.place;
+  bool changesShared = changed && isShared(changed->parts.front().name);
+  const ast::CallExpr *call = assigns && !changesShared && !step.op ? directCall(step.value) : nullptr;
   Operands operands = indicesOf(step.target);
   append_range(operands, indicesOf(step.place));
   append_range(operands, call ? operandsOf(*call) : Operands{step.value});
   append_range(operands, step.arguments);
-  return inOrder(step.range, operands, isLocal && !call, [&] {
+  Use use = Use::Access;
+  if (changesShared && (step.op || step.place))
+    use = Use::Accesses;
+  else if (assigns && !changesShared)
+    use = useOf(call);
+  else if (step.kind == Kind::Call && !isOperation(*step.target))
+    use = any_of(step.target->parts, [&](const ast::LabelPart &part) { return isDataIndex(part); }) ? Use::Call
+                                                                                                    : Use::Arguments;
+  return inOrder(step.range, operands, use, [&] {
     return assigns                    ? assignment(step, call)
            : step.kind == Kind::Label ? plainLabel(step)
-           : step.kind == Kind::Call  ? invoke(*step.target, step.arguments, range, nullptr)
+           : step.kind == Kind::Call  ? invoke({*step.target, step.arguments, range})
                                       : communication(step);
   });
 }
@@ -367,12 +411,11 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
   auto isDeclared = [&](const LabelCase &one) {
     return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
   };
-  if (any_of(cases, isDeclared))
+  if (any_of(cases, isDeclared) || typer.defersFailures)
     for (LabelCase &one : cases)
       if (!isDeclared(one))
-        one.labels.clear();
-  bool takesSteps =
-      reads ? hasAccess(indicesOf(step.place)) || isShared(step.place->parts.front().name) : hasAccess(step.value);
+        one = {{}, one.condition ? one.condition : DataTyper::constantBool(true, step.range)};
+  bool hasPrelude = prelude->isSplit || needsPrelude(reads ? indicesOf(step.place) : Operands{step.value});
   std::optional<DataAction> first;
   return oneOf(cases, step.range, [&](ArrayRef<LabelId> found, DataAction &action) {
     if (found.size() != 1) {
@@ -381,7 +424,7 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
       return false;
     }
     if (std::optional<uint32_t> number = channel(found.front(), step.target->range)) {
-      const DataAction *same = takesSteps && first ? &*first : nullptr;
+      const DataAction *same = hasPrelude && first ? &*first : nullptr;
       bool good = reads ? read(*number, *step.place, action, same) : write(*number, *step.value, action, same);
       first = action;
       return good;
@@ -397,13 +440,13 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
 ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleStatement &step, const ast::CallExpr *call) {
   std::optional<DataTarget> target = place(*step.target);
   if (!target) {
-    if (step.value && !isa<ast::ListExpr>(step.value) && !statementCall(*step.value))
+    if (step.value && !isa<ast::ListExpr>(step.value) && formOf(*step.value) == CallForm::Formula)
       typer.type(*step.value);
     return {};
   }
   DataType type = target->type;
   if (call)
-    return invoke(*call->label, call->arguments, step.range, &*target);
+    return invoke({*call->label, call->arguments, step.range, &*target, formOf(*call)});
   DataExprRef value;
   if (step.op) {
     DataExprRef old = load(*target);
@@ -412,10 +455,7 @@ ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleState
   } else {
     value = typer.type(*step.value, &type);
   }
-  if (isSharedPlace(*target)) {
-    prelude->usesShared = true;
-    spread += isAtomic ? 0 : 1;
-  }
+  prelude->usesShared |= isSharedPlace(*target);
   value = typer.convert(value, type, nameOfPlace(*target));
   warnOutside(value, type);
   return {makeAssign(*target, value, step.range), true};

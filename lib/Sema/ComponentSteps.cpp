@@ -42,16 +42,13 @@ ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement 
 }
 
 StatementRef ComponentElaborator::assumption(const ast::Expr &e, const Twine &what) {
-  return inOrder(e.range, &e, /*isLocal=*/true, [&] { return Flow{makeAssume(typer.condition(e, what))}; }).statement;
+  return inOrder(e.range, &e, Use::Local, [&] { return Flow{makeAssume(typer.condition(e, what))}; }).statement;
 }
 
-ComponentElaborator::Flow ComponentElaborator::mark(Statement::Kind kind, SMRange range) {
+void ComponentElaborator::checkMark(StringRef word, SMRange range) {
   if (isAtomic)
-    diagnostics
-        .error(range, Twine(kind == Statement::Kind::Idle ? "'idle'" : "'accept'") +
-                          " marks a place between steps, and this is within one")
+    diagnostics.error(range, "'" + word + "' marks a place between steps, and this is within one")
         .note("write it in front of the step");
-  return {makeStatement(kind, range), true};
 }
 
 bool ComponentElaborator::compound(const ast::Action &action, DataAction &result) {
@@ -60,7 +57,7 @@ bool ComponentElaborator::compound(const ast::Action &action, DataAction &result
   Operands operands = indicesOf(action.label);
   operands.push_back(action.value);
   if (!action.statement &&
-      !(assigns ? hasAccess(operands) || isShared(action.label->parts.front().name)
+      !(assigns ? needsPrelude(operands) || isShared(action.label->parts.front().name)
                 : any_of(action.label->parts, [&](const ast::LabelPart &part) { return isDataIndex(part); })))
     return false;
   ast::SimpleStatement step;
@@ -74,18 +71,12 @@ bool ComponentElaborator::compound(const ast::Action &action, DataAction &result
 }
 
 DataAction ComponentElaborator::actionOf(const ast::Action &action, function_ref<Flow()> body) {
-  if (&action != guardedAction && !isa_and_nonnull<ast::AtomicStatement>(action.statement)) {
-    std::function<void()> takeBack = checkpoint();
-    size_t before = spread, callSites = component.calls.size();
-    unsigned errors = diagnostics.errorCount();
-    DataAction sequence = makeAtomic(action.range, {body().statement});
-    sequence.kind = DataAction::Kind::Sequence;
-    if (spread != before || diagnostics.errorCount() != errors)
-      return sequence;
-    takeBack();
-    component.calls.resize(callSites);
-  }
-  return atomically(action.range, body).statement->action;
+  if (&action == guardedAction || isa_and_nonnull<ast::AtomicStatement>(action.statement))
+    return atomically(action.range, body).statement->action;
+  extend(action.range);
+  DataAction sequence = makeAtomic(action.range, {body().statement});
+  sequence.kind = DataAction::Kind::Sequence;
+  return sequence;
 }
 
 //===----------------------------------------------------------------------===//
@@ -177,8 +168,10 @@ ComponentElaborator::Flow ComponentElaborator::oneOf(ArrayRef<LabelCase> cases, 
       return {};
     if (!one.condition)
       return {makeAction(action), true};
-    choice->children.push_back(makeStatement(Statement::Kind::Block, range,
-                                             {makeAssume(one.condition), fails ? failure : makeAction(action)}));
+    DataAction picks = makeAssume(one.condition)->action;
+    picks.isBranch = true;
+    choice->children.push_back(
+        makeStatement(Statement::Kind::Block, range, {makeAction(picks), fails ? failure : makeAction(action)}));
   }
   return cases.empty() ? Flow() : atomically(range, [&] { return Flow{choice, true}; });
 }
@@ -236,7 +229,7 @@ void ComponentElaborator::offer(const ast::FunctionStatement &operation) {
   DataTarget result = addTemporary(name.name.str(), message->result.value_or(DataType()), name.range);
   reply.kind = DataAction::Kind::Reply;
   reply.value = valueAt(result);
-  Flow body = bodyOf(operation, &result, /*mustReturn=*/true);
+  Flow body = bodyOf({&operation, &result}, /*mustReturn=*/true);
   component.operations.push_back(makeAtomic(
       operation.range, {makeAction(take), guard, body.statement, message->result ? makeAction(reply) : nullptr}));
 }

@@ -4,6 +4,8 @@
 
 #include "DataTyper.h"
 
+#include "llvm/ADT/SetVector.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -108,6 +110,18 @@ DataExprRef valueAt(const DataTarget &place, uint32_t component) {
   VariableRef variable{component, place.variable};
   return place.index ? DataTyper::element(variable, place.type, place.index, place.range)
                      : DataTyper::variable(variable, place.type, place.range);
+}
+
+bool anyNode(const DataExpr &e, function_ref<bool(const DataExpr &)> isSought) {
+  SmallSetVector<const DataExpr *, 8> parts;
+  parts.insert(&e);
+  for (size_t i = 0; i < parts.size(); ++i) {
+    if (isSought(*parts[i]))
+      return true;
+    for (const DataExprRef &operand : parts[i]->operands)
+      parts.insert(operand.get());
+  }
+  return false;
 }
 
 DataExprRef leastOf(const DataType &type) {

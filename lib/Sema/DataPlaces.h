@@ -33,6 +33,9 @@ DataTarget withParts(DataTarget place);
 /// What is stored at a place of the component with that number.
 DataExprRef valueAt(const DataTarget &place, uint32_t component = 0);
 
+/// Whether `isSought` holds for some part of an expression. A part that stands in it several times is asked once.
+bool anyNode(const DataExpr &e, llvm::function_ref<bool(const DataExpr &)> isSought);
+
 /// The value of the type whose numbers are nearest to zero.
 DataExprRef leastOf(const DataType &type);
 

@@ -80,6 +80,12 @@ DataExprRef DataTyper::retyped(const DataExprRef &e, const DataType &type) {
   return copy;
 }
 
+DataExprRef DataTyper::placed(const DataExprRef &e, SMRange range) {
+  auto copy = std::make_shared<DataExpr>(*e);
+  copy->range = range;
+  return copy;
+}
+
 static std::optional<DataOp> oppositeOf(DataOp op) {
   switch (op) {
   case DataOp::Equal:
@@ -283,10 +289,12 @@ DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRe
   if (!index || !index->isConstant())
     return index;
   const DynamicAPInt &value = index->constant.numerator;
-  if (value < 0 || value >= static_cast<int64_t>(array.size))
-    return reject(index->range, "there is no element " + toString(index->constant, IntType) + " in '" + arrayName +
-                                    "', which has the elements 0 to " + Twine(array.size - 1));
-  return index;
+  if (value >= 0 && value < static_cast<int64_t>(array.size))
+    return index;
+  if (defersFailures) // It must not look like a constant, which everybody takes to be inside.
+    return make(DataOp::Add, IntType, index->range, {index, constantInt(DynamicAPInt(0), index->range)});
+  return reject(index->range, "there is no element " + toString(index->constant, IntType) + " in '" + arrayName +
+                                  "', which has the elements 0 to " + Twine(array.size - 1));
 }
 
 bool DataTyper::descend(DataTarget &place, const ast::PathStep &step, StringRef name) {
@@ -456,6 +464,12 @@ std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, 
   };
   bool isReversed = !expected && lacksType(first) && !lacksType(second);
   const ast::Expr &later = isReversed ? first : second;
+  // A list can have steps in it, which come before those of the operand that gives it its type.
+  if (isReversed && !isa<ast::NameExpr, ast::LabelConstantExpr>(first))
+    if (DataExprRef model = names.withoutSteps([&] { return type(second); })) {
+      DataExprRef left = typed(first, &model->type);
+      return {left, typed(second, nullptr)};
+    }
   DataExprRef one = typed(isReversed ? second : first, expected);
   DataExprRef other = one ? typed(later, &one->type) : lacksType(later) ? nullptr : type(later);
   return isReversed ? std::pair(other, one) : std::pair(one, other);
@@ -486,7 +500,10 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
       return junction(e);
     auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, nullptr);
-    return lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
+    DataExprRef value = lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
+    if (value && (value->op == DataOp::Divide || value->op == DataOp::Remainder))
+      names.computed(value);
+    return value;
   }
   case ast::Expr::Kind::Conditional:
     return choice(cast<ast::ConditionalExpr>(expr), expected);
@@ -528,7 +545,7 @@ DataExprRef DataTyper::junction(const ast::BinaryExpr &e) {
   bool goesOnIf = e.op == ast::BinaryOperator::And;
   DataExprRef lhs = type(*e.lhs);
   bool isCondition = lhs && lhs->type == typeOf(Kind::Bool);
-  if (isCondition && outermost && lhs->isConstant() && (lhs->constant.numerator != 0) != goesOnIf)
+  if (isCondition && !quantified.empty() && lhs->isConstant() && (lhs->constant.numerator != 0) != goesOnIf)
     return constantBool(!goesOnIf, e.range);
   DataExprRef rhs = isCondition         ? names.onlyIf(lhs, goesOnIf, [&] { return type(*e.rhs); })
                     : lhs               ? type(*e.rhs, &lhs->type)
@@ -539,7 +556,7 @@ DataExprRef DataTyper::junction(const ast::BinaryExpr &e) {
 
 DataExprRef DataTyper::choice(const ast::ConditionalExpr &e, const DataType *expected) {
   DataExprRef chooses = condition(*e.condition, "what stands before '?'");
-  if (chooses && outermost && chooses->isConstant()) {
+  if (chooses && !quantified.empty() && chooses->isConstant()) {
     const ast::Expr &chosen = chooses->constant.numerator != 0 ? *e.whenTrue : *e.whenFalse;
     if (expected || !lacksType(chosen))
       return type(chosen, expected);
@@ -829,7 +846,9 @@ DataExprRef DataTyper::power(SMRange opRange, DataExprRef lhs, DataExprRef rhs) 
     placed->range = range;
     return placed;
   }
-  DataExprRef result = count == 0 ? one : lhs;
+  // The base is evaluated even where its value does not matter.
+  DataExprRef result =
+      count == 0 ? make(DataOp::Conditional, one->type, range, {test(DataOp::Equal, lhs, lhs), one, one}) : lhs;
   for (int64_t i = 1; i < count && result; ++i)
     result = arithmetic(DataOp::Multiply, opRange, result, lhs);
   return result;
@@ -848,7 +867,8 @@ DataExprRef DataTyper::arithmetic(DataOp op, SMRange opRange, DataExprRef lhs, D
     return reject(opRange, "'%' needs ints or bits, and these are reals");
   bool divides = op == DataOp::Divide || op == DataOp::Remainder;
   if (divides && rhs->isConstant() && rhs->constant.numerator == 0)
-    return reject(rhs->range, "division by zero");
+    return defersFailures ? make(op, lhs->type, spanOf(*lhs, *rhs), {lhs, rhs})
+                          : reject(rhs->range, "division by zero");
   if (!checkDecidable(op, opRange, *lhs, *rhs))
     return nullptr;
   return fold(make(op, lhs->type, spanOf(*lhs, *rhs), {lhs, rhs}), opRange);
@@ -916,6 +936,7 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
     if (!a && !b)
       return std::nullopt;
     DynamicAPInt most = b ? largest(*b) - 1 : largest(*a);
+    most = std::max(most, DynamicAPInt(0)); // A divisor that is always zero leaves no value.
     return Interval{a && a->low >= 0 ? DynamicAPInt(0) : -most, a ? std::min(most, largest(*a)) : most};
   }
   case DataOp::Conditional: {

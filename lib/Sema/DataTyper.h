@@ -39,6 +39,8 @@ public:
   /// Types an operand that is evaluated only where `condition` has the value `when`. If that takes steps, `condition`
   /// becomes the value that it had before them.
   virtual DataExprRef onlyIf(DataExprRef &, bool, llvm::function_ref<DataExprRef()> operand) { return operand(); }
+  /// Hears of a division, which has to happen, and perhaps to fail, before the steps that follow it.
+  virtual void computed(const DataExprRef &) {}
   /// Types an expression that is not evaluated.
   virtual DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) { return expression(); }
   /// The declared type of a variable: a range bounds it.
@@ -86,6 +88,9 @@ public:
   bool forEachInstance(const ast::QuantifierExpr &e, llvm::function_ref<bool()> visit);
   /// The variables of the quantifiers at work, the innermost last. They hide all other names.
   std::vector<std::pair<llvm::StringRef, IndexValue>> quantified;
+  /// A constant index outside of its array and a constant divisor of zero are no errors, but fail when they are run.
+  /// That is for constants that come from the arguments of a call, since the function may test them first.
+  bool defersFailures = false;
   const IndexValue *findQuantified(llvm::StringRef name) const;
   /// The label that an index stands for, if it is no number.
   std::optional<llvm::StringRef> labelOf(const ast::Expr &index);
@@ -99,6 +104,7 @@ public:
   static DataExprRef make(DataOp op, const DataType &type, llvm::SMRange range, std::vector<DataExprRef> operands);
   static DataExprRef test(DataOp op, DataExprRef lhs, DataExprRef rhs);
   static DataExprRef retyped(const DataExprRef &e, const DataType &type);
+  static DataExprRef placed(const DataExprRef &e, llvm::SMRange range);
   static DataExprRef negation(const DataExprRef &e);
   DataExprRef conditional(DataExprRef condition, DataExprRef whenTrue, DataExprRef whenFalse, llvm::SMRange range);
 

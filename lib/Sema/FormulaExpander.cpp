@@ -2,9 +2,12 @@
 
 #include "tenon/Sema/FormulaExpander.h"
 
+#include "Analyzer.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 
+#include "Analyzer.h"
 using namespace llvm;
 
 namespace tenon {

@@ -511,6 +511,8 @@ void Analyzer::elaborateObserver(const ast::ProcessDefinition &definition) {
   environment.resize(std::max<size_t>(scope.slotCount(), parameters.size()));
   for (size_t i = 0; i < parameters.size(); ++i)
     environment[i] = parameters[i].defaultValue;
+  model->source.defaults[definition.name.name.str()].assign(environment.begin(),
+                                                            environment.begin() + parameters.size());
   ObserverModel observer;
   observer.name = definition.name.name.str();
   observer.range = definition.name.range;

@@ -87,7 +87,19 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     copyValues(*options.values);
   if (diagnostics.hasErrors())
     return nullptr;
+  keepSource(std::move(definitions));
   return std::move(model);
+}
+
+void Analyzer::keepSource(std::vector<const ast::Definition *> definitions) {
+  ModelSource &source = model->source;
+  source.definitions = std::move(definitions);
+  for (const auto &constant : constants)
+    source.constants[constant.getKey()] = constant.second.constant;
+  for (const auto &range : ranges)
+    source.ranges[range.getKey()] = {range.second.low, range.second.high};
+  for (const auto &set : sets)
+    source.sets[set.getKey()] = set.second.labels;
 }
 
 bool Analyzer::isInLibrary(SMRange place) const {

@@ -70,7 +70,7 @@ bool addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringR
                 std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
 
 /// A property of FSP as a monitor. `property` is completed: what it lacks goes to ERROR.
-Monitor monitorOf(const Lts &property);
+Monitor monitorOf(const Lts &property, TermContext &terms);
 
 } // namespace tenon
 

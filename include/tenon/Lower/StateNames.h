@@ -19,6 +19,11 @@ struct WrittenState {
   std::string name;    ///< As namesOfStates() has it.
   std::string local;   ///< The local process that the state is, or lies within.
   llvm::SMRange range; ///< The first action that it offers, or else its local process.
+  struct Offer {
+    LabelId label = LabelTable::Tau; ///< After the process's own relabelling and hiding.
+    llvm::SMRange range;
+  };
+  std::vector<Offer> offers = {}; ///< Those of a process that it runs in sequence are left out.
 };
 
 /// Describes the states of the instance of a process whose LTS has this name and so many states. The result is empty

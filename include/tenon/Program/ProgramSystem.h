@@ -42,7 +42,7 @@ struct ProgramSystem {
   /// The label that the world sees, for each visible rule that shares it with others.
   llvm::DenseMap<LabelId, LabelId> seenAs{};
   llvm::DenseSet<LabelId> buffered{}; ///< The channels into and out of buffers.
-  /// The profiles of the processes that are parts of servers, by their numbers.
+  /// What a program does not tell of its rest: that it is part of a server, or that an action uses shared variables.
   llvm::DenseMap<uint32_t, RestProfile> servers{};
 
   /// The label of a rule that the monitor and the world see, which is tau if it is hidden.

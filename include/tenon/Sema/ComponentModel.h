@@ -103,6 +103,9 @@ struct DataAction {
   /// negation of its siblings.
   DataExprRef value;
   bool isElse = false; ///< Constraint: written `[else]`.
+  /// Constraint: it does not wait, but tells this way through a step from others that go on differently.
+  bool isBranch = false;
+  bool cutsLoops = false; ///< Atomic: a way on which a loop has too many rounds is left out, and is no error.
   StatementRef body;
   llvm::StringRef remark; ///< What a trace says beside the step.
 };
@@ -123,7 +126,8 @@ struct ComponentState {
   std::string name;
   llvm::SMRange range; ///< Of the name where it is defined, or of what follows the arrow.
   bool accepting = true;
-  bool isEnd = false; ///< END: successful termination.
+  bool isEnd = false;  ///< END: successful termination.
+  bool isStop = false; ///< STOP. Any other state without transitions waits for a step that never comes.
   bool isIdle = false;
   std::vector<ComponentTransition> transitions; ///< In textual order.
 };
@@ -139,18 +143,19 @@ struct Statement {
     Action,   ///< action: Label, Read, Write, Assign; Constraint for `assume(e);`.
     Assert,   ///< condition: if it does not hold, ERROR.
     Accept,   ///< Accepting while control is here; it is no step.
-    Idle,     ///< Waiting for ever is fine while control is here; it is no step.
+    Idle,     ///< children[0], at whose beginning it is fine to wait for ever.
     If,       ///< condition, children[0], perhaps children[1]: `else`.
     Loop,     ///< See below.
     Select,   ///< A choice of children: each begins where the whole does.
     Break,    ///< Leaves the innermost loop.
     Continue, ///< Goes to the end of the innermost loop's body.
-    Call,     ///< children[0]: the body of a function, inlined; `callee` is its name. If it ends a Block that has a
-              ///< `callee`, assignments there pass arguments without a step, and an Idle covers the whole call.
+    Call,     ///< children[0]: the body of a function, inlined; `callee` is its name.
     Return,   ///< Leaves the innermost Call; outside of a call, the component ends as at END.
     Assume,   ///< Waits for `test`. If it has a child, that makes the whole test in one step, wherever it waits.
+    Prelude,  ///< children, which end no step. They are part of the steps of what follows, and of one another.
+    Access,   ///< A read or write of a shared variable, a call or a communication follows. A step has only one.
     // The parts of a condition that takes several steps.
-    Test, ///< The steps `before`, and then one that does `action` and tests `condition`.
+    Test, ///< The Prelude `before`, and then `action` and the test of `condition`.
     All,  ///< children, as far as they hold.
     Any,  ///< children, until one holds.
     Not,  ///< children[0]
@@ -164,7 +169,12 @@ struct Statement {
   /// part of a `for`; its first part stands before the loop). `testFirst` is false for `do … while`.
   bool hasStep = false;
   bool testFirst = true;
+  /// A Block has one, too, if it passes arguments to the Call at its end. It has `passesVariables` unless all of them
+  /// are constants.
   std::string callee;
+  bool passesVariables = false;
+  bool onlyComputes = false; ///< Call: its statements are part of the Prelude around it.
+  bool takesIdle = false;    ///< Call: an Idle at its beginning covers all of it.
   /// If, Loop, Assume: a condition that takes several steps. Then `condition` is only the last part of it.
   StatementRef test;
   StatementRef before; ///< Test; may be null.
@@ -187,7 +197,7 @@ struct ComponentModel {
   bool isAutomaton = false;
   std::vector<ComponentState> states; ///< Those that cannot be reached included.
   StatementRef body;                  ///< Its end is the component's END.
-  /// C-like: there is an `accept;` that counts, so only there it accepts. Otherwise every state does.
+  /// It accepts only at its marks. In the automaton form, this only says so of the place behind a crash.
   bool hasAccept = false;
 
   /// Plain labels that it takes part in, sorted, without duplicates, in unreachable parts and the extension `+ {…}`

@@ -23,12 +23,17 @@
 
 #include "llvm/ADT/StringSet.h"
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace tenon {
+
+namespace ast {
+class Definition;
+} // namespace ast
 
 /// Index of a variable or parameter in an environment.
 using Slot = uint32_t;
@@ -406,6 +411,16 @@ struct DefinitionRef {
   uint32_t index = 0; ///< Into the Model's vector of that kind.
 };
 
+/// What the reference interpreter needs to read the components as they are written. The syntax trees belong to whoever
+/// has parsed them.
+struct ModelSource {
+  std::vector<const ast::Definition *> definitions;
+  llvm::StringMap<Value> constants;
+  llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
+  llvm::StringMap<llvm::ArrayRef<LabelId>> sets;
+  std::map<std::string, std::vector<Value>> defaults; ///< Of the parameters of properties and observers with data.
+};
+
 /// A whole model: one or several files.
 class Model {
 public:
@@ -434,6 +449,7 @@ public:
   mutable std::deque<SystemModel> systems;
   std::vector<ObserverModel> observers;
   bool hasIdle = false; ///< Some definition has an idle state.
+  ModelSource source;   ///< The syntax tree has to outlive whoever reads this.
 
   const ProcessModel *findProcess(llvm::StringRef name) const;
   const ImportModel *findImport(llvm::StringRef name) const;

@@ -28,7 +28,7 @@ std::optional<ProgramSystem> systemOf(LoweredText &text, llvm::StringRef name, c
     if (goal.observer)
       system->monitor = lowerMonitor(*goal.observer, *model, *system);
     else if (const ProcessModel *property = text.model().findProcess(goal.property.text))
-      system->monitor = monitorOf(*text.lowering->process(*property, {}));
+      system->monitor = monitorOf(*text.lowering->process(*property, {}), *system->terms);
   }
   return system;
 }

@@ -142,6 +142,12 @@ private:
     case Statement::Kind::Idle:
       os << "idle";
       break;
+    case Statement::Kind::Prelude:
+      os << "prelude";
+      break;
+    case Statement::Kind::Access:
+      os << "access";
+      break;
     case Statement::Kind::Accept:
       os << "accept";
       break;
@@ -181,7 +187,7 @@ private:
     os << '\n';
     static const char *const Else = "else", *const Or = "or", *const Step = "step";
     for (size_t i = 0; i < s.children.size(); ++i) {
-      if (i != 0)
+      if (i != 0 && s.kind != Statement::Kind::Prelude)
         os.indent(indent) << (s.kind == Statement::Kind::If       ? Else
                               : s.kind == Statement::Kind::Select ? Or
                                                                   : Step)

@@ -190,8 +190,9 @@ TEST(ComponentModel, FunctionsAreInlined) {
     return
   call g
     c!1
-    return
-  h_a := x
+    atomic
+  prelude
+    h_a := x
   call h
     x := 0
     c!h_a

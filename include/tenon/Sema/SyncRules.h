@@ -1,4 +1,4 @@
-//===- SyncRules.h - Who does what together -------------------------------===//
+//===- tenon/Sema/SyncRules.h - Who does what together --------------------===//
 //
 // The leaves of a system and these rules are its whole meaning (docs/processes.md, Compositions). Networks and systems
 // of programs are both made from them, by giving each action of a leaf the labels of its rules. The rules are the
@@ -6,10 +6,9 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_LOWER_SYNCRULES_H
-#define TENON_LIB_LOWER_SYNCRULES_H
+#ifndef TENON_SEMA_SYNCRULES_H
+#define TENON_SEMA_SYNCRULES_H
 
-#include "tenon/Lts/Network.h"
 #include "tenon/Sema/Model.h"
 #include "tenon/Support/Budget.h"
 
@@ -52,10 +51,6 @@ struct SyncRules {
   std::optional<LabelId> tooManyWays; ///< The rules of this name are incomplete.
 
   std::vector<RuleLabels> byLeaf(size_t leaves) const;
-  /// Returns `inner` and `serves` for the parts of servers, by their numbers. `processes` has the LTS of each leaf, or
-  /// null for a component, and `images` is byLeaf().
-  llvm::DenseMap<uint32_t, RestProfile> servers(const SystemModel &system, llvm::ArrayRef<LtsRef> processes,
-                                                llvm::ArrayRef<RuleLabels> images, const Model &model) const;
 };
 
 /// Finds the rules of a system. `channelOf` maps a label such as `c.3` to its channel, and others to themselves. The
@@ -63,12 +58,6 @@ struct SyncRules {
 std::optional<SyncRules> resolveRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, LabelTable &labels,
                                       llvm::function_ref<LabelId(LabelId)> channelOf, const Budget &budget);
 
-/// Puts the components of `inner`, which has no priority, in the place of one whose state i has a loop for each rule in
-/// which rule i of `inner` takes part, or a silent loop if that is hidden. The steps are those with the product of
-/// `inner` in this place. So are the deadlocks, if there is no other component, or if nothing in `inner` is END or
-/// idle.
-void splice(Network &network, size_t place, const Network &inner);
-
 } // namespace tenon
 
-#endif // TENON_LIB_LOWER_SYNCRULES_H
+#endif // TENON_SEMA_SYNCRULES_H

@@ -1,0 +1,79 @@
+//===- ControlGraph.h - The flow of control in a component ----------------===//
+//
+// Both forms of components become this graph first. An edge is less than a step: it is one action or test, or only says
+// where control goes. StepPaths.h finds the paths that are steps.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_CONTROLGRAPH_H
+#define TENON_LIB_LOWER_CONTROLGRAPH_H
+
+#include "tenon/Sema/ComponentModel.h"
+
+#include <deque>
+
+namespace tenon {
+
+/// The number of a ControlPoint.
+using Point = uint32_t;
+constexpr Point ErrorPoint = ~Point(0);
+
+struct ControlEdge {
+  enum class Kind {
+    Pass,   ///< Nothing happens.
+    Gate,   ///< Nothing happens either, but only as part of the next step, so control does not rest behind it.
+    Choice, ///< It is the Gate to a branch of a `select`.
+    Accept, ///< The place where the step has begun accepts.
+    Access, ///< An access follows, so a step that has had one ends before this edge.
+    Entry,  ///< The body of a function follows, before which such a step ends, too.
+    Exit,   ///< A function has returned into an expression, which counts as an access.
+    Finish, ///< The action of an automaton is over. That ends a step, even one that has done nothing.
+    Work,   ///< An action, or one outcome of a test.
+  };
+  Kind kind = Kind::Pass;
+  Point to = 0;
+
+  // The other members are for Work.
+  const DataAction *action = nullptr;
+  const Statement *test = nullptr; ///< Its condition is tested after the action, which may be without a body then.
+  bool isNegated = false;
+  bool isBranch = false; ///< The test goes on with its other outcome, too.
+  /// An `atomic` block can also leave by a jump.
+  Point breakTo = 0, continueTo = 0, returnTo = 0;
+  bool endsStep = true, returnEndsStep = true;
+  bool isIdle = false;        ///< It is fine to wait for this for ever.
+  bool isConditional = false; ///< Entry: an operator may leave the call out, and no `idle` stands before that.
+  uint32_t order = 0;         ///< It counts the edges of this kind as the source is read.
+
+  Point targetOf(Statement::Kind exit) const {
+    return exit == Statement::Kind::Return     ? returnTo
+           : exit == Statement::Kind::Break    ? breakTo
+           : exit == Statement::Kind::Continue ? continueTo
+                                               : to;
+  }
+};
+
+struct ControlPoint {
+  std::vector<ControlEdge> edges = {};
+  std::string name = {}; ///< What a location is called whose first step comes by here.
+  llvm::SMRange range = {};
+  bool isAccepting = false;
+  const ComponentState *state = nullptr; ///< The state of the automaton form that it is.
+  /// In the middle of an `assume`, this step tests the whole condition.
+  std::optional<ControlEdge> retest = {};
+};
+
+struct ControlGraph {
+  std::vector<ControlPoint> points;
+  Point initial = 0;
+  std::optional<Point> end;       ///< The end of the C-like form.
+  std::vector<Point> restPoints;  ///< A step can begin at each of these, even if no run gets there.
+  std::deque<DataAction> actions; ///< Those that edges refer to, and that the component does not have.
+};
+
+/// The graph of a component in either form, which refers to it. The time is linear in its statements.
+ControlGraph controlGraphOf(const ComponentModel &component);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_CONTROLGRAPH_H

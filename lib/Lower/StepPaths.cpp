@@ -1,0 +1,134 @@
+//===- StepPaths.cpp - The paths of control that are steps ----------------===//
+
+#include "StepPaths.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Follows the points whose only edge is of one of these kinds. On a cycle of them, it stops at the first that repeats.
+Point StepFinder::skip(Point point, DenseMap<Point, Point> &known, ArrayRef<ControlEdge::Kind> kinds) const {
+  SmallSetVector<Point, 8> passed;
+  while (point != ErrorPoint && !known.contains(point) && passed.insert(point)) {
+    const ControlPoint &data = graph.points[point];
+    if (data.edges.size() != 1 || !is_contained(kinds, data.edges.front().kind))
+      break;
+    point = data.edges.front().to;
+  }
+  if (point != ErrorPoint && known.contains(point))
+    point = known[point];
+  for (Point earlier : passed)
+    known[earlier] = point;
+  return point;
+}
+
+Point StepFinder::restAfter(Point point) {
+  using Kind = ControlEdge::Kind;
+  return skip(point, restsAt, {Kind::Pass, Kind::Entry, Kind::Finish});
+}
+
+std::optional<RestPlace> StepFinder::stepsFrom(Point point) {
+  const ControlPoint &start = graph.points[point];
+  place = {};
+  place.isAccepting = start.isAccepting;
+  place.isIdle = start.state && start.state->isIdle;
+  place.isEnd = start.state && start.state->isEnd;
+  seen = {};
+  walk(point, {});
+  if (start.retest)
+    takeWork(*start.retest, {});
+  return totalPieces <= MaxPieces ? std::optional(std::move(place)) : std::nullopt;
+}
+
+void StepFinder::add(std::optional<Point> to, bool onlyFails) {
+  totalPieces += pieces.size();
+  place.paths.push_back({pieces, to, onlyFails});
+}
+
+bool StepFinder::beginsIdle(Point entry) const {
+  std::optional<RestPlace> first = StepFinder(graph, waysOut).stepsFrom(entry);
+  return first && first->isIdle;
+}
+
+void StepFinder::walk(Point at, Progress progress) {
+  at = skip(at, passedTo, ControlEdge::Kind::Pass);
+  // A round of a loop that has no step is a silent step, but it is no first step of a branch.
+  if (onPath.contains(at))
+    return progress.hasChosen ? void() : add(at);
+  if (totalPieces > MaxPieces || !seen.insert({at, progress.path, progress.hasAccessed}).second)
+    return;
+  if (at == graph.end) {
+    place.isEnd = !progress.hasBegun;
+    return progress.hasBegun ? add(at) : void();
+  }
+  const ControlPoint &point = graph.points[at];
+  if (place.paths.empty() && place.name.empty())
+    place.name = point.name;
+  if (place.paths.empty() && !place.range.isValid())
+    place.range = point.range;
+  onPath.insert(at);
+  for (const ControlEdge &edge : point.edges)
+    take(at, edge, progress);
+  onPath.erase(at);
+}
+
+void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
+  switch (edge.kind) {
+  case ControlEdge::Kind::Pass:
+    break;
+  case ControlEdge::Kind::Gate:
+    progress.hasBegun = true;
+    break;
+  case ControlEdge::Kind::Choice:
+    progress.hasBegun = true;
+    progress.hasChosen |= !graph.points[from].state;
+    break;
+  case ControlEdge::Kind::Accept:
+    place.isAccepting = true;
+    break;
+  case ControlEdge::Kind::Access:
+    if (std::exchange(progress.hasAccessed, true))
+      return add(from);
+    break;
+  case ControlEdge::Kind::Entry:
+    // A location is idle for all values or for none, so it must not get the mark of a call that only some make.
+    if (progress.hasAccessed || (edge.isConditional && !pieces.empty() && beginsIdle(edge.to)))
+      return add(from);
+    // A bad argument is an ERROR even if the first step of the function has to wait.
+    if (!pieces.empty())
+      add(from, /*onlyFails=*/true);
+    break;
+  case ControlEdge::Kind::Exit:
+    progress.hasAccessed = true;
+    break;
+  case ControlEdge::Kind::Finish:
+    return add(edge.to);
+  case ControlEdge::Kind::Work:
+    return takeWork(edge, progress);
+  }
+  walk(edge.to, progress);
+}
+
+void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
+  using Ways = StepPath::Piece::Ways;
+  place.isIdle |= edge.isIdle;
+  auto goOn = [&](Ways ways, Point to, bool endsStep) {
+    pieces.push_back({&edge, ways});
+    progress.path = ++paths;
+    progress.hasBegun = true;
+    endsStep ? add(std::nullopt) : walk(to, progress);
+    pieces.pop_back();
+  };
+  if (!edge.action->body || edge.test || edge.returnEndsStep)
+    return goOn(Ways::All, edge.to, edge.endsStep);
+  auto [returns, hasOthers] = waysOut(*edge.action);
+  if (hasOthers || !returns)
+    goOn(Ways::Others, edge.to, edge.endsStep);
+  if (returns)
+    goOn(Ways::Returning, edge.returnTo, /*endsStep=*/false);
+}
+
+} // namespace tenon

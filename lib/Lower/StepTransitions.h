@@ -1,0 +1,46 @@
+//===- StepTransitions.h - The transitions of one step --------------------===//
+
+#ifndef TENON_LIB_LOWER_STEPTRANSITIONS_H
+#define TENON_LIB_LOWER_STEPTRANSITIONS_H
+
+#include "AtomicSteps.h"
+#include "StepPaths.h"
+
+namespace tenon {
+
+/// Turns paths into transitions, whose targets are still points. A path of one plain action becomes one of the paper's
+/// actions. Any other is run on terms, like an `atomic` block.
+class StepTransitions {
+public:
+  /// `variables` are those of the component's program, and outlive this. `problem` gets the error of an invalid step.
+  StepTransitions(const ComponentModel &component, const Model &model, llvm::ArrayRef<ProgramVariable> variables,
+                  TermContext &terms, std::optional<Diagnostic> &problem);
+
+  std::vector<ProgramTransition> of(const StepPath &path);
+  /// This is a StepFinder::WaysOut.
+  std::pair<bool, bool> waysOut(const DataAction &action);
+
+private:
+  bool isPlain(const ControlEdge &edge) const;
+  std::vector<ProgramTransition> ofPlain(const ControlEdge &edge);
+  std::vector<ProgramTransition> ofCompound(const StepPath &path);
+  ProgramTransition ofTest(const ControlEdge &edge);
+  ProgramTransition ofRead(const DataAction &source);
+  ProgramTransition ofWrite(const DataAction &source);
+  ProgramTransition ofAssignment(const DataAction &source);
+  DefinedTerm indexOf(const DataTarget &target);
+  void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
+
+  const ComponentModel &component;
+  const Model &model;
+  llvm::ArrayRef<ProgramVariable> variables;
+  TermContext &terms;
+  std::optional<Diagnostic> &problem;
+  DataTerms expressions;
+  std::vector<ProgramVariable> withTemporaries;
+  llvm::DenseMap<const DataAction *, std::pair<bool, bool>> knownWays;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_STEPTRANSITIONS_H
