@@ -1,1 +1,1 @@
-tenon_add_library(Check OPTIMIZE 1 DEPENDS Support Lts Search Control Sema Program Lower Explore Certify)
+tenon_add_library(Check OPTIMIZE 1 DEPENDS Support Lts Search Control Sema Program Lower Explore Certify Reference)

@@ -4,6 +4,7 @@
 
 #include "LiveSystem.h"
 #include "ProgramGoals.h"
+#include "SourceCertificate.h"
 #include "UnaskedFaults.h"
 #include "WatchedVariables.h"
 
@@ -211,6 +212,28 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   }
 }
 
+void Checker::certifyInSource(Answer &result, const Question &question) const {
+  const Model &model = lowering.theModel();
+  if (result.certified != true)
+    return;
+  switch (result.kind) {
+  case CheckKind::Deadlock:
+  case CheckKind::Safety:
+  case CheckKind::Invariant:
+  case CheckKind::Reachability:
+    if (const SystemModel *data = model.findSystem(question.system))
+      noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
+    return;
+  case CheckKind::Progress:
+  case CheckKind::Ltl:
+  case CheckKind::Stuck:
+  case CheckKind::Repair:
+    return; // These have been to the source already.
+  default:
+    result.isAfterTranslation = model.hasData(question.system) || model.hasData(question.property);
+  }
+}
+
 Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
   const Finding &finding = whole.about(isDeadlock);
   const Network *searched = finding.network ? finding.network.get() : task.network;
@@ -371,6 +394,8 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     review->warnAbout(question.system);
   watch = {};
   translate(question, definition);
+  for (Answer &result : results)
+    certifyInSource(result, question);
   if (options.review)
     review->run(results, question);
   return std::exchange(results, {});

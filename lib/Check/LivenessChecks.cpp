@@ -4,6 +4,7 @@
 #include "BoundedActions.h"
 #include "LiveSystem.h"
 #include "ProgramGoals.h"
+#include "SourceCertificate.h"
 #include "Starvation.h"
 #include "SystemActions.h"
 
@@ -206,6 +207,10 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
                                ? finding.certificate(lowering.theBudget())
                                : certifyProgress(network, claim, lowering.theBudget()));
     }
+    if (const SystemModel *data = result.certified == true ? lowering.theModel().findSystem(system) : nullptr)
+      noteSourceCheck(
+          result,
+          SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
     if (question.aim)
       markIfVacuous(result, named, occurring);
     if (!tests.empty() && result.verdict == Verdict::Holds && !result.vacuous && (question.aim || isOnlyTarget))
@@ -478,6 +483,9 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;
+  if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
+    noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
+                                .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
   result.system = system.str();
   result.property = assertion.name.text.str();
   if (isMeant && conditions->empty()) {

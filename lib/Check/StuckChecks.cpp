@@ -1,6 +1,7 @@
 //===- StuckChecks.cpp - Threads that never get on ------------------------===//
 
 #include "LiveSystem.h"
+#include "SourceCertificate.h"
 #include "UnaskedFaults.h"
 
 #include "tenon/Check/Checker.h"
@@ -44,6 +45,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     result.reason = EndsInError;
   if (options.certify)
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));
+  if (data && result.certified == true)
+    noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStuck(result));
   add(question, std::move(result));
 }
 

@@ -81,7 +81,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
   // Without ranges there may be no end, and then the other engines must get their chance.
   bool isOnTrial = isNamed && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
-  Meter meter(budget, isOnTrial ? Trial : mostWork(options));
+  diagram::Meter meter(budget, isOnTrial ? Trial : diagram::mostWork(options));
   auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !isNamed}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
   CommandSearch search =

@@ -350,6 +350,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       json.attribute("sat_clauses", static_cast<int64_t>(*result.satClauses));
     if (result.certified)
       json.attribute("certified", *result.certified);
+    if (result.certified == true && result.isAfterTranslation)
+      json.attribute("afterTranslation", true);
   });
 }
 

@@ -66,8 +66,9 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
 }
 
 static std::string remark(const Answer &result, const ReportOptions &options) {
+  std::string certified = result.isAfterTranslation ? "certified after translation" : "certified";
   if (result.repair() && !options.verbose && result.certified != false)
-    return result.reason + (result.certified ? "; certified" : "");
+    return result.reason + (result.certified ? "; " + certified : "");
   std::vector<std::string> parts;
   if (result.expectation == Expectation::Violated && !result.vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: violated");
@@ -94,7 +95,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
     parts.push_back(countOf(*result.membershipQueries, "membership query", "membership queries") + ", " +
                     countOf(result.equivalenceQueries.value_or(0), "equivalence query", "equivalence queries"));
   if (result.certified)
-    parts.push_back(*result.certified ? "certified" : "NOT CERTIFIED: the independent check disagrees");
+    parts.push_back(*result.certified ? certified : "NOT CERTIFIED: the independent check disagrees");
   // Which engine for data answers may change from run to run, so only --verbose tells that.
   bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
   StringRef method = isScheduled ? result.engine : result.method;

@@ -5,6 +5,7 @@
 #include "tenon/Support/Problem.h"
 #include "tenon/Syntax/Tokens.h"
 
+#include "tenon/Emit/Report.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"

@@ -472,6 +472,7 @@ private:
     repair.remarks = best.changes;
     repair.costs = best.costs;
     result.certified = attempt.repairs.front().certified;
+    result.isAfterTranslation = attempt.repairs.front().isAfterTranslation;
     if (endedBy != Budget::Limit::None)
       result.notes.push_back(formatv("this is the best repair so far, proved{0}; the search was cut short, as {1}",
                                      result.certified ? "" : " but not certified", budget.describe(endedBy)));

@@ -522,6 +522,7 @@ private:
                                        ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
                                        : std::nullopt;
     repair.certified = answer ? answer->certified : false;
+    repair.isAfterTranslation = answer && answer->isAfterTranslation;
     return repair.certified.value_or(true);
   }
 

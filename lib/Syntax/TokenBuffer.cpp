@@ -3,6 +3,7 @@
 #include "TokenBuffer.h"
 
 #include "tenon/Support/Characters.h"
+#include "tenon/Syntax/Parser.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"

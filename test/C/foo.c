@@ -12,7 +12,7 @@ void foo(int x, int w) {
   assert(y > z);
 }
 
-//      CHECK:foo  safety  violated  assertion fails at foo.c:12:3; certified
+//      CHECK:foo  safety  violated  assertion fails at foo.c:12:3; certified after translation
 // CHECK-NEXT:  trace to violation:
 // CHECK-NEXT:    inputs     x = 0, w = 0
 // CHECK-NEXT:       1  foo.c:4  t = 0            foo  t = 0

@@ -190,6 +190,8 @@ struct Answer {
   SearchStatistics statistics;
   bool searched = false;         ///< Whether `statistics` is meaningful.
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
+  /// That check has started from the translation of components or of a C program, and not from their source.
+  bool isAfterTranslation = false;
   double seconds = 0;
   Work work = 0;                    ///< What the engines have spent on it.
   bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.

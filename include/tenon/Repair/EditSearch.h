@@ -31,6 +31,7 @@ struct FoundRepair {
   bool counts = true;     ///< Nothing has become worse.
   bool isCompared = true; ///< The costs are about all states and values.
   std::optional<bool> certified;
+  bool isAfterTranslation = false; ///< As in Answer.
 };
 
 /// What a judge has found out about a text. It is plain data, so that a worker process can send it.

@@ -269,7 +269,7 @@ private:
     }
     result.verdict = Verdict::Violated;
     if (options.certify)
-      result.certified = true;
+      result.certified = result.isAfterTranslation = true;
     result.reason = describeError(program, sources, outcome);
   }
 

@@ -1,0 +1,178 @@
+//===- SourceCertificate.cpp - Runs and states of the source --------------===//
+
+#include "SourceCertificate.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The interpreter needs some seconds for `ManyStates`. It gives up early where the data may have no end, and where
+/// nobody has asked for a certificate.
+static size_t maxStatesFor(const SystemModel &system, const CheckOptions &options) {
+  constexpr size_t ManyStates = 500'000, FewStates = 20'000;
+  return whyInfinite(system).empty() && options.maxCertifiedMoves == UINT64_MAX ? ManyStates : FewStates;
+}
+
+SourceCertifier::SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering,
+                                 const CheckOptions &options)
+    : system(system), question(question), lowering(lowering), maxStates(maxStatesFor(system, options)) {}
+
+void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed) {
+  answer.certified = isConfirmed.value_or(true);
+  answer.isAfterTranslation = !isConfirmed;
+  if (isConfirmed == false)
+    answer.notes.emplace_back("the reference interpreter gives the source another meaning than its translation has; "
+                              "this is a fault in Tenon");
+}
+
+/// The states and steps that an answer says are reached, or are not.
+struct SourceCertifier::Sought {
+  CheckKind kind;
+  reference::SystemOptions options;
+
+  bool countsError() const { return kind == CheckKind::Safety || kind == CheckKind::Invariant; }
+  /// Where the manual leaves a doubt, only `isSure` decides.
+  bool isIn(const reference::Expansion &state, bool isSure) const {
+    if (!state.choices.empty())
+      return false;
+    switch (kind) {
+    case CheckKind::Deadlock:
+      return isSure ? state.isDeadlock : state.mayBeDeadlock;
+    case CheckKind::Invariant:
+      return !state.conditions.all();
+    case CheckKind::Reachability:
+      return state.conditions.any() || state.watcherFails;
+    default:
+      return state.allAccept && state.watcherFails;
+    }
+  }
+  bool isIn(const reference::Step &step, bool isSure) const {
+    return step.target == ErrorState && !(isSure && step.isDoubtful) &&
+           (countsError() || (kind == CheckKind::Reachability && step.breaksWatcher));
+  }
+};
+
+std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &answer) const {
+  const Model &model = lowering.theModel();
+  Sought sought{answer.kind, {.areConstraintsUrgent = question.meaning.reading == ConstraintReading::Urgent}};
+  StringRef property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
+  if (answer.kind == CheckKind::Deadlock || property.empty())
+    return sought;
+  if (const ObserverModel *observer = model.findObserver(property)) {
+    sought.options.conditions = reference::conditionsOf(*observer, model);
+    if (!sought.options.conditions.empty())
+      return sought;
+    DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+    sought.options.observer =
+        question.observer() ? question.observer() : bindObserver(*observer, system, model, unheard);
+    return sought.options.observer ? std::optional(sought) : std::nullopt;
+  }
+  std::optional<DefinitionRef> definition = model.findDefinition(property);
+  sought.options.property = definition ? lowering.lts(*definition) : nullptr;
+  return sought.options.property ? std::optional(sought) : std::nullopt;
+}
+
+/// There is no result if the run does not say what the components do, or if the interpreter gives up.
+std::optional<reference::Replay> SourceCertifier::replay(const Run &run, reference::SystemOptions options) const {
+  if (!run.programs || run.programs->components.size() != system.leaves.size())
+    return std::nullopt;
+  const ProgramSystem &programs = *run.programs;
+  ConcreteState now{initialPlace(programs), {}};
+  for (const Valuation &valuation : run.initialValues)
+    now.values.push_back(valuation.value);
+
+  // A function has variables of its own for each call, so a declaration may stand for several.
+  options.initialValues = [&programs, initial = now.values](const reference::Slot &slot) {
+    std::vector<Rational> values;
+    for (auto [variable, value] : zip(programs.variables, initial))
+      if (variable.range.Start == slot.declaration && slot.leaf.value_or(variable.component) == variable.component &&
+          slot.element < value.elements.size() && !is_contained(values, value.elements[slot.element]))
+        values.push_back(value.elements[slot.element]);
+    return values;
+  };
+  std::unique_ptr<reference::System> source;
+  if (errorToBool(interpret(system, lowering, std::move(options)).moveInto(source)))
+    return std::nullopt;
+
+  SourceVariables variables(programs);
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  auto steps = concat<const Run::Step>(run.trace, run.cycle);
+  auto position = steps.begin();
+  bool isLost = false;
+  auto next = [&]() -> std::optional<reference::SeenStep> {
+    while (position != steps.end()) {
+      const ConcreteMove &move = position->inPrograms;
+      ++position;
+      if (move.movers.empty())
+        continue;
+      auto [known, isNew] = stepsAt.try_emplace(now.place);
+      if (isNew)
+        known->second = stepsFrom(programs, now.place);
+      std::optional<ConcreteState> after = expectedToOptional(replayMove(programs, now, move));
+      auto step = find_if(known->second, [&](const SystemStep &one) {
+        return after && one.target == after->place && moveOf(programs, one, move.inputs) == move;
+      });
+      if ((isLost = step == known->second.end()))
+        break;
+      reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
+      seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
+        const Rational *own = variables.valueIn(now.values, slot);
+        return !own || *own == value;
+      };
+      if (!seen.leaves.empty() || seen.fails)
+        return seen;
+    }
+    return std::nullopt;
+  };
+  reference::Replay result = reference::replay(*source, next, lowering.theBudget());
+  return isLost || result.outcome == reference::Replay::Outcome::GivenUp ? std::nullopt : std::optional(result);
+}
+
+bool SourceCertifier::mayHaveRun(const Answer &answer) const {
+  std::optional<reference::Replay> followed = answer.counterexample ? replay(*answer.counterexample, {}) : std::nullopt;
+  return !followed || followed->outcome == reference::Replay::Outcome::Followed;
+}
+
+/// `isSure` says whether to count only what the manual leaves no doubt about.
+std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure) const {
+  std::unique_ptr<reference::System> source;
+  if (errorToBool(interpret(system, lowering, sought.options).moveInto(source)))
+    return std::nullopt;
+  if (source->initial() == ErrorState)
+    return sought.countsError();
+  bool isFound = false;
+  auto visit = [&](reference::State, const reference::Expansion &state) {
+    isFound = sought.isIn(state, isSure) ||
+              any_of(state.steps, [&](const reference::Step &step) { return sought.isIn(step, isSure); });
+    return !isFound && !state.isPartial;
+  };
+  bool isComplete = reference::explore(*source, maxStates, lowering.theBudget(), visit) == reference::Explored::All;
+  return isFound || isComplete ? std::optional(isFound) : std::nullopt;
+}
+
+std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
+  std::optional<Sought> sought = soughtBy(answer);
+  if (!sought)
+    return std::nullopt;
+  bool claimsRun = (answer.verdict == Verdict::Violated) != (answer.kind == CheckKind::Reachability);
+  if (auto followed =
+          claimsRun && answer.counterexample ? replay(*answer.counterexample, sought->options) : std::nullopt) {
+    if (followed->outcome != reference::Replay::Outcome::Followed)
+      return false;
+    // The environment might have sent a value that the interpreter has not tried.
+    if (answer.kind == CheckKind::Deadlock &&
+        any_of(followed->ends, [](const reference::Expansion &end) { return end.isPartial && end.mayBeDeadlock; }))
+      return std::nullopt;
+    if (followed->ends.empty())
+      return sought->countsError() || followed->breaksWatcher;
+    return any_of(followed->ends, [&](const reference::Expansion &end) { return sought->isIn(end, /*isSure=*/false); });
+  }
+  if (!claimsRun && answer.statistics.states > maxStates)
+    return std::nullopt;
+  std::optional<bool> reached = isReached(*sought, /*isSure=*/!claimsRun);
+  return reached ? std::optional(*reached == claimsRun) : std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,173 @@
+//===- Automata.cpp - The automaton form, properties and observers --------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "`idle` before a local process says that waiting there forever is not a deadlock." "`accept` or `reject` can mark a
+/// local process."
+void Machine::run(Frame &frame, const ast::LocalProcess &local) {
+  frame.isIdle = frame.staysIdle = local.idle;
+  thread.mark = local.mark;
+  push(local.body);
+}
+
+void Machine::run(Frame &frame, const ast::ProcessBody &body) {
+  if (const auto *reference = dyn_cast<ast::ReferenceBody>(&body))
+    return goTo(*reference);
+  if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body)) {
+    if (beginsStep())
+      push(choice->alternatives[choose(choice->alternatives.size())]);
+    return;
+  }
+  // "The conditions of `if` cannot depend on variables", and "a missing `else` means STOP".
+  const auto &conditional = cast<ast::IfBody>(body);
+  const auto *taken = find_if(conditional.branches, [&](const ast::IfBody::Branch &branch) {
+    return isTrue(compute(*branch.condition).number);
+  });
+  if (const ast::ProcessBody *next = taken == conditional.branches.end() ? conditional.otherwise : taken->body)
+    frame.node = next;
+  else
+    stop();
+}
+
+/// STOP and END have marks only where they are the whole of a local process.
+void Machine::leaveMarks() {
+  if (thread.frames.size() > 2)
+    thread.mark = ast::LocalProcess::Mark::None;
+}
+
+void Machine::stop() {
+  leaveMarks();
+  if (beginsStep()) {
+    found->hasStopped = true;
+    status = Status::Blocked;
+  }
+}
+
+/// "`Q[e]`: a local process, or ERROR if the index is out of range."
+void Machine::goTo(const ast::ReferenceBody &reference) {
+  StringRef name = reference.target.name;
+  if (name == "STOP")
+    return stop();
+  leaveMarks();
+  std::vector<Datum> indices;
+  for (const ast::Expr *index : reference.indices)
+    indices.push_back(compute(*index));
+  while (!thread.frames.empty())
+    drop();
+  if (name == "END")
+    return;
+  for (const ast::LocalProcess &local : instance->locals) {
+    if (local.name.name != name || local.indices.size() != indices.size())
+      continue;
+    Variables bound;
+    bool fits = true;
+    for (auto [index, given] : zip(local.indices, indices)) {
+      std::string text = given.type == &boolType() ? printInteger(given.number.numerator) : given.text();
+      std::vector<Datum> values = valuesOf(index);
+      auto value = find_if(values, [&](const Datum &one) { return one.text() == text; });
+      fits &= value != values.end();
+      if (fits && index.variable)
+        bound.push_back({&*index.variable, *value, Variable::Life::Index});
+    }
+    if (!fits)
+      continue;
+    push(&local).locals = std::move(bound);
+    return;
+  }
+  entersError = true;
+}
+
+/// "`when e a -> P`: an alternative that exists only if e is not 0." With variables, "a `when` guard is one step"
+/// together with the first action.
+void Machine::run(Frame &frame, const ast::Alternative &alternative) {
+  if (frame.count == 0 && alternative.guard) {
+    if (frame.values.empty()) {
+      frame.isAtomic = !isPlain(*alternative.guard);
+      return evaluate(*alternative.guard);
+    }
+    if (!waitsUntil(frame.values.front()))
+      return;
+    frame.values.clear();
+  }
+  if (frame.count > 0 && std::exchange(frame.isAtomic, false))
+    return endStep();
+  // The places between the steps of the first action are as idle as the local process, and later ones are not.
+  if (frame.count > 0)
+    thread.frames.front().isIdle = thread.frames.front().staysIdle = false;
+  if (frame.count < alternative.actions.size())
+    push(alternative.actions[frame.count++]);
+  else
+    push(alternative.body);
+}
+
+/// "If the expression in brackets has no variable, as in `[1]`, it is an ordinary FSP label and no constraint."
+const ast::Expr *Machine::constraintOf(const ast::Action &action) const {
+  if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1 || isPlain(*action.label))
+    return nullptr;
+  return action.label->parts.front().index.low;
+}
+
+/// "The other steps are split like the corresponding statements."
+void Machine::run(Frame &frame, const ast::Action &action) {
+  using Kind = ast::Action::Kind;
+  if (action.kind == Kind::Statement) {
+    if (frame.count == 0 && !beginsStep())
+      return;
+    // "An action of an automaton is at least one step."
+    if (frame.count == 1 && !isOver)
+      endStep();
+    return sequence(frame, action.statement);
+  }
+  if (action.kind == Kind::Else)
+    return otherwise(frame);
+  // "The step `[x > 0]` is possible only while the condition holds."
+  if (const ast::Expr *constraint = constraintOf(action)) {
+    if (!frame.values.empty())
+      return waitsUntil(frame.values.front()) ? pop() : void();
+    if (!beginsStep())
+      return;
+    frame.isAtomic = true;
+    return evaluate(*constraint);
+  }
+  ast::SimpleStatement simple;
+  simple.kind = action.kind == Kind::Label   ? ast::SimpleStatement::Kind::Label
+                : action.kind == Kind::Read  ? ast::SimpleStatement::Kind::Read
+                : action.kind == Kind::Write ? ast::SimpleStatement::Kind::Write
+                                             : ast::SimpleStatement::Kind::Assign;
+  simple.target = action.label;
+  simple.place = action.place;
+  simple.value = action.value;
+  run(frame, simple);
+}
+
+/// "`[else]` [is possible] only if none of the other constraints of that choice [holds]", and "only if such guards are
+/// false, too". The frame counts the alternatives, and has the values of the conditions of the one at hand.
+void Machine::otherwise(Frame &frame) {
+  if (!beginsStep())
+    return;
+  frame.isAtomic = true;
+  bool isFirstAction = thread.frames.end()[-2].count == 1;
+  const auto &choice = cast<ast::ChoiceBody>(*thread.frames.end()[-3].as<ast::ProcessBody>());
+  if (!isFirstAction || frame.count == choice.alternatives.size())
+    return pop();
+  const ast::Alternative &rival = *choice.alternatives[frame.count];
+  const ast::Expr *constraint = constraintOf(*rival.actions.front());
+  bool competes =
+      rival.actions.front()->kind != ast::Action::Kind::Else && (constraint || (rival.guard && !isPlain(*rival.guard)));
+  SmallVector<const ast::Expr *, 2> conditions{rival.guard, constraint};
+  llvm::erase(conditions, nullptr);
+  if (!competes || (!frame.values.empty() && !holds(frame.values.back()))) {
+    frame.values.clear();
+    ++frame.count;
+  } else if (frame.values.size() < conditions.size()) {
+    evaluate(*conditions[frame.values.size()]);
+  } else if (waitsUntil(Datum::ofBool(false))) {
+    pop();
+  }
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,122 @@
+//===- Buffer.cpp - The buffer of a channel -------------------------------===//
+
+#include "Leaves.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+namespace {
+
+/// "`channel c : T buffer 3;` queues up to three values, and blocks the writer when it is full." "Properties can read
+/// the number of queued values as `c.length`, and the oldest value as `c.item[0]`."
+class BufferLeaf final : public Leaf {
+public:
+  BufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store)
+      : file(file), store(store), names{{"length", buffer.range}, {"item", buffer.range}, {"twice", buffer.range}} {
+    const Model &model = file.model;
+    const ChannelModel &channel = model.channels[buffer.reads.front()];
+    definition = cast<ast::ChannelDefinition>(*find_if(model.source.definitions, [&](const ast::Definition *one) {
+      return one->range.Start == buffer.definitionRange.Start;
+    }));
+    input = model.labels->text(channel.label);
+    output = model.labels->text(model.channels[buffer.writes.front()].label);
+    type = &file.typeOf(channel.type);
+    capacity = static_cast<int64_t>(Machine(file.outside).compute(*definition->capacity).number.numerator);
+  }
+
+  Outcome start(const Scene &) override { return {stateOf({})}; }
+
+  Prospect prospectOf(uint32_t state, const Scene &) override {
+    Queue queue = queueOf(state);
+    Prospect prospect{{}, std::nullopt, /*hasEnded=*/false, /*isIdle=*/true};
+    if (queue.size() < capacity)
+      prospect.offers.push_back({Offer::Kind::Read, input, {}, type, nullptr, false, [this, queue](const Datum &value) {
+                                   return written(queue, value);
+                                 }});
+    // "`reordering`: Any queued value may be read next."
+    for (size_t i = 0; i < queue.size() && (i == 0 || definition->reordering); ++i)
+      prospect.offers.push_back({Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
+                                 [this, queue, i](const Datum &) { return Outcomes{{{stateOf(without(queue, i))}}}; }});
+    // "The statement `c.clear;` empties the buffer."
+    prospect.offers.push_back(
+        {Offer::Kind::Action, file.save(input + ".clear"), {}, nullptr, nullptr, false, [this](const Datum &) {
+           return Outcomes{{{stateOf({})}}};
+         }});
+    return prospect;
+  }
+
+  /// "Values that are left in a buffer at the end are not a deadlock."
+  RestProfile profile(bool, const Scene &) override {
+    RestProfile profile;
+    profile.hasIdle = true;
+    return profile;
+  }
+
+private:
+  struct Item {
+    Datum value;
+    bool isDoubled = false;
+  };
+  using Queue = std::vector<Item>;
+  enum { Length, Items, Twice };
+
+  /// "`lossy`: A written value may be lost." "`duplicating`: A written value may be doubled. The copy takes no room."
+  Outcomes written(Queue queue, const Datum &value) {
+    Outcomes outcomes;
+    if (definition->lossy)
+      outcomes.all.push_back({stateOf(queue)});
+    queue.push_back({*convert(value, *type)});
+    outcomes.all.push_back({stateOf(queue)});
+    queue.back().isDoubled = true;
+    if (definition->duplicating)
+      outcomes.all.push_back({stateOf(queue)});
+    return outcomes;
+  }
+
+  static Queue without(Queue queue, size_t position) {
+    if (!std::exchange(queue[position].isDoubled, false))
+      queue.erase(queue.begin() + static_cast<ptrdiff_t>(position));
+    return queue;
+  }
+
+  /// The places that are not in use have the value nearest to zero.
+  uint32_t stateOf(const Queue &queue) {
+    Thread thread;
+    thread.variables = {{&names[Length], Datum::ofInt(std::ssize(queue))},
+                        {&names[Items], Datum::filled(file.arrayType(*type, capacity), Datum::Kind::Number)}};
+    if (definition->duplicating)
+      thread.variables.push_back(
+          {&names[Twice], Datum::filled(file.arrayType(boolType(), capacity), Datum::Kind::Number)});
+    for (auto [i, item] : enumerate(queue)) {
+      thread.variables[Items].value.parts[i] = item.value;
+      if (item.isDoubled)
+        thread.variables[Twice].value.parts[i] = Datum::ofBool(true);
+    }
+    return store.numberOf(std::move(thread));
+  }
+
+  Queue queueOf(uint32_t state) {
+    const Variables &variables = store[state].variables;
+    Queue queue(static_cast<int64_t>(variables[Length].value.number.numerator));
+    for (auto [i, item] : enumerate(queue))
+      item = {variables[Items].value.parts[i],
+              definition->duplicating && isTrue(variables[Twice].value.parts[i].number)};
+    return queue;
+  }
+
+  Definitions &file;
+  ThreadStore &store;
+  ast::Identifier names[3];
+  const ast::ChannelDefinition *definition = nullptr;
+  StringRef input, output;
+  const Type *type = nullptr;
+  uint32_t capacity = 0;
+};
+
+} // namespace
+
+std::unique_ptr<Leaf> bufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store) {
+  return std::make_unique<BufferLeaf>(buffer, file, store);
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,190 @@
+//===- Calls.cpp - Functions and operations -------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "Functions cannot be recursive, so inside the function `put`, a call of `put` means the operation. Everywhere else
+/// it means the function." A function of the file does not see those of the component.
+const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
+                                             ArrayRef<const ast::FunctionStatement *> callers,
+                                             const Instance &instance) {
+  StringRef name = callee.parts.back().name;
+  const ast::FunctionStatement *function = nullptr;
+  if (callee.parts.size() == 1 && (callers.empty() || instance.defines(*callers.back())))
+    function = instance.functions.lookup(name);
+  if (!function)
+    function = instance.file->function(name);
+  return is_contained(callers, function) ? nullptr : function;
+}
+
+/// The frame of the innermost call, or null. Its first value is the prefix of the call.
+const Frame *Machine::activation() const {
+  for (const Frame &frame : reverse(thread.frames))
+    if (frame.as<ast::FunctionStatement>())
+      return &frame;
+  return nullptr;
+}
+
+SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
+  SmallVector<const ast::FunctionStatement *, 4> all;
+  if (outer)
+    all = outer->callers();
+  for (const Frame &frame : drop_begin(thread.frames, floor))
+    if (const auto *function = frame.as<ast::FunctionStatement>())
+      all.push_back(function);
+  return all;
+}
+
+const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &callee) const {
+  return functionCalled(callee, callers(), *instance);
+}
+
+/// "A parameter that the function never assigns is a constant if its argument is one that fits."
+SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> arguments,
+                                             const ast::FunctionStatement &function) const {
+  SmallVector<bool, 4> isConstant(arguments.size());
+  if (arguments.empty() || isWithinStep())
+    return isConstant;
+  Effects effects = effectsOf(function, callers());
+  const Type &types = parametersOf(function);
+  for (auto [i, argument] : enumerate(arguments)) {
+    std::optional<Datum> value = constant(*argument, &types.part(i));
+    isConstant[i] = value && !types.part(i).isCompound() && convert(*value, types.part(i)) &&
+                    !is_contained(effects.assigned, function.formals[i].name.name);
+  }
+  return isConstant;
+}
+
+/// The frame is that of a statement or of an expression. Its values are the callee's label, the arguments, the result.
+void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  const ast::FunctionStatement *function = functionAt(callee);
+  const ast::FunctionStatement &signature = function ? *function : *file().operation(callee.parts.back().name);
+  bool isStatement = !frame.as<ast::Expr>();
+  if (frame.values.empty()) {
+    // "A call is constant if the function only computes with single values without ranges."
+    if (Effects effects =
+            function && (wantsConstant || isRetest) ? effectsOf(*function, callers()) : Effects{.acts = true};
+        wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
+      status = Status::Blocked;
+    // "It does not repeat a call that does more than read."
+    else if (isRetest && !isOver && effects.acts)
+      status = hasFailed ? Status::Done : Status::Blocked;
+    // "Calling a function is not a step by itself. The arguments are evaluated and copied as a part of the body's first
+    // step."
+    else if (!isStatement ||
+             (function && isPlain(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
+             beginsStep())
+      push(&callee);
+    return;
+  }
+  if (size_t given = frame.values.size() - 1; given < arguments.size())
+    return evaluate(*arguments[given], &parametersOf(signature).part(given));
+  if (frame.values.size() == 1 + arguments.size() && function)
+    return enter(frame, callee, *function, arguments);
+  if (frame.values.size() == 1 + arguments.size()) {
+    // "If an argument is out of range, the caller goes to ERROR."
+    Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
+    if (!hasAccessed || isAtomic())
+      values = fitted(values, parametersOf(signature));
+    if (std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)}))
+      frame.values.push_back(std::move(*reply));
+    return;
+  }
+  if (!isStatement)
+    return yield(Datum(frame.values.back()));
+  drop();
+  if (!function || function->result.kind != ast::TypeName::Kind::Void)
+    endStep();
+}
+
+/// Whether the call at work is made only because of an operand before it that is no constant.
+bool Machine::isConditionalCall() const {
+  for (const Frame &frame : reverse(thread.frames)) {
+    const auto *e = frame.as<ast::Expr>();
+    if (!e)
+      break;
+    const auto *binary = dyn_cast<ast::BinaryExpr>(e);
+    const auto *choice = dyn_cast<ast::ConditionalExpr>(e);
+    bool stopsEarly = binary && (binary->op == ast::BinaryOperator::And || binary->op == ast::BinaryOperator::Or);
+    if ((stopsEarly || choice) && !frame.values.empty() && !constant(choice ? *choice->condition : *binary->lhs))
+      return true;
+  }
+  return false;
+}
+
+void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
+                    ArrayRef<const ast::Expr *> arguments) {
+  // "If you call it with a prefix, as in `m.f()`, all actions and calls in its body get the prefix `m`."
+  Datum prefix = frame.values.front();
+  prefix.label = prefix.label.drop_back(std::min(prefix.label.size(), callee.parts.back().name.size() + 1));
+  Datum values = fitted(Datum::ofParts({frame.values.begin() + 1, frame.values.end()}), parametersOf(function));
+  SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
+  bool isInExpression = frame.as<ast::Expr>() != nullptr;
+  bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
+  if (!onlyComputes && !isWithinStep()) {
+    // "A bad argument is an ERROR even if the first step has to wait", and one that reads has had its step.
+    if (hasFailed)
+      status = Status::Done;
+    isOver |= hasAccessed;
+    if (hasAccessed)
+      rounds.clear();
+  }
+  bool followsTest = !onlyComputes && !isWithinStep() && !isOver && !hasFailed && !isIdle() && isConditionalCall();
+  Frame &called = push(&function);
+  called.isInExpression = isInExpression;
+  called.onlyComputes = onlyComputes;
+  called.values = {std::move(prefix)};
+  for (auto [formal, value, isFixed] : zip(function.formals, values.parts, isConstant))
+    called.locals.push_back({&formal.name, isBlind && !isFixed ? *convert({}, *value.type) : std::move(value),
+                             isFixed ? Variable::Life::Constant : Variable::Life::Scoped});
+  // "If the function begins with `idle`, [...] the test that leads to its call is a step of its own."
+  if (followsTest && Machine(*this).runAll().isIdle) {
+    isOver = true;
+    rounds.clear();
+  }
+}
+
+/// "The caller waits as long as the operation's `when` is false."
+void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
+  enum { Guard, Body, Exit };
+  switch (frame.phase++) {
+  case Guard:
+    frame.sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
+    if (function.guard)
+      evaluate(*function.guard);
+    return;
+  case Body:
+    if (!function.guard || waitsUntil(frame.values.back()))
+      push(static_cast<const ast::Statement *>(function.body));
+    return;
+  default:
+    yield(Datum::ofParts({}));
+  }
+}
+
+/// "In `y = f(x);`, the `return` of `f` is a step that assigns to `y`." Outside of a function, it ends the component.
+void Machine::giveBack(Frame &frame, const ast::ReturnStatement &statement) {
+  const Frame *called = activation();
+  size_t depth = called ? called - thread.frames.data() + 1 : 0;
+  if (!statement.value) {
+    if (!isWithinStep())
+      useMarks();
+    while (thread.frames.size() > depth)
+      pop();
+    return;
+  }
+  const Type &type = *resultOf(*called->as<ast::FunctionStatement>());
+  if (frame.values.empty())
+    return beginsStep() ? evaluate(*statement.value, &type) : void();
+  Datum value = fitted(frame.values.front(), type);
+  while (thread.frames.size() > depth)
+    drop();
+  if (!isWithinStep())
+    hasAccessed = true;
+  yield(std::move(value));
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,206 @@
+//===- Expressions.cpp - Expressions, from left to right ------------------===//
+
+#include "Machine.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// The value will be the next one of the frame that is innermost now.
+void Machine::evaluate(const ast::Expr &e, const Type *expected) {
+  push(&e).expected = expected;
+}
+
+static Integer numberOf(StringRef digits, unsigned radix) {
+  Integer value(0);
+  for (char digit : digits)
+    value = compacted(value * radix + hexDigitValue(digit));
+  return value;
+}
+
+/// "Decimal, octal and hexadecimal numbers look as in C."
+static Datum literal(StringRef spelling) {
+  bool isHexadecimal = spelling.consume_front_insensitive("0x");
+  return Datum::ofNumber(numberOf(spelling, isHexadecimal ? 16 : spelling.front() == '0' ? 8 : 10), intType());
+}
+
+static Datum decimal(StringRef spelling) {
+  auto [whole, fraction] = spelling.split('.');
+  Integer scale = numberOf("1" + std::string(fraction.size(), '0'), 10);
+  return Datum::ofNumber({numberOf((whole + fraction).str(), 10), scale}, realType());
+}
+
+void Machine::run(Frame &frame, const ast::Expr &e) {
+  using Kind = ast::Expr::Kind;
+  switch (e.kind()) {
+  case Kind::Integer:
+    return yield(literal(cast<ast::IntegerExpr>(e).spelling));
+  case Kind::Decimal:
+    return yield(decimal(cast<ast::DecimalExpr>(e).spelling));
+  case Kind::Name:
+    return read(frame, {cast<ast::NameExpr>(e).name, e.range}, {});
+  case Kind::Path:
+    return read(frame, cast<ast::PathExpr>(e).root, cast<ast::PathExpr>(e).steps);
+  case Kind::Paren:
+    frame.node = cast<ast::ParenExpr>(e).inner;
+    return;
+  case Kind::Unary:
+    if (frame.values.empty())
+      return evaluate(*cast<ast::UnaryExpr>(e).operand);
+    return yield(apply(cast<ast::UnaryExpr>(e).op, frame.values.front()));
+  case Kind::Binary:
+    return binary(frame, cast<ast::BinaryExpr>(e));
+  case Kind::Conditional:
+    return conditional(frame, cast<ast::ConditionalExpr>(e));
+  case Kind::List:
+    return list(frame, cast<ast::ListExpr>(e));
+  case Kind::Quantifier:
+    return quantifier(frame, cast<ast::QuantifierExpr>(e));
+  case Kind::Call: {
+    const auto &called = cast<ast::CallExpr>(e);
+    if (const auto *definition = file().find<ast::MacroDefinition>(called.callee.name))
+      return macro(frame, *definition, called);
+    return called.label ? call(frame, *called.label, called.arguments) : conversion(frame, called);
+  }
+  case Kind::LabelConstant: { // "`'red` is a label as a value."
+    std::vector<Datum> labels;
+    expand(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofLabel(""), labels);
+    return yield(labels.front());
+  }
+  case Kind::SetSize: // "`#S` is the size of a set."
+    return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
+  case Kind::SetElement: { // "`@(S, i)` is its element at position i, counted from 0."
+    const auto &element = cast<ast::SetElementExpr>(e);
+    return yield(membersOf(*element.set)[static_cast<int64_t>(compute(*element.position).number.numerator)]);
+  }
+  }
+}
+
+/// "If a component has its own variable of the same name, the name means that variable. Where a member of an
+/// enumeration is expected, a name means that member." "A whole record or array is read in one step."
+void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
+  if (!hasIndices(frame, steps, 0))
+    return;
+  const Variable *own = find(root.name);
+  if (steps.empty() && (!own || own->isConstant())) {
+    const Type *expected = frame.expected;
+    while (expected && expected->kind == Type::Kind::Array)
+      expected = &expected->part(0);
+    if (own)
+      return yield(own->value);
+    if (root.name == "true" || root.name == "false")
+      return yield(Datum::ofBool(root.name == "true"));
+    if (auto constant = file().model.source.constants.find(root.name); constant != file().model.source.constants.end())
+      return yield(file().valueOf(constant->second));
+    if (!findShared(root.name) || (expected && expected->kind == Type::Kind::Enum && file().isMemberOfSet(root.name)))
+      return yield(Datum::ofLabel(root.name));
+  }
+  // Only the variables of the functions that a constant calls have values.
+  if (wantsConstant &&
+      (!own || own == outer->find(root.name) || own == outer->find(root.name, Frame::Sight::Component))) {
+    status = Status::Blocked;
+    return;
+  }
+  if (isShared(root) && !beginsAccess())
+    return;
+  if (std::optional<Datum> value = load(locate(root, steps, frame.values)))
+    yield(std::move(*value));
+}
+
+/// "`&&` and `||` stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
+void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
+  using Op = ast::BinaryOperator;
+  bool compares = e.op == Op::Equal || e.op == Op::NotEqual;
+  if (frame.values.empty())
+    return evaluate(*e.lhs, compares ? typeOf(*e.rhs) : nullptr);
+  if (frame.values.size() == 2) {
+    std::optional<Datum> value = apply(e.op, frame.values[0], frame.values[1]);
+    return yield(value ? std::move(*value) : fail());
+  }
+  if (e.op == Op::And || e.op == Op::Or) {
+    bool left = holds(frame.values.front());
+    // "Outside of a quantifier, they are constant only if both operands are."
+    if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
+      return yield(Datum::ofBool(left));
+    frame.values.front() = Datum::ofBool(left);
+  }
+  evaluate(*e.rhs, compares ? frame.values.front().type : nullptr);
+}
+
+bool Machine::isWithinQuantifier() const {
+  for (const Frame &frame : reverse(thread.frames))
+    if (frame.sight != Frame::Sight::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))
+      return frame.sight == Frame::Sight::All;
+  return false;
+}
+
+/// Only one side of `?:` is evaluated, but "a literal takes the type that it is used with", which may be the other's.
+void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
+  if (frame.values.empty())
+    return evaluate(*e.condition);
+  const Type *type = typeOf(e);
+  if (frame.values.size() == 1) {
+    bool isFirst = holds(frame.values.front());
+    return evaluate(isFirst ? *e.whenTrue : *e.whenFalse, frame.expected ? frame.expected : type);
+  }
+  Datum value = frame.values.back();
+  if (type && !type->isCompound() && value.kind == Datum::Kind::Number)
+    value = wrap(value.number, *type);
+  else if (type && type->kind == Type::Kind::Enum && value.kind == Datum::Kind::Label)
+    value = convert(value, *type).value_or(value);
+  yield(std::move(value));
+}
+
+void Machine::list(Frame &frame, const ast::ListExpr &e) {
+  size_t next = frame.values.size();
+  if (next == e.items.size())
+    return yield(Datum::ofParts(frame.values));
+  evaluate(*e.items[next],
+           frame.expected && next < frame.expected->partCount() ? &frame.expected->part(next) : nullptr);
+}
+
+/// "One copy of its condition for each value, in order, [joined] with `&&` or `||`." Each index has a frame, whose
+/// phase is the number of the index, and which counts its values.
+void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
+  if (!frame.values.empty()) {
+    if (holds(frame.values.front()) != e.universal)
+      return yield(Datum::ofBool(!e.universal));
+    frame.values.clear();
+    frame.locals.clear();
+    ++frame.count;
+  }
+  const ast::IndexSpec &index = e.indices[frame.phase];
+  std::vector<Datum> values = valuesOf(index);
+  if (frame.count == values.size())
+    return yield(Datum::ofBool(e.universal));
+  if (index.variable)
+    frame.locals.push_back({&*index.variable, values[frame.count], Variable::Life::Constant});
+  if (uint32_t next = frame.phase + 1; next < e.indices.size())
+    push(static_cast<const ast::Expr *>(&e)).phase = next;
+  else
+    evaluate(*e.operand);
+}
+
+/// "`int(w)`, `real(x)` and `bits[8](x)` convert, the last by wrapping."
+void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
+  if (frame.values.empty())
+    return evaluate(*e.arguments.front());
+  const Datum &value = frame.values.front();
+  yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
+}
+
+/// A `def` is "an expression over earlier constants and `def`s".
+void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
+  if (frame.values.size() < e.arguments.size())
+    return evaluate(*e.arguments[frame.values.size()]);
+  if (frame.values.size() > e.arguments.size())
+    return yield(Datum(frame.values.back()));
+  frame.sight = Frame::Sight::File;
+  for (auto [formal, value] : zip(definition.formals, frame.values))
+    frame.locals.push_back({&formal, value, Variable::Life::Index});
+  evaluate(*definition.value);
+}
+
+} // namespace tenon::reference

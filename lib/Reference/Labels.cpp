@@ -1,0 +1,119 @@
+//===- Labels.cpp - Labels, indices and sets ------------------------------===//
+
+#include "Machine.h"
+
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// The indices of plain FSP are numbers, also where they compare.
+static Datum asIndex(const Datum &constant) {
+  return constant.type == &boolType() ? Datum::ofNumber(constant.number, intType()) : constant;
+}
+
+Datum Machine::joined(const Datum &before, const Datum &after) const {
+  if (before.kind == Datum::Kind::Undefined || after.kind == Datum::Kind::Undefined)
+    return {};
+  return Datum::ofLabel(file().save(before.label + (before.label.empty() ? "" : ".") + after.text()));
+}
+
+/// "A label consists of names and indices." "The index of a channel, action or call can depend on variables." The frame
+/// has the text so far, and then the value of the index at hand.
+void Machine::run(Frame &frame, const ast::LabelElement &label) {
+  if (frame.values.empty()) {
+    const Frame *called = activation();
+    frame.values.push_back(called ? called->values.front() : Datum::ofLabel(""));
+    return;
+  }
+  if (frame.values.size() == 2) {
+    frame.values = {joined(frame.values[0], frame.values[1])};
+    ++frame.count;
+    return;
+  }
+  if (frame.count == label.parts.size())
+    return yield(Datum(frame.values.front()));
+  const ast::LabelPart &part = label.parts[frame.count];
+  if (part.kind == ast::LabelPart::Kind::Index && !standsForSeveral(part.index) && !isPlain(*part.index.low))
+    return evaluate(*part.index.low);
+
+  // "`put[0..1]` and `{a, b}.c` each stand for two labels. `put[i:R]` also binds `i` for the rest of the alternative."
+  std::vector<Datum> values = valuesOf(part);
+  if (values.empty()) {
+    status = Status::Blocked;
+    return;
+  }
+  size_t chosen = choose(values.size());
+  frame.values.push_back(values[chosen]);
+  if (part.kind == ast::LabelPart::Kind::Index && part.index.variable) {
+    Frame &user = thread.frames.end()[-2], &scope = user.as<ast::Action>() ? thread.frames.end()[-3] : user;
+    scope.locals.push_back({&*part.index.variable, values[chosen], Variable::Life::Index});
+  }
+}
+
+/// In an index, a name is looked up as "set, range, parameter, constant".
+bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
+  if (index.kind != ast::IndexSpec::Kind::Expression)
+    return true;
+  const auto *name = dyn_cast<ast::NameExpr>(index.low);
+  return name && (file().model.source.sets.contains(name->name) || file().model.source.ranges.contains(name->name));
+}
+
+std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
+  if (!standsForSeveral(index))
+    return {asIndex(compute(*index.low))};
+  if (index.kind == ast::IndexSpec::Kind::Set)
+    return membersOf(*index.set);
+  const ModelSource &source = file().model.source;
+  std::pair<Integer, Integer> bounds;
+  if (index.kind == ast::IndexSpec::Kind::Range) {
+    bounds = {compute(*index.low).number.numerator, compute(*index.high).number.numerator};
+  } else if (StringRef name = cast<ast::NameExpr>(index.low)->name; source.sets.contains(name)) {
+    return file().membersOf(source.sets.at(name));
+  } else {
+    bounds = {Integer(source.ranges.at(name).first), Integer(source.ranges.at(name).second)};
+  }
+  std::vector<Datum> values;
+  for (Integer value = bounds.first; value <= bounds.second; ++value)
+    values.push_back(Datum::ofNumber(value, intType()));
+  return values;
+}
+
+std::vector<Datum> Machine::valuesOf(const ast::LabelPart &part) const {
+  if (part.kind == ast::LabelPart::Kind::Name)
+    return {Datum::ofLabel(part.name)};
+  return part.kind == ast::LabelPart::Kind::Set ? membersOf(*part.set) : valuesOf(part.index);
+}
+
+/// A set has its labels in the order in which they are written, each once.
+std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
+  if (set.kind == ast::LabelSet::Kind::Named)
+    return file().membersOf(file().model.source.sets.at(set.name.name));
+  std::vector<Datum> labels;
+  StringSet<> known;
+  if (set.kind == ast::LabelSet::Kind::Difference) {
+    labels = membersOf(*set.left);
+    for (const Datum &removed : membersOf(*set.right))
+      known.insert(removed.text());
+  }
+  for (const ast::LabelElement *element : set.elements)
+    expand(element->parts, Datum::ofLabel(""), labels);
+  erase_if(labels, [&](const Datum &label) { return !known.insert(label.text()).second; });
+  return labels;
+}
+
+/// Appends all labels that begin with `before` and go on with these parts, which are constant.
+void Machine::expand(ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const {
+  if (parts.empty())
+    return labels.push_back(file().valueOf(before.label));
+  const ast::LabelPart &part = parts.front();
+  for (const Datum &value : valuesOf(part)) {
+    Machine within = inner();
+    if (part.kind == ast::LabelPart::Kind::Index && part.index.variable)
+      within.push(part.index.low).locals.push_back({&*part.index.variable, value, Variable::Life::Index});
+    within.expand(parts.drop_front(), joined(before, value), labels);
+  }
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,233 @@
+//===- Leaves.cpp - Components and processes as parts of a system ---------===//
+
+#include "Leaves.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+uint32_t ThreadStore::numberOf(Thread thread) {
+  auto [entry, isNew] = numbers.try_emplace(thread.key(), static_cast<uint32_t>(threads.size()));
+  if (isNew)
+    threads.push_back(std::move(thread));
+  return entry->second;
+}
+
+/// The end of an offer that depends on no partner.
+static std::function<Outcomes(const Datum &)> always(Outcome outcome) {
+  return [outcome = std::move(outcome)](const Datum &) { return Outcomes{{outcome}}; };
+}
+
+namespace {
+
+class ThreadLeaf final : public Leaf {
+public:
+  ThreadLeaf(Instance given, bool hasAccept, ThreadStore &store)
+      : instance(std::move(given)), hasAccept(hasAccept), store(store) {}
+
+  Outcome start(const Scene &scene) override {
+    Machine machine = machineAt({}, scene);
+    machine.start();
+    return outcomeOf(std::move(machine));
+  }
+
+  Prospect prospectOf(uint32_t state, const Scene &scene) override {
+    const Thread &thread = store[state];
+    Ways ways = machineAt(thread, scene).step();
+    // "After its last statement [a provider] keeps taking calls, and counts as idle."
+    bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
+    Prospect prospect{{}, ways.missing, isAtEnd && !isProvider, ways.isIdle || (isAtEnd && isProvider)};
+    prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
+                       (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
+    if (ways.missing)
+      return prospect;
+    for (Machine &machine : ways.done)
+      prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
+    for (Machine &machine : ways.waiting)
+      prospect.offers.push_back(offerOf(std::move(machine)));
+    if (isProvider)
+      addOperations(state, scene, prospect.offers);
+    // "A component with `or crash` may do the action `crash` wherever it waits for a step. It is then at its END and
+    // offers no operations."
+    if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
+      Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
+      prospect.offers.push_back(
+          {Offer::Kind::Action,
+           "crash",
+           {},
+           nullptr,
+           nullptr,
+           false,
+           always({.state = store.numberOf(std::move(crashed)), .ran = {instance.component->crash}})});
+    }
+    return prospect;
+  }
+
+  RestProfile profile(bool isSure, const Scene &scene) override;
+
+private:
+  bool canCrash() const { return instance.component && instance.component->crash.isValid(); }
+
+  Machine machineAt(const Thread &thread, const Scene &scene) const {
+    Machine machine(instance, thread, scene.shared);
+    machine.surroundings = instance.component ? nullptr : scene.surroundings;
+    machine.notesStatements = scene.notesStatements;
+    return machine;
+  }
+
+  Outcome outcomeOf(Machine machine) {
+    bool isError = machine.hasFailed || machine.entersError;
+    return {isError ? ErrorState : store.numberOf(std::move(machine.thread)),
+            machine.hasFailed,
+            machine.isDoubtful,
+            std::move(machine.result),
+            machine.hasWrittenShared ? machine.shared : nullptr,
+            machine.hasReadShared,
+            std::move(machine.ran)};
+  }
+
+  Outcomes outcomesOf(Ways ways) {
+    assert(ways.waiting.empty() && "a step has one communication");
+    Outcomes outcomes{{}, ways.missing, ways.isBlocked};
+    for (Machine &machine : ways.done) {
+      outcomes.mayWait |= machine.hasGuessed;
+      outcomes.all.push_back(outcomeOf(std::move(machine)));
+    }
+    return outcomes;
+  }
+
+  /// "Properties see a read [from a buffer] as `c.out[v]`."
+  StringRef labelOf(const Communication &wanted) const {
+    const ChannelModel *channel = instance.file->channel(wanted.label.label);
+    if (wanted.kind != Communication::Kind::Read || !channel || !channel->buffer)
+      return wanted.label.label;
+    const Model &model = instance.file->model;
+    return model.labels->text(model.channels[channel->buffer->writes.front()].label);
+  }
+
+  Offer offerOf(Machine machine) {
+    const Communication &wanted = machine.communication;
+    Offer offer{wanted.kind == Communication::Kind::Action  ? Offer::Kind::Action
+                : wanted.kind == Communication::Kind::Write ? Offer::Kind::Write
+                : wanted.kind == Communication::Kind::Read  ? Offer::Kind::Read
+                                                            : Offer::Kind::Call,
+                labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.takes};
+    if (const ChannelModel *called = offer.kind == Offer::Kind::Call ? instance.file->channel(offer.label) : nullptr;
+        called && called->message->result)
+      offer.gives = &instance.file->typeOf(*called->message->result);
+    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value) {
+      return outcomesOf(machine->resume(value));
+    };
+    return offer;
+  }
+
+  /// A provider "takes calls between its own steps".
+  void addOperations(uint32_t state, const Scene &scene, std::vector<Offer> &offers) {
+    if (operations.empty())
+      for (const ast::Statement *item : instance.component->items)
+        if (const auto *function = dyn_cast<ast::FunctionStatement>(item);
+            function && function->isOperation && function->body) {
+          Machine machine = machineAt(store[state], scene);
+          operations.emplace_back(function, Offer{Offer::Kind::Answer,
+                                                  function->name.name,
+                                                  {},
+                                                  &machine.parametersOf(*function),
+                                                  machine.resultOf(*function),
+                                                  machine.effectsOf(*function).acts});
+        }
+    for (const auto &[function, offer] : operations)
+      offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments) {
+        return outcomesOf(machineAt(store[state], scene).answer(*operation, arguments));
+      };
+  }
+
+  const Instance instance;
+  bool hasAccept;
+  ThreadStore &store;
+  std::vector<std::pair<const ast::FunctionStatement *, Offer>> operations;
+};
+
+} // namespace
+
+/// "A component has no END if its code cannot get to the end, as after `while (true)` or `assume(false);`." "It needs
+/// the mark if it uses a buffer or an operation", or shared variables. So its code is run without values.
+RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
+  RestProfile profile;
+  ThreadStore places;
+  SetVector<uint32_t> reached;
+  SetVector<LabelId> channels;
+  auto arrive = [&](Machine &machine) {
+    profile.needsMark |= machine.hasReadShared || machine.hasWrittenShared;
+    if (!machine.entersError && !(isSure && machine.hasGuessed))
+      reached.insert(places.numberOf(std::move(machine.thread)));
+  };
+  auto blindAt = [&](const Thread &thread) {
+    Machine machine(instance, thread, scene.shared);
+    machine.isBlind = true;
+    return machine;
+  };
+  Machine first = blindAt({});
+  first.start();
+  arrive(first);
+  for (size_t next = 0; next < reached.size();) {
+    const Thread &thread = places[reached[next++]];
+    Ways ways = blindAt(thread).step();
+    bool isProvider = !instance.operations.empty();
+    profile.hasEnd |=
+        (thread.frames.empty() && !isProvider) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
+    profile.hasIdle |= ways.isIdle || (thread.frames.empty() && isProvider);
+    for (const Machine &waiting : ways.waiting) {
+      if (const ChannelModel *channel = instance.file->channel(labelOf(waiting.communication));
+          channel && !(isSure && waiting.hasGuessed))
+        channels.insert(channel->label);
+      llvm::move(waiting.resume({}).done, std::back_inserter(ways.done));
+    }
+    for_each(ways.done, arrive);
+  }
+  profile.hasEnd |= canCrash() && !instance.operations.empty();
+  profile.awaited = {channels.begin(), channels.end()};
+  return profile;
+}
+
+std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store) {
+  return std::make_unique<ThreadLeaf>(std::move(instance), hasAccept, store);
+}
+
+namespace {
+
+/// Plain FSP is taken from its transition system.
+class ProcessLeaf final : public Leaf {
+public:
+  explicit ProcessLeaf(LtsRef lts) : lts(std::move(lts)) {}
+
+  Outcome start(const Scene &) override { return {Lts::initial()}; }
+
+  Prospect prospectOf(uint32_t state, const Scene &) override {
+    Prospect prospect{{}, std::nullopt, lts->end() == state, lts->isIdle(state)};
+    for (const Transition &transition : lts->successors(state)) {
+      Offer &offer = prospect.offers.emplace_back();
+      offer.finish = always({transition.target});
+      if (transition.action == TauAction)
+        continue;
+      offer.kind = Offer::Kind::Action;
+      offer.label = lts->alphabet().table()->text(lts->alphabet().label(transition.action));
+    }
+    return prospect;
+  }
+
+  RestProfile profile(bool, const Scene &) override { return restProfileOf(*lts); }
+  bool hasThreads() const override { return false; }
+
+private:
+  LtsRef lts;
+};
+
+} // namespace
+
+std::unique_ptr<Leaf> processLeaf(LtsRef lts) {
+  return std::make_unique<ProcessLeaf>(std::move(lts));
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,297 @@
+//===- Machine.cpp - Where steps begin and end ----------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+//===----------------------------------------------------------------------===//
+// Running
+//===----------------------------------------------------------------------===//
+
+static const ast::Declaration *declarationAt(const ast::Statement *statement) {
+  if (const auto *idle = dyn_cast<ast::IdleStatement>(statement))
+    return declarationAt(idle->marked);
+  return isa<ast::DeclareStatement>(statement) ? &cast<ast::DeclareStatement>(statement)->declaration : nullptr;
+}
+
+void Machine::start() {
+  const ast::ComponentDefinition *component = instance->component;
+  for (const ast::Statement *item : component ? component->items : ArrayRef<const ast::Statement *>())
+    if (const ast::Declaration *declaration = declarationAt(item))
+      for (const ast::Declarator &declarator : declaration->items) {
+        thread.variables.push_back(initially(declaration->type, declarator));
+        ++thread.declared;
+      }
+  if (instance->locals.empty()) {
+    thread.declared = 0;
+    isDeclaring = true;
+    push(component);
+  } else {
+    const ast::LocalProcess &first = instance->locals.front();
+    push(&first);
+    for (const ast::IndexSpec &index : first.indices)
+      if (index.variable)
+        thread.frames.back().locals.push_back({&*index.variable, valuesOf(index).front(), Variable::Life::Index});
+  }
+  isOver = true;
+  while (status == Status::Running)
+    advance();
+}
+
+Ways Machine::step() && {
+  if (thread.frames.empty())
+    return {};
+  if (instance->locals.empty())
+    thread.mark = ast::LocalProcess::Mark::None;
+  for (const Frame &frame : thread.frames)
+    note(frame);
+  bool wasIdle = isIdle();
+  Ways ways = Machine(*this).runAll();
+  ways.isIdle |= wasIdle;
+  retest(ways);
+  return ways;
+}
+
+Ways Machine::resume(Datum value) const {
+  Machine rest = *this;
+  rest.received = std::move(value);
+  rest.hasCommunicated = true;
+  rest.status = Status::Running;
+  return std::move(rest).runAll();
+}
+
+/// "The body of an operation runs in one step."
+Ways Machine::answer(const ast::FunctionStatement &operation, const Datum &arguments) && {
+  floor = thread.frames.size();
+  isAnswering = true;
+  hasCommunicated = true;
+  Frame &frame = push(&operation);
+  frame.isAtomic = true;
+  frame.values = {Datum::ofLabel("")};
+  Datum values = *convert(arguments, parametersOf(operation));
+  for (auto [formal, value] : zip(operation.formals, values.parts))
+    frame.locals.push_back({&formal.name, std::move(value)});
+  return std::move(*this).runAll();
+}
+
+Ways Machine::test(const ast::Expr &condition) && {
+  hasCommunicated = true;
+  push(&condition).isAtomic = true;
+  return std::move(*this).runAll();
+}
+
+Datum Machine::compute(const ast::Expr &e) const {
+  Machine own = inner();
+  own.push(&e).isAtomic = true;
+  while (own.status == Status::Running)
+    own.advance();
+  return own.result;
+}
+
+Ways Machine::runAll() && {
+  Ways ways;
+  std::vector<Machine> pending;
+  StringSet<> guessedAt;
+  guesses = &guessedAt;
+  found = &ways;
+  others = &pending;
+  pending.push_back(std::move(*this));
+  while (!pending.empty() && !ways.missing) {
+    Machine machine = std::move(pending.back());
+    pending.pop_back();
+    while (machine.status == Status::Running)
+      machine.advance();
+    machine.found = nullptr;
+    machine.others = nullptr;
+    machine.guesses = nullptr;
+    if (machine.status != Status::Blocked)
+      (machine.status == Status::Done ? ways.done : ways.waiting).push_back(std::move(machine));
+  }
+  markDoubts(ways);
+  return ways;
+}
+
+/// "If an undefined value would decide which partner that is, the ERROR may come as soon as one of them is ready."
+void Machine::markDoubts(Ways &ways) const {
+  std::set<std::string> partners;
+  for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
+    if (machine.hasGuessed)
+      partners.insert(machine.status == Status::Waiting ? machine.communication.label.text() : "");
+  for (Machine &machine : concat<Machine>(ways.done, ways.waiting))
+    machine.isDoubtful |= machine.hasGuessed && partners.size() > 1;
+}
+
+/// A step that has failed goes on only to find its communication, because it "reaches ERROR only when a partner is
+/// ready".
+void Machine::advance() {
+  bool mayCommunicate = !hasCommunicated && !isOver && (!hasAccessed || isAtomic());
+  if (thread.frames.size() == floor || (hasFailed && !mayCommunicate && !received)) {
+    status = Status::Done;
+    return;
+  }
+  Frame &frame = thread.frames.back();
+  std::visit([&](const auto *node) { run(frame, *node); }, Frame::Node(frame.node));
+}
+
+//===----------------------------------------------------------------------===//
+// Frames
+//===----------------------------------------------------------------------===//
+
+/// References to the other frames are invalid afterwards.
+Frame &Machine::push(Frame::Node node) {
+  Frame &frame = thread.frames.emplace_back(Frame{node});
+  if (!isOver)
+    note(frame);
+  return frame;
+}
+
+/// Removes the innermost frame. A step ends with the `atomic` block that it is, however control leaves that.
+void Machine::pop() {
+  bool wasAtomic = thread.frames.back().isAtomic;
+  drop();
+  if (wasAtomic)
+    endStep();
+}
+
+/// "A variable declared in a block keeps its value between executions of the block, unless it has an initializer."
+void Machine::drop() {
+  Frame &frame = thread.frames.back();
+  note(frame);
+  for (Variable &variable : frame.locals)
+    if (variable.life == Variable::Life::Kept && variable.value.has(Datum::Kind::Number))
+      thread.keep(std::move(variable));
+  thread.frames.pop_back();
+}
+
+/// Ends the innermost frame, and gives its value to the one around it.
+void Machine::yield(Datum value) {
+  drop();
+  if (thread.frames.size() == floor)
+    result = std::move(value);
+  else
+    thread.frames.back().values.push_back(std::move(value));
+}
+
+void Machine::note(const Frame &frame) {
+  if (const auto *statement = outer ? frame.as<ast::Statement>() : nullptr)
+    file().computed.try_emplace(statement->range.Start.getPointer(), statement->range);
+  if (!notesStatements)
+    return;
+  if (const auto *statement = frame.as<ast::Statement>())
+    ran.push_back(statement->range);
+  if (const auto *action = frame.as<ast::Action>())
+    ran.push_back(action->range);
+}
+
+//===----------------------------------------------------------------------===//
+// Choices and failures
+//===----------------------------------------------------------------------===//
+
+/// Returns one of so many ways. A copy takes each of the others, and begins its work on the frame again. So the caller
+/// must not have changed anything yet.
+size_t Machine::choose(size_t count) {
+  if (decision)
+    return *std::exchange(decision, std::nullopt);
+  for (size_t way = count; way-- > 1;)
+    others->emplace_back(*this).decision = way;
+  return 0;
+}
+
+/// An undefined condition can go both ways. Ways that have met again need not both go on.
+bool Machine::holds(const Datum &condition) {
+  if (condition.kind != Datum::Kind::Undefined)
+    return isTrue(condition.number);
+  if (!decision && !guesses->insert(thread.key() + (hasAccessed ? "a" : "")).second) {
+    status = Status::Blocked;
+    return false;
+  }
+  hasGuessed = true;
+  return choose(2) == 0;
+}
+
+/// The step is impossible unless the condition holds. One that has failed waits for nothing but its partner.
+bool Machine::waitsUntil(const Datum &condition) {
+  hasGuessed |= condition.kind == Datum::Kind::Undefined;
+  if (hasFailed || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
+    return true;
+  found->isBlocked = true;
+  status = Status::Blocked;
+  return false;
+}
+
+Datum Machine::fail() {
+  hasFailed = !isBlind;
+  return {};
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+bool Machine::isAtomic() const {
+  return any_of(thread.frames, std::mem_fn(&Frame::isAtomic));
+}
+
+/// Whether statements here are no steps of their own.
+bool Machine::isWithinStep() const {
+  return any_of(thread.frames, [](const Frame &frame) { return frame.isAtomic || frame.onlyComputes; });
+}
+
+bool Machine::isIdle() const {
+  return any_of(thread.frames, std::mem_fn(&Frame::isIdle));
+}
+
+/// Each construct that is a step asks this first. If the step at hand is over, the thread rests here.
+bool Machine::beginsStep() {
+  if (isWithinStep())
+    return true;
+  if (isOver) {
+    status = Status::Done;
+    return false;
+  }
+  found->isIdle |= isIdle();
+  return true;
+}
+
+/// "Each call of an operation is a step, and so is each read of a shared variable." So are writes of shared variables,
+/// communications and actions. Outside of `atomic`, a step ends where a second of these would begin.
+bool Machine::beginsAccess() {
+  if (isAtomic())
+    return true;
+  if (std::exchange(hasAccessed, true))
+    status = Status::Done;
+  return status == Status::Running;
+}
+
+/// An assignment, a test, a communication or an action is done.
+void Machine::endStep() {
+  if (isWithinStep())
+    return;
+  isOver = true;
+  rounds.clear();
+  useMarks();
+}
+
+/// An `idle` is about the statement that comes next, with all that its expressions call.
+void Machine::useMarks() {
+  for (Frame &frame : reverse(thread.frames)) {
+    if (frame.isInExpression)
+      return;
+    frame.isIdle = frame.staysIdle;
+  }
+}
+
+/// Returns what the partner has given. There is nothing if the machine has to stop here first.
+std::optional<Datum> Machine::communicate(Communication wanted) {
+  if (received)
+    return std::exchange(received, std::nullopt);
+  if (beginsAccess()) {
+    communication = std::move(wanted);
+    status = Status::Waiting;
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,274 @@
+//===- Names.cpp - Variables and types ------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+//===----------------------------------------------------------------------===//
+// Scopes
+//===----------------------------------------------------------------------===//
+
+/// A machine without frames that sees the names which this one sees.
+Machine Machine::inner() const {
+  Machine own(*instance, {}, shared);
+  own.outer = this;
+  return own;
+}
+
+static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
+  for (const Variable &variable : reverse(variables))
+    if (variable.name->name == name)
+      return &variable;
+  return nullptr;
+}
+
+/// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
+/// blocks of its caller, and one of the file "cannot see the caller's variables" at all.
+const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
+  for (const Frame &frame : reverse(thread.frames)) {
+    if (sight != Frame::Sight::All)
+      break;
+    if (const Variable *local = lastNamed(frame.locals, name))
+      return local;
+    sight = frame.sight;
+  }
+  if (sight == Frame::Sight::File)
+    return nullptr;
+  if (outer)
+    return outer->find(name, sight);
+  const Variable *own = lastNamed(ArrayRef(thread.variables).take_front(visibleCount()), name);
+  return own ? own : lastNamed(instance->parameters, name);
+}
+
+/// Before its declaration, the name of a variable still means the shared one. Operations see all variables.
+uint32_t Machine::visibleCount() const {
+  if (outer)
+    return outer->visibleCount();
+  return isAnswering ? static_cast<uint32_t>(thread.variables.size()) : thread.declared;
+}
+
+const Variable *Machine::findShared(StringRef name) const {
+  return shared ? lastNamed(*shared, name) : nullptr;
+}
+
+/// "A variable at the top of a component starts with its initializer if that is constant, and else with any value."
+Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
+  const Type &declared = typeOf(type, item.sizes);
+  std::optional<Datum> value = item.initial ? constant(*item.initial, &declared) : std::nullopt;
+  if (value)
+    value = convert(*value, declared);
+  return {&item.name, value ? std::move(*value) : Datum::filled(declared, Datum::Kind::Unset)};
+}
+
+//===----------------------------------------------------------------------===//
+// Places
+//===----------------------------------------------------------------------===//
+
+/// The parser takes the target of an assignment for a label.
+Machine::Path Machine::pathOf(const ast::LabelElement &place) {
+  Path steps;
+  for (const ast::LabelPart &part : place.parts.drop_front())
+    steps.push_back({part.range, {part.name, part.range}, part.index.low});
+  return steps;
+}
+
+/// Whether the frame has the values of all indices, from position `first` on. If not, the next one is evaluated.
+bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t first) {
+  for (const ast::PathStep &step : steps)
+    if (step.index && first++ == frame.values.size()) {
+      evaluate(*step.index);
+      return false;
+    }
+  return true;
+}
+
+/// Finds the variable at the beginning of a path, and leaves the steps and indices that follow it. "The variable `pw`
+/// of `c[1]:Client` is called `c[1].pw`" in a property.
+Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
+                               ArrayRef<Datum> &indices) const {
+  auto placeOf = [](const Variable *variable, uint32_t leaf) {
+    return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
+  };
+  if (const Variable *own = find(root.name); own && !own->isConstant())
+    return placeOf(own, instance->leaf);
+  std::string key = root.name.str();
+  ArrayRef<Datum> left = indices;
+  for (size_t i = 0; surroundings && i < steps.size(); ++i) {
+    if (steps[i].index) {
+      key += "." + std::exchange(left, left.drop_front()).front().text();
+    } else if (auto other = surroundings->find(key, steps[i].name.name)) {
+      steps = steps.drop_front(i + 1);
+      indices = left;
+      return placeOf(other->first, other->second);
+    } else {
+      key += "." + steps[i].name.name.str();
+    }
+  }
+  const Variable *variable = findShared(root.name);
+  return variable ? placeOf(variable, Cell::Shared) : Place();
+}
+
+/// "A component goes to ERROR when it indexes outside an array."
+Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
+  Place place = rootOf(root, steps, indices);
+  assert(place.variable && "Sema has resolved all names");
+  for (const ast::PathStep &step : steps) {
+    size_t position = llvm::find(place.type->members, step.name.name) - place.type->members.begin();
+    if (step.index) {
+      const Datum &index = std::exchange(indices, indices.drop_front()).front();
+      const Integer &number = index.number.numerator;
+      bool isInside = number >= 0 && number < static_cast<int64_t>(place.type->size);
+      if (!isInside)
+        fail();
+      place.exists &= isInside && index.kind == Datum::Kind::Number;
+      position = place.exists ? static_cast<size_t>(static_cast<int64_t>(number)) : 0;
+    }
+    place.cell.path.push_back(position);
+    place.type = &place.type->part(position);
+  }
+  return place;
+}
+
+static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
+  return path.empty() ? whole : partAt(whole.parts[path.front()], path.drop_front());
+}
+
+/// There is no value if the run needs an initial one that has not been chosen yet.
+std::optional<Datum> Machine::load(const Place &place) {
+  hasReadShared |= place.cell.leaf == Cell::Shared;
+  if (!place.exists || isBlind)
+    return Datum::filled(*place.type, Datum::Kind::Undefined);
+  const Datum *value = &partAt(place.variable->value, place.cell.path);
+  if (!value->has(Datum::Kind::Unset))
+    return *value;
+  Cell &cell = found->missing.emplace(place.cell);
+  while (value->kind == Datum::Kind::Parts) {
+    auto part = find_if(value->parts, [](const Datum &one) { return one.has(Datum::Kind::Unset); });
+    cell.path.push_back(part - value->parts.begin());
+    value = &*part;
+  }
+  status = Status::Blocked;
+  return std::nullopt;
+}
+
+/// "A component goes to ERROR when it stores a value out of range."
+void Machine::store(const Place &place, const Datum &value) {
+  Datum stored = fitted(value, *place.type);
+  if (!place.exists || isBlind)
+    return;
+  Variable *variable = place.variable;
+  if (place.cell.leaf == Cell::Shared) {
+    size_t number = variable - shared->data();
+    shared = std::make_shared<Variables>(*shared);
+    variable = &(*shared)[number];
+    hasWrittenShared = true;
+  }
+  partAt(variable->value, place.cell.path) = std::move(stored);
+}
+
+Datum Machine::fitted(const Datum &value, const Type &type) {
+  std::optional<Datum> converted = convert(value, type);
+  return converted ? std::move(*converted) : *convert(fail(), type);
+}
+
+//===----------------------------------------------------------------------===//
+// Types
+//===----------------------------------------------------------------------===//
+
+const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr *> sizes) const {
+  using Kind = ast::TypeName::Kind;
+  auto number = [&](const ast::Expr *e) { return compute(*e).number.numerator; };
+  auto size = [&](const ast::Expr *e) { return static_cast<uint32_t>(static_cast<int64_t>(number(e))); };
+  const Type *type = name.kind == Kind::Real    ? &realType()
+                     : name.kind == Kind::Bool  ? &boolType()
+                     : name.kind == Kind::Bits  ? &file().bitsType(size(name.width))
+                     : name.kind == Kind::Range ? &file().rangeType(number(name.low), number(name.high))
+                     : name.kind == Kind::Named ? &namedType(name.name.name)
+                                                : &intType();
+  for (ArrayRef<const ast::Expr *> dimensions : {name.sizes, sizes})
+    for (const ast::Expr *length : reverse(dimensions))
+      type = &file().arrayType(*type, size(length));
+  return *type;
+}
+
+/// A name is a range, a record, or "a set of plain names".
+const Type &Machine::namedType(StringRef name) const {
+  const ModelSource &source = file().model.source;
+  if (auto range = source.ranges.find(name); range != source.ranges.end())
+    return file().rangeType(Integer(range->second.first), Integer(range->second.second));
+  const auto *definition = file().find<ast::StructDefinition>(name);
+  if (!definition)
+    return *file().membersOf(source.sets.at(name)).front().type;
+  Type record{Type::Kind::Record};
+  for (const ast::Declaration &declaration : definition->members)
+    for (const ast::Declarator &item : declaration.items) {
+      record.members.push_back(item.name.name);
+      record.parts.push_back(&Machine(file().outside).typeOf(declaration.type, item.sizes));
+    }
+  return file().intern(std::move(record));
+}
+
+const Type &Machine::parametersOf(const ast::FunctionStatement &function) const {
+  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  Type parameters{Type::Kind::Record};
+  for (const ast::Formal &formal : function.formals)
+    parameters.parts.push_back(&scope.typeOf(formal.type));
+  return file().intern(std::move(parameters));
+}
+
+const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
+  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
+}
+
+/// Null for a label or a list, which have no type by themselves.
+const Type *Machine::typeOf(const ast::Expr &e) const {
+  using Op = ast::BinaryOperator;
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
+    return find(name->name) || findShared(name->name) ? typeOf({name->name, e.range}, {}) : compute(e).type;
+  if (const auto *path = dyn_cast<ast::PathExpr>(&e))
+    return typeOf(path->root, path->steps);
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
+    return typeOf(*paren->inner);
+  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
+    return unary->op == ast::UnaryOperator::Not ? &boolType() : typeOf(*unary->operand);
+  if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
+    return both->op == Op::Or || both->op == Op::And || (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
+               ? &boolType()
+               : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
+  if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
+    return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
+  if (const auto *called = dyn_cast<ast::CallExpr>(&e)) {
+    if (file().find<ast::MacroDefinition>(called->callee.name))
+      return nullptr;
+    if (called->width)
+      return &file().bitsType(static_cast<uint32_t>(static_cast<int64_t>(compute(*called->width).number.numerator)));
+    if (!called->label)
+      return called->callee.name == "real" ? &realType() : &intType();
+    const ast::FunctionStatement *function = functionAt(*called->label);
+    return resultOf(function ? *function : *file().operation(called->callee.name));
+  }
+  return isa<ast::QuantifierExpr>(e)                  ? &boolType()
+         : isa<ast::DecimalExpr>(e)                   ? &realType()
+         : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType()
+                                                      : nullptr;
+}
+
+const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {
+  if (const Variable *own = find(root.name); own && steps.empty())
+    return own->value.type;
+  // The indices of components are constant, and those of arrays do not matter here.
+  std::vector<Datum> values;
+  for (const ast::PathStep &step : steps)
+    if (step.index)
+      values.push_back(surroundings ? constant(*step.index).value_or(Datum()) : Datum());
+  ArrayRef<Datum> indices = values;
+  const Type *type = rootOf(root, steps, indices).type;
+  for (const ast::PathStep &step : type ? steps : ArrayRef<ast::PathStep>())
+    type = &type->part(step.index ? 0 : llvm::find(type->members, step.name.name) - type->members.begin());
+  return type;
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,413 @@
+//===- Statements.cpp - The C-like form -----------------------------------===//
+//
+// The comments quote docs/language.md, docs/data.md and docs/protocols.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "A component reaches END after its last statement."
+void Machine::run(Frame &frame, const ast::ComponentDefinition &component) {
+  if (frame.count < component.items.size())
+    isDeclaring &= isa<ast::DeclareStatement, ast::FunctionStatement>(component.items[frame.count]);
+  sequence(frame, component.items);
+}
+
+void Machine::run(Frame &frame, const ast::Statement &statement) {
+  using Kind = ast::Statement::Kind;
+  switch (statement.kind()) {
+  case Kind::Block:
+    return sequence(frame, cast<ast::BlockStatement>(statement).items);
+  case Kind::Function:
+  case Kind::Empty:
+    return pop();
+  case Kind::Declare:
+    note(frame);
+    frame.node = &cast<ast::DeclareStatement>(statement).declaration;
+    return;
+  case Kind::If:
+    return branch(frame, cast<ast::IfStatement>(statement));
+  case Kind::Loop:
+    return loop(frame, cast<ast::LoopStatement>(statement));
+  case Kind::Select:
+    return select(frame, cast<ast::SelectStatement>(statement));
+  case Kind::Jump:
+    return jump(cast<ast::JumpStatement>(statement));
+  case Kind::Return:
+    return giveBack(frame, cast<ast::ReturnStatement>(statement));
+  case Kind::Claim:
+    return claim(frame, cast<ast::ClaimStatement>(statement));
+  case Kind::Step:
+    return run(frame, cast<ast::StepStatement>(statement).step);
+  case Kind::Atomic: // "An `atomic` block is one step."
+    if (!beginsStep())
+      return;
+    frame.isAtomic = true;
+    return sequence(frame, cast<ast::AtomicStatement>(statement).body->items);
+  case Kind::When:
+    return when(frame, cast<ast::WhenStatement>(statement));
+  case Kind::Idle:
+    return idle(frame, cast<ast::IdleStatement>(statement));
+  }
+}
+
+void Machine::sequence(Frame &frame, ArrayRef<const ast::Statement *> items) {
+  if (frame.count == items.size())
+    return pop();
+  push(items[frame.count++]);
+}
+
+//===----------------------------------------------------------------------===//
+// Declarations
+//===----------------------------------------------------------------------===//
+
+void Machine::run(Frame &frame, const ast::Declaration &declaration) {
+  if (frame.count == declaration.items.size())
+    return pop();
+  const ast::Declarator &item = declaration.items[frame.count];
+  Frame &block = *find_if(drop_begin(reverse(thread.frames)),
+                          [](const Frame &outer) { return !outer.asStatement<ast::IdleStatement>(); });
+  bool isAtTop = block.as<ast::ComponentDefinition>() != nullptr;
+  auto isDeclared = [&](const Variable &variable) { return variable.name == &item.name; };
+
+  // "The constant initializers with which a component begins are no steps."
+  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial));
+  if (isAtTop && (isDeclaring || !item.initial)) {
+    ++thread.declared;
+    ++frame.count;
+    return;
+  }
+  const Type &type = typeOf(declaration.type, item.sizes);
+  if (!item.initial) {
+    // "A variable that is declared within an operation or an `atomic` block starts with the value nearest to zero."
+    Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
+    if (!isWithinStep())
+      variable = {&item.name, Datum::filled(type, Datum::Kind::Unset), Variable::Life::Kept};
+    if (auto earlier = find_if(thread.kept, isDeclared); earlier != thread.kept.end() && !isWithinStep()) {
+      variable = std::move(*earlier);
+      thread.kept.erase(earlier);
+    }
+    block.locals.push_back(std::move(variable));
+    ++frame.count;
+    return;
+  }
+
+  // "Any other initializer is an assignment that runs whenever control reaches it."
+  if (frame.values.empty())
+    return beginsStep() ? evaluate(*item.initial, &type) : void();
+  Datum value = isBlind ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
+  if (isAtTop)
+    thread.variables[thread.declared++].value = std::move(value);
+  else
+    block.locals.push_back({&item.name, std::move(value)});
+  frame.values.clear();
+  ++frame.count;
+  endStep();
+}
+
+//===----------------------------------------------------------------------===//
+// Control
+//===----------------------------------------------------------------------===//
+
+/// "`if (x > 0)` takes the step `[x > 0]` or its negation", and "a constant condition is no step". There is no answer
+/// while the condition is being evaluated.
+std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
+  if (frame.values.empty()) {
+    if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition))
+      return isTrue(value->number);
+    if (beginsStep())
+      evaluate(condition);
+    return std::nullopt;
+  }
+  bool outcome = holds(frame.values.front());
+  frame.values.clear();
+  endStep();
+  return outcome;
+}
+
+void Machine::branch(Frame &frame, const ast::IfStatement &statement) {
+  enum { Testing, Taken };
+  if (frame.phase == Taken)
+    return pop();
+  const ast::Statement *body = statement.otherwise;
+  if (frame.count < statement.branches.size()) {
+    std::optional<bool> outcome = decide(frame, *statement.branches[frame.count].condition);
+    if (outcome != true) {
+      if (outcome)
+        ++frame.count;
+      return;
+    }
+    body = statement.branches[frame.count].body;
+  }
+  frame.phase = Taken;
+  if (body)
+    push(body);
+}
+
+void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
+  enum { First, Entry, Head, Test, Body, Third, Repeat };
+  bool testsFirst = statement.form != ast::LoopStatement::Form::DoWhile;
+  switch (frame.phase) {
+  case First:
+    frame.phase = Entry;
+    if (statement.declaration)
+      push(&*statement.declaration);
+    else if (statement.initial)
+      push(&*statement.initial);
+    return;
+  case Entry:
+    frame.hasIdleHead = isIdle();
+    frame.phase = Head;
+    return;
+  case Head:
+    if (goesRound(frame, statement))
+      frame.phase = testsFirst ? Test : Body;
+    return;
+  case Test:
+  case Repeat:
+    if (std::optional<bool> goesOn = statement.condition ? decide(frame, *statement.condition) : true; goesOn == false)
+      pop();
+    else if (goesOn)
+      frame.phase = frame.phase == Test ? Body : Head;
+    return;
+  case Body:
+    frame.phase = Third;
+    push(statement.body);
+    return;
+  default: // `continue` leads here, too.
+    frame.phase = testsFirst ? Head : Repeat;
+    if (statement.step)
+      push(&*statement.step);
+  }
+}
+
+/// Whether control passes the head of a loop. "A round of a loop that has no step is a silent step, unless it has begun
+/// with a `select`." "A loop in the block can have at most 256 rounds."
+bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
+  constexpr uint32_t MaxRounds = 256;
+  frame.isIdle = frame.hasIdleHead;
+  if (isWithinStep()) {
+    if (!isBlind && frame.count++ > MaxRounds)
+      status = Status::Blocked;
+    return true;
+  }
+  if (!is_contained(rounds, &statement)) {
+    rounds.push_back(&statement);
+    return true;
+  }
+  if (beginsStep() && hasChosen)
+    status = Status::Blocked;
+  endStep();
+  return false;
+}
+
+/// "`select` takes any one branch whose first step is possible." For a branch without steps, that is what follows.
+void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
+  if (frame.phase == 0) {
+    if (beginsStep())
+      frame.phase = 1 + choose(statement.branches.size());
+    hasChosen = true;
+    return;
+  }
+  ArrayRef<const ast::Statement *> items = statement.branches[frame.phase - 1];
+  if (frame.count == items.size() && !isWithinStep())
+    useMarks();
+  sequence(frame, items);
+}
+
+void Machine::jump(const ast::JumpStatement &statement) {
+  if (statement.word == ast::JumpStatement::Word::Accept) {
+    // "`accept;` marks an accepting state", which is the one where the next step begins.
+    if (instance->locals.empty() && isOver)
+      thread.mark = ast::LocalProcess::Mark::Accept;
+    else if (instance->locals.empty())
+      found->accepts = true;
+    return pop();
+  }
+  if (!isWithinStep())
+    useMarks();
+  while (!thread.frames.back().asStatement<ast::LoopStatement>())
+    pop();
+  if (statement.word == ast::JumpStatement::Word::Break)
+    pop();
+}
+
+//===----------------------------------------------------------------------===//
+// Waiting
+//===----------------------------------------------------------------------===//
+
+/// "`assume(e);` waits until e holds, in a step of its own." "`assert(e);` goes to ERROR unless e holds."
+void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
+  if (frame.values.empty())
+    return beginsStep() ? evaluate(*statement.condition) : void();
+  const Datum &value = frame.values.front();
+  if (statement.isAssert && value.kind == Datum::Kind::Number && !isTrue(value.number))
+    fail();
+  if (!statement.isAssert && !waitsUntil(value))
+    return;
+  drop();
+  endStep();
+}
+
+/// "If it has to wait, it goes on as soon as e is true of the current values, so a value that it read earlier never
+/// blocks it." So in the middle of an `assume`, the whole condition can be tested in one step.
+void Machine::retest(Ways &ways) const {
+  for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
+    const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
+    if (!statement || statement->isAssert)
+      continue;
+    Machine again = *this;
+    while (again.thread.frames.size() > depth + 1)
+      again.drop();
+    again.ran = ran;
+    again.thread.frames.back().isAtomic = true;
+    again.isRetest = true;
+    if (!again.effectsOf(*statement->condition).readsShared)
+      return;
+    Ways more = std::move(again).runAll();
+    llvm::move(more.done, std::back_inserter(ways.done));
+    if (!ways.missing)
+      ways.missing = more.missing;
+    return;
+  }
+}
+
+/// "`when (free > 0) connect;` tests and acts in one step."
+void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
+  if (frame.values.empty()) {
+    if (!beginsStep())
+      return;
+    frame.isAtomic = true;
+    return evaluate(*statement.condition);
+  }
+  if (waitsUntil(frame.values.front()))
+    sequence(frame, statement.step);
+}
+
+/// "`idle` before a statement says that waiting there forever is not a deadlock." "Directly before a call of a
+/// function, it covers all waiting inside the call."
+void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
+  if (frame.count == 0) {
+    const auto *marked = dyn_cast<ast::StepStatement>(statement.marked);
+    frame.isIdle = true;
+    frame.staysIdle =
+        marked && marked->step.kind == ast::SimpleStatement::Kind::Call && functionAt(*marked->step.target);
+  }
+  sequence(frame, statement.marked);
+}
+
+//===----------------------------------------------------------------------===//
+// Simple statements
+//===----------------------------------------------------------------------===//
+
+/// "Each communication, assignment, condition, plain action and call of an operation is one step."
+void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
+  using Kind = ast::SimpleStatement::Kind;
+  if (simple.kind == Kind::Call)
+    return call(frame, *simple.target, simple.arguments);
+  if (frame.phase == 0) {
+    frame.phase = beginsStep() ? 1 : 0;
+    return;
+  }
+  if (simple.kind == Kind::Label)
+    return act(frame, simple);
+  if (simple.kind == Kind::Write)
+    return send(frame, simple);
+  if (simple.kind == Kind::Read)
+    return receive(frame, simple);
+  assign(frame, simple);
+}
+
+static ast::Identifier rootName(const ast::LabelElement &place) {
+  return {place.parts.front().name, place.parts.front().range};
+}
+
+static size_t indexCount(ArrayRef<ast::PathStep> steps) {
+  return count_if(steps, [](const ast::PathStep &step) { return step.index; });
+}
+
+/// "In an assignment, the indices on the left side come first." Then `x += e` reads x, evaluates e, and writes x.
+void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
+  ast::Identifier root = rootName(*simple.target);
+  Path steps = pathOf(*simple.target);
+  if (!hasIndices(frame, steps, 0))
+    return;
+  size_t indices = indexCount(steps), operands = frame.values.size() - indices;
+  if (simple.op && operands == 0) {
+    if (isShared(root) && !beginsAccess())
+      return;
+    if (std::optional<Datum> old = load(locate(root, steps, frame.values)))
+      frame.values.push_back(std::move(*old));
+    return;
+  }
+  if (simple.value && operands == (simple.op ? 1 : 0))
+    return evaluate(*simple.value, typeOf(root, steps));
+  if (isShared(root) && !beginsAccess())
+    return;
+  std::optional<Datum> value = simple.value ? frame.values.back() : Datum::ofInt(1);
+  if (simple.op)
+    value = apply(*simple.op, frame.values[indices], *value);
+  store(locate(root, steps, frame.values), value ? *value : fail());
+  drop();
+  endStep();
+}
+
+/// "A plain action synchronizes all components and processes that have it."
+void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
+  if (frame.values.empty()) {
+    push(simple.target);
+    return;
+  }
+  if (!communicate({Communication::Kind::Action, frame.values.front()}))
+    return;
+  drop();
+  endStep();
+}
+
+/// "A component goes to ERROR when it sends a value out of range."
+void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
+  if (frame.values.empty()) {
+    push(simple.target);
+    return;
+  }
+  const ChannelModel *channel = file().channel(frame.values.front().label);
+  const Type *type = channel ? &file().typeOf(channel->type) : nullptr;
+  if (frame.values.size() == 1)
+    return evaluate(*simple.value, type);
+  // The value has to fit in the step of the communication, and no sooner.
+  bool isNow = !hasAccessed || isAtomic();
+  Datum message = type && isNow ? fitted(frame.values.back(), *type) : Datum();
+  if (!communicate({Communication::Kind::Write, frame.values.front(), std::move(message)}))
+    return;
+  drop();
+  endStep();
+}
+
+/// "`c?x;` [with a shared x]: the write after the communication."
+void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
+  if (frame.values.empty()) {
+    push(simple.target);
+    return;
+  }
+  ast::Identifier root = rootName(*simple.place);
+  Path steps = pathOf(*simple.place);
+  if (!hasIndices(frame, steps, 1))
+    return;
+  if (frame.values.size() == 1 + indexCount(steps)) {
+    const Type *type = typeOf(root, steps);
+    if (std::optional<Datum> value = communicate({Communication::Kind::Read, frame.values.front(), {}, type}))
+      frame.values.push_back(fitted(*value, *type));
+    return;
+  }
+  if (isShared(root) && !beginsAccess())
+    return;
+  store(locate(root, steps, ArrayRef(frame.values).drop_front()), frame.values.back());
+  drop();
+  endStep();
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,85 @@
+//===- Thread.cpp - Where a component stands ------------------------------===//
+
+#include "Thread.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// The list is sorted, so that the order in which blocks were left does not tell states apart.
+void Thread::keep(Variable variable) {
+  auto place = partition_point(kept, [&](const Variable &other) { return std::less()(other.name, variable.name); });
+  kept.insert(place, std::move(variable));
+}
+
+void Thread::set(const Cell &cell, const Datum &value) {
+  SmallVector<Variables *, 8> lists{&variables, &kept};
+  for (Frame &frame : frames)
+    lists.push_back(&frame.locals);
+  for (Variables *list : lists)
+    for (Variable &variable : *list) {
+      if (variable.name != cell.name || variable.isConstant())
+        continue;
+      Datum *part = &variable.value;
+      for (uint32_t position : cell.path)
+        part = &part->parts[position];
+      *part = value;
+      return;
+    }
+  // Control has not got to the declaration yet.
+  keep({cell.name, Datum::filled(*cell.type, Datum::Kind::Unset), Variable::Life::Kept});
+  set(cell, value);
+}
+
+template <typename Plain> static void appendBytes(std::string &key, Plain value) {
+  key.append(reinterpret_cast<const char *>(&value), sizeof(value));
+}
+
+static void appendKey(std::string &key, const Datum &value) {
+  constexpr int64_t Small = int64_t(1) << 30;
+  const Rational &number = value.number;
+  appendBytes(key, value.kind);
+  if (value.kind == Datum::Kind::Parts) {
+    for (const Datum &part : value.parts)
+      appendKey(key, part);
+  } else if (value.kind == Datum::Kind::Number && number.denominator == 1 && number.numerator > -Small &&
+             number.numerator < Small) {
+    key += '#';
+    appendBytes(key, static_cast<int32_t>(static_cast<int64_t>(number.numerator)));
+  } else {
+    key += value.text();
+  }
+  key += ';';
+}
+
+static void appendKey(std::string &key, const Variables &variables) {
+  appendBytes(key, static_cast<uint32_t>(variables.size()));
+  for (const Variable &variable : variables) {
+    appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
+    appendKey(key, variable.value);
+  }
+}
+
+std::string Thread::key() const {
+  std::string key;
+  appendBytes(key, mark);
+  appendBytes(key, hasCrashed);
+  appendKey(key, variables);
+  appendKey(key, kept);
+  for (const Frame &frame : frames) {
+    appendBytes(key, static_cast<uint8_t>(frame.node.index()));
+    std::visit([&](const void *node) { appendBytes(key, reinterpret_cast<uintptr_t>(node)); }, frame.node);
+    for (uint32_t number : {frame.phase, frame.count, static_cast<uint32_t>(frame.values.size())})
+      appendBytes(key, number);
+    for (bool flag : {frame.isAtomic, frame.isIdle, frame.hasIdleHead})
+      appendBytes(key, flag);
+    for (const Datum &value : frame.values)
+      appendKey(key, value);
+    appendKey(key, frame.locals);
+  }
+  return key;
+}
+
+} // namespace tenon::reference
