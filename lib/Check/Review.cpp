@@ -12,6 +12,7 @@
 #include "ProgramGoals.h"
 #include "ShortNames.h"
 #include "UnaskedFaults.h"
+#include "UnsetVariables.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Sema/Conditions.h"
@@ -327,6 +328,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   warnOfUnasked(question, &results.front());
   for (Answer &result : results) {
     annotate(result, subject);
+    if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)
+      remarkOnUnsetVariables(result, lowering, options);
     if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)
       continue;
     if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None) {

@@ -2,6 +2,8 @@
 
 #include "tenon/Emit/Report.h"
 
+#include "CoverageReport.h"
+
 #include "tenon/Config/Version.h"
 #include "tenon/Support/Budget.h"
 
@@ -404,6 +406,10 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
         for (const Answer &result : report.results)
           writeResult(json, result, reports.size() == 1 ? "" : report.file);
     });
+    auto hasCoverage = [](const FileReport &report) { return report.coverage.has_value(); };
+    if (any_of(reports, hasCoverage))
+      writeObjects(json, "coverage", make_filter_range(reports, hasCoverage),
+                   [&](const FileReport &report) { writeCoverage(*report.coverage, report.file, json); });
     writeDiagnostics(diagnostics, json);
     json.attributeObject("run", [&] {
       json.attribute("seconds", seconds);

@@ -2,6 +2,8 @@
 
 #include "tenon/Emit/Report.h"
 
+#include "CoverageReport.h"
+
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -467,6 +469,8 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
     if (reports.size() > 1)
       os << report.file << ":\n";
     writeFile(report, options, os);
+    if (report.coverage)
+      writeCoverage(*report.coverage, os);
     for (const Answer &result : report.results) {
       (result.verdict == Verdict::Holds      ? (result.vacuous ? vacuous : holds)
        : result.verdict == Verdict::Violated ? violated

@@ -40,12 +40,18 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
   }
   report.results = workspace->check(system);
   nameRepairs(workspace->model(), report);
+  if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())
+    report.coverage = findCoverage(report.results, workspace->lowering());
   return !session.printDiagnostics(*workspace);
 }
 
 /// Files in C are one program.
 static bool checkProgram(Session &session, ArrayRef<std::string> files, FileReport &report) {
   report.file = join(files, " ");
+  if (session.options().coverage) {
+    session.fail(createStringError("--coverage is for models, and " + files.front() + " is a C program"));
+    return false;
+  }
   CFrontend frontend(session.options().definitions, session.options().headerFolders);
   const seq::Program *program = session.load(frontend, files);
   if (!program)

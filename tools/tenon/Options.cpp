@@ -159,6 +159,8 @@ cl::opt<bool> certify("certify",
                       cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                       cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> coverage("coverage", cl::desc("List the statements, alternatives and actions that no run reaches"),
+                       cl::sub(checkCommand), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
 cl::SubCommandGroup askingCommands{&checkCommand,   &testCommand, &verifyCommand, &repairCommand,
@@ -593,6 +595,7 @@ static void readCheckOptions(Options &options) {
   options.property = canonicalName(propertyName);
   options.each = each;
   options.certify = certify;
+  options.coverage = coverage;
   options.meaning = {fair, constraints};
   options.unwind = unwind;
   options.isMath = integers == Integers::Math;

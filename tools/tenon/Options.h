@@ -64,7 +64,7 @@ struct Options {
   std::map<std::string, std::string> definitions;
 
   std::string system;
-  bool each = false, certify = false;
+  bool each = false, certify = false, coverage = false;
   Meaning meaning;
 
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.

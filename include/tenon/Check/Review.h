@@ -33,6 +33,7 @@ public:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
   ///   the alphabets leave that open, a search looks for the first such action.
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
+  /// - An invariant gets a remark if its variables are never set, which takes a short search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
   void run(std::vector<Answer> &results, const Question &question);
 

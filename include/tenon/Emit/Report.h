@@ -4,6 +4,7 @@
 #define TENON_EMIT_REPORT_H
 
 #include "tenon/Check/Answer.h"
+#include "tenon/Check/Coverage.h"
 #include "tenon/Explore/Stepping.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
@@ -20,6 +21,7 @@ namespace tenon {
 struct FileReport {
   std::string file;
   std::vector<Answer> results;
+  std::optional<Coverage> coverage = {};
 };
 
 /// One row of `tenon lts --stats`.

@@ -1,0 +1,141 @@
+//===- CoverageGaps.cpp - The parts of a definition that have not run -----===//
+
+#include "CoverageGaps.h"
+
+#include "tenon/Lower/StateNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The bodies that stand directly within a body.
+static std::vector<const ast::ProcessBody *> bodiesWithin(const ast::ProcessBody &body) {
+  std::vector<const ast::ProcessBody *> inner;
+  if (const auto *conditional = dyn_cast<ast::IfBody>(&body)) {
+    append_range(inner, map_range(conditional->branches, std::mem_fn(&ast::IfBody::Branch::body)));
+    if (conditional->otherwise)
+      inner.push_back(conditional->otherwise);
+  } else if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body)) {
+    append_range(inner, map_range(choice->alternatives, std::mem_fn(&ast::Alternative::body)));
+  }
+  return inner;
+}
+
+void collectSequels(const ast::ProcessDefinition &process, StringSet<> &names) {
+  std::vector<const ast::ProcessBody *> pending;
+  append_range(pending, map_range(process.locals, std::mem_fn(&ast::LocalProcess::body)));
+  while (!pending.empty()) {
+    const ast::ProcessBody *body = pending.back();
+    pending.pop_back();
+    append_range(pending, bodiesWithin(*body));
+    if (const auto *reference = dyn_cast<ast::ReferenceBody>(body))
+      for (const ast::SequentialCall &call : reference->calls)
+        names.insert(call.name.name);
+  }
+}
+
+namespace {
+
+class GapFinder {
+public:
+  using GapKind = Coverage::Gap::Kind;
+
+  GapFinder(StringRef definition, const RunPlaces &places) : definition(definition), places(places) {}
+
+  bool hasRun(SMRange range) const {
+    auto first = places.lower_bound(range.Start.getPointer());
+    return first != places.end() && std::less()(*first, range.End.getPointer());
+  }
+  void visit(ArrayRef<const ast::Statement *> statements) {
+    for (const ast::Statement *statement : statements)
+      visit(statement);
+  }
+  void visit(const ast::Statement *statement);
+  void visit(const ast::ProcessBody &body);
+
+  std::vector<Coverage::Gap> gaps;
+
+private:
+  void add(GapKind kind, SMRange range) { gaps.push_back({kind, definition.str(), quoteOf(range), {range}}); }
+  void visit(const ast::Alternative &alternative);
+
+  StringRef definition;
+  const RunPlaces &places;
+};
+
+} // namespace
+
+void GapFinder::visit(const ast::Statement *statement) {
+  if (!statement || isa<ast::EmptyStatement>(statement))
+    return;
+  if (const auto *block = dyn_cast<ast::BlockStatement>(statement))
+    return visit(block->items);
+  if (const auto *function = dyn_cast<ast::FunctionStatement>(statement)) {
+    if (!function->body || function->body->items.empty())
+      return;
+    if (!hasRun(function->body->range))
+      return add(GapKind::Function, {function->range.Start, function->body->range.Start});
+    return visit(function->body);
+  }
+  if (!hasRun(statement->range))
+    return add(GapKind::Statement, statement->range);
+  if (const auto *conditional = dyn_cast<ast::IfStatement>(statement)) {
+    for (const ast::IfStatement::Branch &branch : conditional->branches)
+      visit(branch.body);
+    visit(conditional->otherwise);
+  } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
+    visit(loop->body);
+  } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
+    for (ArrayRef<const ast::Statement *> branch : select->branches) {
+      if (branch.empty())
+        continue;
+      SMRange whole(branch.front()->range.Start, branch.back()->range.End);
+      hasRun(whole) ? visit(branch) : add(GapKind::Alternative, whole);
+    }
+  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
+    visit(atomic->body);
+  } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
+    visit(guarded->step);
+  } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
+    visit(idle->marked);
+  }
+}
+
+void GapFinder::visit(const ast::Alternative &alternative) {
+  if (!hasRun(alternative.range))
+    return add(GapKind::Alternative, alternative.range);
+  for (const ast::Action *action : alternative.actions) {
+    if (!hasRun(action->range))
+      return add(GapKind::Action, action->range);
+    if (isa_and_present<ast::AtomicStatement>(action->statement))
+      visit(cast<ast::AtomicStatement>(action->statement)->body);
+  }
+  visit(*alternative.body);
+}
+
+void GapFinder::visit(const ast::ProcessBody &body) {
+  if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body))
+    for (const ast::Alternative *alternative : choice->alternatives)
+      visit(*alternative);
+  else
+    for (const ast::ProcessBody *inner : bodiesWithin(body))
+      visit(*inner);
+}
+
+std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places) {
+  GapFinder finder(definition.name.name, places);
+  ArrayRef<ast::LocalProcess> locals;
+  if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
+    finder.visit(component->items);
+    locals = component->locals;
+  } else if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition)) {
+    locals = process->locals;
+  } else if (const auto *own = dyn_cast<ast::FunctionDefinition>(&definition); own && finder.hasRun(own->range)) {
+    finder.visit(own->function);
+  }
+  for (const ast::LocalProcess &local : locals)
+    finder.visit(*local.body);
+  return std::move(finder.gaps);
+}
+
+} // namespace tenon

@@ -1,0 +1,54 @@
+//===- UnsetVariables.cpp - Invariants about what never changes -----------===//
+
+#include "UnsetVariables.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const CheckOptions &options) {
+  const Model &model = lowering.theModel();
+  const SystemModel &data = *model.findSystem(invariant.system);
+  const ObserverModel &observer = *model.findObserver(invariant.property);
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  std::shared_ptr<const BoundObserver> bound = bindObserver(observer, data, model, unheard);
+  std::optional<ProgramSystem> system = bound ? lowerSystem(data, lowering) : std::nullopt;
+  if (!system)
+    return;
+  DenseSet<VariableId> watched;
+  for (Monitor monitor = lowerMonitor(*bound, data, *system);
+       const ProgramTransition &test : monitor.program.transitions)
+    for (VariableId id : test.action.variablesRead())
+      watched.insert(id);
+
+  // The invariant holds, so the system has no way to ERROR but those that it gets here.
+  SetVector<const char *> statements;
+  SmallVector<SMRange> setters;
+  for (Program &component : system->components)
+    for (ProgramTransition &transition : component.transitions)
+      if (any_of(transition.action.stores, [&](const auto &store) { return watched.contains(store.variable); })) {
+        transition.to = ErrorLocation;
+        if (transition.range.isValid() && statements.insert(transition.range.Start.getPointer()))
+          setters.push_back(transition.range);
+      }
+  Budget share;
+  share.inherit(lowering.theBudget());
+  share.limitWork(2 * invariant.work + options.engines->schedule().firstRound);
+  if (watched.empty() ||
+      decide({.aim = SafetyAim(), .programs = &*system}, *options.engines, share).verdict() != Verdict::Holds)
+    return;
+  Diagnostic &remark = lowering.theDiagnostics().remark(Warning::NeverSet, observer.range,
+                                                        "'" + invariant.property + "' holds in " + invariant.system +
+                                                            ", but no statement that sets its variables ever runs");
+  constexpr size_t FewNotes = 3;
+  for (SMRange setter : ArrayRef(setters).take_front(FewNotes))
+    remark.note(setter, "`" + quoteOf(setter) + "` never runs");
+  remark.note("`tenon check --coverage` lists all that no run reaches");
+}
+
+} // namespace tenon

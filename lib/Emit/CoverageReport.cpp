@@ -1,0 +1,42 @@
+//===- CoverageReport.cpp - What no run reaches, in text and JSON ---------===//
+
+#include "CoverageReport.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void writeCoverage(const Coverage &coverage, raw_ostream &os) {
+  bool isComplete = coverage.obstacles.empty();
+  os << "coverage: ";
+  if (coverage.gaps.empty())
+    os << "everything runs\n";
+  else
+    os << countOf(coverage.gaps.size(), "part") << " of the model "
+       << (isComplete ? "cannot be reached" : "did not run so far") << '\n';
+  for (const Coverage::Gap &gap : coverage.gaps)
+    os << "  " << gap.source.text() << ": the " << gapKindName(gap.kind) << " `" << gap.text << "` of "
+       << gap.definition << (isComplete ? " never runs\n" : " did not run\n");
+  for (const std::string &obstacle : coverage.obstacles)
+    os << "  " << obstacle << '\n';
+  if (!coverage.skipped.empty())
+    os << "  not looked into: " << join(coverage.skipped, ", ") << '\n';
+}
+
+void writeCoverage(const Coverage &coverage, StringRef file, json::OStream &json) {
+  json.attribute("file", json::fixUTF8(file));
+  json.attribute("complete", coverage.obstacles.empty());
+  writeObjects(json, "unreached", coverage.gaps, [&](const Coverage::Gap &gap) {
+    json.attribute("kind", gapKindName(gap.kind));
+    json.attribute("definition", gap.definition);
+    json.attribute("text", json::fixUTF8(gap.text));
+    json.attribute("file", json::fixUTF8(gap.source.file));
+    json.attribute("line", static_cast<int64_t>(gap.source.line));
+  });
+  writeTexts(json, "reasons", coverage.obstacles);
+  writeTexts(json, "skipped", coverage.skipped);
+}
+
+} // namespace tenon
