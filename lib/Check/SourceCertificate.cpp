@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The interpreter needs some seconds for `ManyStates`. It gives up early where the data may have no end, and where
+/// The interpreter is slow and keeps all its states. It gives up early where the data may have no end, and where
 /// nobody has asked for a certificate.
 static size_t maxStatesFor(const SystemModel &system, const CheckOptions &options) {
   constexpr size_t ManyStates = 500'000, FewStates = 20'000;

@@ -33,7 +33,7 @@ llvm::StringRef gapKindName(Coverage::Gap::Kind kind);
 
 /// Finds the parts of the processes and components that none of the closed systems of these answers ever runs.
 /// Properties and the built-in library are left out. It visits the states of each system in the reference interpreter,
-/// at some ten microseconds for a step, until everything has run, the budget ends, or it has seen a million.
+/// until everything has run, the budget ends, or it has seen a million.
 Coverage findCoverage(llvm::ArrayRef<Answer> answers, Lowering &lowering);
 
 } // namespace tenon

@@ -5,7 +5,7 @@
 // the resolved composition. It uses nothing that turns statements into steps, so it can tell whether that is done
 // right. It decides what a construct means: a new one goes here first.
 //
-// It takes some ten microseconds for a step, and keeps all states that it has found.
+// It is much slower than the engines, and keeps all states that it has found.
 //
 //===----------------------------------------------------------------------===//
 
