@@ -360,6 +360,19 @@ private:
     return result;
   }
 
+  /// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
+  /// still within its range, unless the way has failed. The bounds of that value can be much wider.
+  bool isRuledOut(const DataExpr &condition, const Way &way) {
+    Way known;
+    Term value = expressions.lower(condition).value;
+    for (VariableId id : variablesOf(value)) {
+      Term now = current(way, id);
+      known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
+    }
+    DenseMap<Term, Term> done;
+    return simplified(substituted(value, known, done)) == never;
+  }
+
   /// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
   Ways branch(const Statement &statement, Ways ways, Ways &others) {
     Ways taken;
@@ -367,6 +380,8 @@ private:
       Term earlierFailure = never;
       Term condition = statement.condition ? evaluateBranch(*statement.condition, way, earlierFailure, needsPartner)
                                            : terms.boolean(true);
+      if (statement.kind == Kind::Loop && !isConstant(condition) && isRuledOut(*statement.condition, way))
+        condition = never;
       if (!isConstant(condition)) {
         others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
         keepFailure(others.back(), earlierFailure, terms.notOf(condition));
@@ -383,17 +398,22 @@ private:
     Ways left;
     if (loop.testFirst)
       ways = branch(loop, std::move(ways), left);
+    std::vector<std::map<VariableId, Term>> values;
     for (unsigned round = 0; !ways.empty() && !problem; ++round) {
-      if (round == MaxRounds && cutsLoops)
+      // After a round that has changed nothing, all later ones would be the same.
+      auto now = map_range(ways, std::mem_fn(&Way::values));
+      bool isEndless = round == MaxRounds || equal(values, now);
+      values.assign(now.begin(), now.end());
+      if (isEndless && cutsLoops)
         break;
-      if (round == MaxRounds)
+      if (isEndless)
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
       for (Way &way : joined(advance(*loop.children.front(), std::exchange(ways, {})), Kind::Continue))
         (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
       // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
       for (Way &way : loop.hasStep ? advance(*loop.children.back(), std::exchange(ways, {})) : std::exchange(ways, {}))
-        (way.surelyFails && !needsPartner ? left : ways).push_back(std::move(way));
+        (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
       ways = branch(loop, std::move(ways), left);
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);

@@ -209,12 +209,10 @@ private:
     if (test.kind == Statement::Kind::Not)
       return branch(*test.children.front(), at, no, yes);
     if (test.kind == Statement::Kind::All || test.kind == Statement::Kind::Any) {
-      llvm::SaveAndRestore outer(isConditional);
       for (const StatementRef &part : llvm::ArrayRef(test.children).drop_back()) {
         Outcome next{newPoint(), false};
         bool needsAll = test.kind == Statement::Kind::All;
         branch(*part, std::exchange(at, next.to), needsAll ? next : yes, needsAll ? no : next);
-        isConditional = true;
       }
       return branch(*test.children.back(), at, yes, no);
     }
@@ -263,7 +261,6 @@ private:
   Point lowerIf(const Statement &statement, Point at) {
     Point then = pointAfterWork(), otherwise = pointAfterWork();
     addCondition(statement, "If", at, then, otherwise);
-    llvm::SaveAndRestore operand(isConditional, isInPrelude);
     then = lower(statement.children[0], then);
     if (statement.children.size() > 1)
       otherwise = lower(statement.children[1], otherwise);
@@ -335,8 +332,7 @@ private:
       llvm::SaveAndRestore covers(isCovered, isCovered || (isMarked && statement.takesIdle));
       llvm::SaveAndRestore within(isInPrelude, statement.onlyComputes);
       Point entry = follow(at, statement.onlyComputes ? Edge::Pass : Edge::Entry);
-      graph.points[at].edges.back().isConditional = isConditional && !isMarked && !isCovered;
-      llvm::SaveAndRestore body(isConditional, false);
+      graph.points[at].edges.back().isIdle = isMarked || isCovered;
       Point end = lower(statement.children.front(), entry);
       // A function with a value always leaves by `return`.
       if (!isInExpression)
@@ -353,7 +349,6 @@ private:
   bool isAccepting;
   bool isInPrelude = false;           ///< No statement ends a step.
   bool returnsIntoExpression = false; ///< Nor does a `return`.
-  bool isConditional = false;         ///< An operator may leave out the operand at work.
   bool isMarked = false;              ///< An `idle` stands in front of the statement at work.
   bool isCovered = false;             ///< One covers the call or the action that the statement is in.
 };

@@ -41,9 +41,8 @@ struct ControlEdge {
   /// An `atomic` block can also leave by a jump.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
-  bool isIdle = false;        ///< It is fine to wait for this for ever.
-  bool isConditional = false; ///< Entry: an operator may leave the call out, and no `idle` stands before that.
-  uint32_t order = 0;         ///< It counts the edges of this kind as the source is read.
+  bool isIdle = false; ///< It is fine to wait for this for ever. An Entry has this member, too.
+  uint32_t order = 0;  ///< It counts the edges of this kind as the source is read.
 
   Point targetOf(Statement::Kind exit) const {
     return exit == Statement::Kind::Return     ? returnTo

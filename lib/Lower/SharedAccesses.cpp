@@ -3,6 +3,7 @@
 #include "SharedAccesses.h"
 
 #include "DataTerms.h"
+#include "SharedUses.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Program/Clean.h"
@@ -352,8 +353,6 @@ bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramT
     error.note("do the action in a step of its own");
     return false;
   }
-  // Its partners get the same rules, so these do not tell who uses the variables.
-  programs.servers[user].needsMark = true;
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
     std::vector<Term> message;
     for (const DataValue &value : values)
@@ -421,11 +420,18 @@ bool SharedConnector::run() {
     if (program.isShared || none_of(program.variables, std::mem_fn(&ProgramVariable::isShared)))
       continue;
     AccessCutter cutter(program.variables, terms);
-    for (const ProgramTransition &step : std::exchange(program.transitions, {}))
-      if (std::vector<VariableId> used = cutter.sharedIn(step.action); used.empty())
+    bool hasAccess = false;
+    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
+      std::vector<VariableId> used = cutter.sharedIn(step.action);
+      hasAccess |= !used.empty();
+      if (used.empty())
         cutter.keep(program.transitions.emplace_back(step).action);
       else if (!connect(static_cast<uint32_t>(number), step, used, cutter))
         return false;
+    }
+    const ComponentModel *source = system.leaves[number].component;
+    if (hasAccess || (source && usesSharedVariables(*source)))
+      programs.servers[number].needsMark = true;
     erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
   }
   llvm::sort(programs.hidden);

@@ -48,9 +48,9 @@ void StepFinder::add(std::optional<Point> to, bool onlyFails) {
   place.paths.push_back({pieces, to, onlyFails});
 }
 
-bool StepFinder::beginsIdle(Point entry) const {
-  std::optional<RestPlace> first = StepFinder(graph, waysOut).stepsFrom(entry);
-  return first && first->isIdle;
+bool StepFinder::addsMark(const ControlEdge &entry) const {
+  std::optional<RestPlace> first = StepFinder(graph, waysOut).stepsFrom(entry.to);
+  return first && ((first->isIdle && !entry.isIdle) || (first->isAccepting && !graph.points[entry.to].isAccepting));
 }
 
 void StepFinder::walk(Point at, Progress progress) {
@@ -94,8 +94,9 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
       return add(from);
     break;
   case ControlEdge::Kind::Entry:
-    // A location is idle for all values or for none, so it must not get the mark of a call that only some make.
-    if (progress.hasAccessed || (edge.isConditional && !pieces.empty() && beginsIdle(edge.to)))
+    // A location has a mark for all values or for none, so it must not get that of a function that only some reach.
+    if (progress.hasAccessed ||
+        (any_of(pieces, [](const StepPath::Piece &piece) { return piece.edge->test; }) && addsMark(edge)))
       return add(from);
     // A bad argument is an ERROR even if the first step of the function has to wait.
     if (!pieces.empty())
@@ -114,7 +115,8 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
 
 void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   using Ways = StepPath::Piece::Ways;
-  place.isIdle |= edge.isIdle;
+  // Computing an argument can become a part of the next statement's step, which must not get the mark of the call.
+  place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
   auto goOn = [&](Ways ways, Point to, bool endsStep) {
     pieces.push_back({&edge, ways});
     progress.path = ++paths;

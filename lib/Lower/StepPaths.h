@@ -57,8 +57,8 @@ private:
   };
 
   Point skip(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
-  /// Whether a function that is entered here has a first step with an idle mark.
-  bool beginsIdle(Point entry) const;
+  /// Whether the function behind an Entry begins with `accept`, or with an `idle` that its call does not have.
+  bool addsMark(const ControlEdge &entry) const;
   void walk(Point at, Progress progress);
   void take(Point from, const ControlEdge &edge, Progress progress);
   void takeWork(const ControlEdge &edge, Progress progress);

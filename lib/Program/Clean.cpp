@@ -208,6 +208,9 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
     }
     if (action.guard == terms.boolean(false) && !action.defined)
       continue;
+    // A step that can only fail must not keep its target, or the END behind it, in the program.
+    if (action.guard == terms.boolean(false) && transition.to != ErrorLocation)
+      transition.to = transition.from;
     bool isRepeated = false;
     for (size_t i = kept.size(); i-- > 0 && kept[i].from == transition.from && !isRepeated;)
       isRepeated = isSame(kept[i], transition);

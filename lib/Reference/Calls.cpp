@@ -76,12 +76,17 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     // step."
     else if (!isStatement ||
              (function && isPlain(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
-             beginsStep())
+             leadsToStep())
       push(&callee);
     return;
   }
-  if (size_t given = frame.values.size() - 1; given < arguments.size())
-    return evaluate(*arguments[given], &parametersOf(signature).part(given));
+  if (size_t given = frame.values.size() - 1; given < arguments.size()) {
+    const Type &type = parametersOf(signature).part(given);
+    // A blind machine knows a constant, even if a function has computed it with variables of its own.
+    if (std::optional<Datum> value = isBlind ? constant(*arguments[given], &type) : std::nullopt)
+      return frame.values.push_back(std::move(*value));
+    return evaluate(*arguments[given], &type);
+  }
   if (frame.values.size() == 1 + arguments.size() && function)
     return enter(frame, callee, *function, arguments);
   if (frame.values.size() == 1 + arguments.size()) {
@@ -100,19 +105,15 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     endStep();
 }
 
-/// Whether the call at work is made only because of an operand before it that is no constant.
-bool Machine::isConditionalCall() const {
-  for (const Frame &frame : reverse(thread.frames)) {
-    const auto *e = frame.as<ast::Expr>();
-    if (!e)
-      break;
-    const auto *binary = dyn_cast<ast::BinaryExpr>(e);
-    const auto *choice = dyn_cast<ast::ConditionalExpr>(e);
-    bool stopsEarly = binary && (binary->op == ast::BinaryOperator::And || binary->op == ast::BinaryOperator::Or);
-    if ((stopsEarly || choice) && !frame.values.empty() && !constant(choice ? *choice->condition : *binary->lhs))
-      return true;
-  }
-  return false;
+/// Notes that a value has decided whether code with steps is run.
+void Machine::noteBranch(const ast::Expr &condition, const Effects &dependent) {
+  if (!dependent.onlyComputes() || dependent.readsShared)
+    hasBranched |= !constant(condition);
+}
+
+/// Whether a function that begins with a mark could still be entered in this step.
+bool Machine::mayMeetMark() const {
+  return !hasBranched && !hasAccessed && !isOver && !isAtomic();
 }
 
 void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
@@ -132,7 +133,7 @@ void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::Fu
     if (hasAccessed)
       rounds.clear();
   }
-  bool followsTest = !onlyComputes && !isWithinStep() && !isOver && !hasFailed && !isIdle() && isConditionalCall();
+  bool followsTest = !onlyComputes && !isWithinStep() && !isOver && !hasFailed && hasBranched, wasIdle = isIdle();
   Frame &called = push(&function);
   called.isInExpression = isInExpression;
   called.onlyComputes = onlyComputes;
@@ -140,8 +141,18 @@ void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::Fu
   for (auto [formal, value, isFixed] : zip(function.formals, values.parts, isConstant))
     called.locals.push_back({&formal.name, isBlind && !isFixed ? *convert({}, *value.type) : std::move(value),
                              isFixed ? Variable::Life::Constant : Variable::Life::Scoped});
-  // "If the function begins with `idle`, [...] the test that leads to its call is a step of its own."
-  if (followsTest && Machine(*this).runAll().isIdle) {
+  // An `accept` with which the function begins marks the place before the call, even if an argument is bad.
+  if (hasFailed && !onlyComputes && !isWithinStep() && !isOver && !hasBranched) {
+    Machine rest = *this;
+    rest.hasFailed = false;
+    rest.status = Status::Running;
+    found->accepts |= std::move(rest).runAll().accepts;
+  }
+  if (!followsTest)
+    return;
+  // "If a function that begins with `idle` or `accept` would be entered in the same step, then such a test is a step of
+  // its own."
+  if (Ways first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
     isOver = true;
     rounds.clear();
   }

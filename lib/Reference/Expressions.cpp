@@ -121,6 +121,8 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   }
   if (e.op == Op::And || e.op == Op::Or) {
     bool left = holds(frame.values.front());
+    if (mayMeetMark())
+      noteBranch(*e.lhs, effectsOf(*e.rhs));
     // "Outside of a quantifier, they are constant only if both operands are."
     if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
       return yield(Datum::ofBool(left));
@@ -143,6 +145,9 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
   const Type *type = typeOf(e);
   if (frame.values.size() == 1) {
     bool isFirst = holds(frame.values.front());
+    for (const ast::Expr *side : {e.whenTrue, e.whenFalse})
+      if (mayMeetMark())
+        noteBranch(*e.condition, effectsOf(*side));
     return evaluate(isFirst ? *e.whenTrue : *e.whenFalse, frame.expected ? frame.expected : type);
   }
   Datum value = frame.values.back();
@@ -165,6 +170,8 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
 /// phase is the number of the index, and which counts its values.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   if (!frame.values.empty()) {
+    if (frame.phase + 1 == e.indices.size() && mayMeetMark())
+      noteBranch(*e.operand, effectsOf(*e.operand));
     if (holds(frame.values.front()) != e.universal)
       return yield(Datum::ofBool(!e.universal));
     frame.values.clear();

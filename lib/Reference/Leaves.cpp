@@ -179,10 +179,11 @@ RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
         (thread.frames.empty() && !isProvider) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
     profile.hasIdle |= ways.isIdle || (thread.frames.empty() && isProvider);
     for (const Machine &waiting : ways.waiting) {
+      Ways rest = waiting.resume({});
       if (const ChannelModel *channel = instance.file->channel(labelOf(waiting.communication));
-          channel && !(isSure && waiting.hasGuessed))
+          channel && !(isSure && all_of(rest.done, std::mem_fn(&Machine::hasGuessed))))
         channels.insert(channel->label);
-      llvm::move(waiting.resume({}).done, std::back_inserter(ways.done));
+      llvm::move(rest.done, std::back_inserter(ways.done));
     }
     for_each(ways.done, arrive);
   }

@@ -47,9 +47,7 @@ Ways Machine::step() && {
     thread.mark = ast::LocalProcess::Mark::None;
   for (const Frame &frame : thread.frames)
     note(frame);
-  bool wasIdle = isIdle();
   Ways ways = Machine(*this).runAll();
-  ways.isIdle |= wasIdle;
   retest(ways);
   return ways;
 }
@@ -243,15 +241,20 @@ bool Machine::isIdle() const {
   return any_of(thread.frames, std::mem_fn(&Frame::isIdle));
 }
 
-/// Each construct that is a step asks this first. If the step at hand is over, the thread rests here.
-bool Machine::beginsStep() {
-  if (isWithinStep())
-    return true;
-  if (isOver) {
+/// A `select` or a call asks this first, because it belongs to the step that follows. If the step at hand is over, the
+/// thread rests here.
+bool Machine::leadsToStep() {
+  if (isOver && !isWithinStep())
     status = Status::Done;
+  return !isOver || isWithinStep();
+}
+
+/// Each construct that is a step asks this first.
+bool Machine::beginsStep() {
+  if (!leadsToStep())
     return false;
-  }
-  found->isIdle |= isIdle();
+  if (!isWithinStep())
+    found->isIdle |= isIdle();
   return true;
 }
 
@@ -262,6 +265,8 @@ bool Machine::beginsAccess() {
     return true;
   if (std::exchange(hasAccessed, true))
     status = Status::Done;
+  else
+    found->isIdle |= isIdle();
   return status == Status::Running;
 }
 

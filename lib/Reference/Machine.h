@@ -119,6 +119,7 @@ private:
   bool isAtomic() const;
   bool isWithinStep() const;
   bool isIdle() const;
+  bool leadsToStep();
   bool beginsStep();
   bool beginsAccess();
   void endStep();
@@ -175,7 +176,8 @@ private:
   void run(Frame &frame, const ast::FunctionStatement &function);
   void giveBack(Frame &frame, const ast::ReturnStatement &statement);
   const Frame *activation() const;
-  bool isConditionalCall() const;
+  bool mayMeetMark() const;
+  void noteBranch(const ast::Expr &condition, const Effects &dependent);
   void enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
              llvm::ArrayRef<const ast::Expr *> arguments);
   llvm::SmallVector<bool, 4> constantsAmong(llvm::ArrayRef<const ast::Expr *> arguments,
@@ -231,6 +233,7 @@ private:
   bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
   bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
   bool hasChosen = false;       ///< It has taken a branch of a `select`.
+  bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
   bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
   bool isAnswering = false;     ///< It runs an operation.
   bool isRetest = false;        ///< It tests the condition of an `assume` once more.

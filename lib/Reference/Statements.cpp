@@ -124,6 +124,8 @@ std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
     return std::nullopt;
   }
   bool outcome = holds(frame.values.front());
+  if (isWithinStep() && mayMeetMark())
+    noteBranch(condition, effectsOf(*activation()->as<ast::FunctionStatement>(), callers()));
   frame.values.clear();
   endStep();
   return outcome;
@@ -191,7 +193,7 @@ bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxRounds = 256;
   frame.isIdle = frame.hasIdleHead;
   if (isWithinStep()) {
-    if (!isBlind && frame.count++ > MaxRounds)
+    if (!isBlind && frame.rounds++ > MaxRounds)
       status = Status::Blocked;
     return true;
   }
@@ -208,7 +210,7 @@ bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
 /// "`select` takes any one branch whose first step is possible." For a branch without steps, that is what follows.
 void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
-    if (beginsStep())
+    if (leadsToStep())
       frame.phase = 1 + choose(statement.branches.size());
     hasChosen = true;
     return;
@@ -247,6 +249,8 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   const Datum &value = frame.values.front();
   if (statement.isAssert && value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
+  // What follows an `assert` can be reached only if it may hold.
+  hasGuessed |= statement.isAssert && isBlind && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   if (!statement.isAssert && !waitsUntil(value))
     return;
   drop();

@@ -49,7 +49,9 @@ struct Frame {
   enum class Sight : uint8_t { All, Component, File };
 
   Node node;
-  uint32_t phase = 0, count = 0;  ///< They say how far it has got. Each construct uses them in its own way.
+  uint32_t phase = 0, count = 0; ///< They say how far it has got. Each construct uses them in its own way.
+  /// The rounds of a loop within one step. They only enforce its limit, and so are no part of a key.
+  uint32_t rounds = 0;
   std::vector<Datum> values = {}; ///< What its operands have given so far.
   Variables locals = {};
   const Type *expected = nullptr; ///< An expression is used as a value of this type, if that is known.

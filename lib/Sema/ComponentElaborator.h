@@ -198,7 +198,7 @@ private:
     DataExprRef condition;
   };
   bool isDataIndex(const ast::LabelPart &part);
-  std::vector<LabelCase> casesOf(const ast::LabelElement &label);
+  std::vector<LabelCase> casesOf(const ast::LabelElement &label, bool isPrefix = false);
   Flow oneOf(llvm::ArrayRef<LabelCase> cases, llvm::SMRange range,
              llvm::function_ref<bool(llvm::ArrayRef<LabelId>, DataAction &)> describe);
   Flow atomically(llvm::SMRange range, llvm::function_ref<Flow()> body);

@@ -118,7 +118,8 @@ ComponentElaborator::Flow ComponentElaborator::invoke(const Invocation &call) {
   if (!function)
     return {};
   return callStatement(*function, call,
-                       callee.parts.size() > 1 ? casesOf({callee.range, callee.parts.drop_back()}) : prefixes);
+                       callee.parts.size() > 1 ? casesOf({callee.range, callee.parts.drop_back()}, /*isPrefix=*/true)
+                                               : prefixes);
 }
 
 ComponentElaborator::Flow ComponentElaborator::bodyOf(Call context, bool mustReturn) {

@@ -89,7 +89,8 @@ bool ComponentElaborator::isDataIndex(const ast::LabelPart &part) {
 }
 
 /// There are none after an error.
-std::vector<ComponentElaborator::LabelCase> ComponentElaborator::casesOf(const ast::LabelElement &label) {
+std::vector<ComponentElaborator::LabelCase> ComponentElaborator::casesOf(const ast::LabelElement &label,
+                                                                         bool isPrefix) {
   constexpr int64_t MaxAlternatives = 1024;
   if (isOffering) {
     diagnostics.error(
@@ -135,6 +136,10 @@ std::vector<ComponentElaborator::LabelCase> ComponentElaborator::casesOf(const a
           !analyzer.evaluator.expandAll(*pattern, analyzer.environment, ends.emplace_back().labels))
         return {};
     } else if (DataExprRef index = typer.type(*rest.front().index.low)) {
+      // The index in the prefix of a call fails even if the function has no action that would use it.
+      if (isPrefix && mayFail(*index))
+        prelude->parts.push_back(makeAction(makeAtomic(
+            prelude->range, {makeAssign(addTemporary("value", index->type, index->range), index, prelude->range)})));
       if (auto values = typer.valuesOf(*index, MaxAlternatives / std::max<int64_t>(std::ssize(cases), 1)))
         for (const DataExprRef &value : *values)
           ends.push_back(

@@ -42,9 +42,18 @@ static StatementRef constantTest(bool outcome, SMRange range) {
   return withCondition(*makeStatement(Statement::Kind::Test, range), DataTyper::constantBool(outcome, range), range);
 }
 
+/// onlyIf() puts such a statement in the place of an operand that a constant leaves out.
+static bool doesNothing(const StatementRef &part) {
+  const DataAction &action = part->action;
+  return action.kind == DataAction::Kind::Assign && action.target.variable >= FirstTemporary &&
+         action.target.type.kind == DataType::Kind::Bool && action.value->isConstant();
+}
+
 StatementRef ComponentElaborator::singleTest(const ast::Expr &e, const Twine &what) {
   std::shared_ptr<Statement> result = makeStatement(Statement::Kind::Test, e.range);
   Prelude made = preludeOf(e.range, &e, Use::Local, [&] { result->condition = typer.condition(e, what); });
+  if (result->condition && result->condition->isConstant() && all_of(made.parts, doesNothing))
+    made.parts.clear();
   if (!isAtomic && !made.parts.empty())
     result->before = makeStatement(Statement::Kind::Prelude, e.range, std::exchange(made.parts, {}));
   if (!made.parts.empty() || (made.usesShared && !isAtomic && result->condition && !result->condition->isConstant()))

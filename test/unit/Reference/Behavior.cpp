@@ -304,7 +304,7 @@ private:
   }
 
   std::string follow(size_t position) {
-    if (std::string difference = compareRests(*runs[position].states); !difference.empty())
+    if (std::string difference = comparesDeadlocks ? compareRests(*runs[position].states) : ""; !difference.empty())
       return runText(position) + difference;
     std::array<Happens, 2> error{}, deadlock{};
     std::map<std::string, StateSets> next;

@@ -79,8 +79,12 @@ void SystemWriter::addConstants() {
 
 void SystemWriter::addShared() {
   for (int i = 0, count = choices.between(1, 2); i < count; ++i) {
-    Variable variable{concat({"s", i}), draft.palette.pick([](const Type &type) { return type.valueCount() <= 81; }),
-                      Variable::Kind::Shared, 3};
+    // An array is of more use beside a number that can index it or bound a loop over it.
+    bool needsNumber = i == 1 && file.variables.back().type.isArray() && choices.percent(60);
+    auto fits = [&](const Type &type) {
+      return needsNumber ? type.kind == Type::Kind::Range : type.valueCount() <= 81;
+    };
+    Variable variable{concat({"s", i}), draft.palette.pick(fits), Variable::Kind::Shared, 3};
     const Type &type = variable.type;
     bool isUnset = draft.leavesUnset(type);
     text += concat(
@@ -94,6 +98,9 @@ void SystemWriter::addChannels() {
     Channel channel{concat({"c", i}), draft.palette.small()};
     channel.isIndexed = choices.uses(Feature::Indices, 30);
     channel.isBuffered = i == 0 && choices.uses(Feature::Buffers, 80);
+    // The environment could send any `int`, so such a channel is for two clients.
+    if (clientCount > 1 && choices.uses(Feature::Ints, 12))
+      channel.type = Type::integer();
     text += concat(
         {"channel ", channel.name, channel.isIndexed ? "[0..1] : " : " : ", channel.type.name, channel.type.sizes()});
     if (channel.isBuffered) {
@@ -234,7 +241,7 @@ std::vector<std::string> SystemWriter::usedLabels() {
         continue;
       if (channel.isBuffered && choices.percent(50))
         label += ".out";
-      if (choices.percent(40))
+      if (channel.type.isFinite() && choices.percent(40))
         label += valueInLabel(choices, channel.type);
     }
     for (const Callable &callee : file.callables)
@@ -332,6 +339,10 @@ void SystemWriter::addSystem() {
     body += renaming(labels, /*isWhole=*/true);
   }
   text += concat({"||S = ", body, ".\n", randomGoals(draft, outside, labels)});
+  // The environment stands in for all partners of a component that is checked alone.
+  if (parts.size() > 1 && choices.percent(12))
+    text += concat(
+        {"check errorfree ", choices.has(Feature::Operations) && choices.percent(30) ? "Provider" : "C0", ";\n"});
 }
 
 std::string SystemWriter::write() {

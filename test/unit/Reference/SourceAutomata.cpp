@@ -17,8 +17,6 @@ public:
         count(choices.between(1, size > 2 ? 3 : 2)), isLastIndexed(choices.uses(Feature::Indices, 50)) {
     statements.isAutomaton = true;
     statements.mayReturn = false;
-    // A step of an automaton cannot call a function that does several actions.
-    std::erase_if(scope.callables, [](const Callable &callee) { return !callee.needs.isOneStep; });
   }
 
   std::string write();

@@ -15,7 +15,6 @@ static int chanceOf(Feature feature) {
   case Feature::Arrays:
   case Feature::Atomic:
   case Feature::Loops:
-
   case Feature::Junctions:
   case Feature::Locals:
   case Feature::Shadowing:
@@ -45,10 +44,23 @@ static int chanceOf(Feature feature) {
   }
 }
 
+/// The translation treats each of these groups of features together. By chance alone, few models would have all of one.
+static std::vector<std::vector<Feature>> themes() {
+  using enum Feature;
+  return {{Shared, Arrays, Atomic, Loops},
+          {Shared, Functions, Locals, Shadowing},
+          {Shared, Functions, Junctions, Assume},
+          {Operations, Functions, Junctions, Quantifiers},
+          {Idle, Select, Functions, Constants}};
+}
+
 Choices::Choices(uint64_t seed) : state(seed) {
+  bool hasTheme = percent(30);
   for (size_t i = 0; i < stress.size(); ++i)
-    if (percent(chanceOf(static_cast<Feature>(i))))
-      stress[i] = percent(25) ? 3 : 1;
+    if (percent(chanceOf(static_cast<Feature>(i)) / (hasTheme ? 2 : 1)))
+      stress[i] = !hasTheme && percent(25) ? 3 : 1;
+  for (Feature feature : hasTheme ? pick(themes()) : std::vector<Feature>())
+    stress[static_cast<size_t>(feature)] = 3;
 }
 
 int Choices::below(int count) {

@@ -56,7 +56,7 @@ std::string randomFunction(Draft &draft, Scope &scope, const std::string &name) 
   Callable function = signatureOf(choices, name, [&] { return writer.localType(); });
   function.needs = inner.rights;
   std::string head = headOf(function, inner, writer);
-  std::string body = bodyOf(writer, choices.between(function.result ? 0 : 1, 2));
+  std::string body = bodyOf(writer, choices.between(function.result ? 0 : 1, writer.isPlain ? 3 : 2));
   function.takesSteps = body.find(scope.ownAction) != std::string::npos;
   scope.callables.push_back(function);
   return head + body;
@@ -102,6 +102,11 @@ static bool isSmall(const Type &type) {
   return type.isFinite() && type.valueCount() <= 4;
 }
 
+/// Lines that end with a declaration, ready for one more name in it.
+static std::string continued(const std::string &lines) {
+  return lines.substr(0, lines.rfind(';')) + ", ";
+}
+
 static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
   Choices &choices = draft.choices;
   std::vector<Type> types;
@@ -114,9 +119,11 @@ static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
   int number = 0;
   for (const Type &type : types) {
     std::string name = number == 1 && choices.uses(Feature::Shadowing, 4) ? "s0" : concat({"v", number});
+    bool sharesLine = number > 0 && types[number - 1].name == type.name && choices.percent(40);
     ++number;
     bool isUnset = draft.leavesUnset(type);
-    text += concat({type.declaring(name), isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
+    text = sharesLine ? continued(text) + name + type.sizes() : text + type.declaring(name);
+    text += concat({isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     scope.variables.push_back({name, type, Variable::Kind::Own, 2});
   }
   return text;
@@ -141,7 +148,9 @@ static std::string readingDeclarations(Draft &draft, Scope &scope) {
   draft.noteUnset(first.type);
   if (draft.choices.percent(65)) {
     Type type = draft.palette.pick(isSmall);
-    text += StatementWriter(draft, scope).declaration("u1", type, Variable::Kind::Own) + "\n";
+    std::string line = StatementWriter(draft, scope).declaration("u1", type, Variable::Kind::Own) + "\n";
+    bool sharesLine = type.name == first.type.name && draft.choices.percent(40);
+    text = sharesLine ? continued(text) + line.substr(type.name.size() + 1) : text + line;
     draft.noteUnset(type);
   }
   return text;

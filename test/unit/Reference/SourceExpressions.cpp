@@ -188,12 +188,14 @@ std::string ExpressionWriter::quantifier(int depth) {
   scope.rights.spend();
   size_t outer = scope.variables.size();
   std::string name = concat({"q", static_cast<int>(outer)});
-  Type domain = draft.palette.pick([](const Type &type) { return type.kind == Kind::Enum; });
+  Type domain = draft.palette.enumeration();
   std::string head, body;
   auto isMember = [&](const Type &type) { return type == domain; };
   if (domain.kind == Kind::Enum && canRead(isMember) && choices.percent(50)) {
     head = concat({"[", name, ":", domain.name, "]"});
-    body = concat({read(isMember).text, " != ", name, " || ", operand(condition(depth - 1))});
+    body = concat({read(isMember).text, " != ", name, " || "});
+    scope.variables.push_back({name, domain, Variable::Kind::Constant, 4});
+    body += operand(condition(depth - 1));
   } else {
     int high = choices.pick<int>({1, 1, 1, 1, 2, 0, -1});
     Type range = Type::range(0, high);

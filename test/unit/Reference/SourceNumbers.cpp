@@ -86,10 +86,10 @@ Number ExpressionWriter::number(int depth) {
 
 Number ExpressionWriter::constant() {
   std::vector<Number> found = {literalOf(choices.between(0, 2))};
-  if (Type set = draft.palette.pick([](const Type &type) { return type.kind == Kind::Enum; }); set.kind == Kind::Enum)
+  if (Type set = draft.palette.enumeration(); set.kind == Kind::Enum)
     found.push_back({"#" + set.name, set.high + 1, set.high + 1});
   for (const Variable &variable : scope.variables)
-    if (variable.kind == Variable::Kind::Constant)
+    if (variable.kind == Variable::Kind::Constant && variable.type.isNumber())
       found.push_back(numberOf({variable.name, variable.type, true}));
   return choices.pick(found);
 }

@@ -86,6 +86,15 @@ struct Scope {
   std::string ownAction;
   /// Code may go to ERROR only if this is set.
   bool mayFail = false;
+
+  /// Keeps only so many variables. Those that the others have hidden are likely to be used next.
+  void leaveBlock(size_t outer) {
+    for (size_t kept = 0; kept < outer; ++kept)
+      for (size_t gone = outer; gone < variables.size(); ++gone)
+        if (variables[kept].name == variables[gone].name && variables[kept].weight != 0)
+          variables[kept].weight = 20;
+    variables.resize(outer);
+  }
 };
 
 /// What all parts of a model have in common.

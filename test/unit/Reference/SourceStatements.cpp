@@ -52,7 +52,14 @@ std::string StatementWriter::sequence(int count, int depth) {
   for (int i = 0; i < count; ++i) {
     if (choices.uses(Feature::Locals, isPlain ? 45 : 15)) {
       std::string name = localName();
-      text += declaration(name, localType(), Variable::Kind::Local) + "\n";
+      Type type = localType();
+      text += declaration(name, type, Variable::Kind::Local);
+      if (choices.percent(12)) {
+        text.back() = ',';
+        name = localName();
+        text += declaration(name, type, Variable::Kind::Local).substr(type.name.size());
+      }
+      text += "\n";
     }
     text += statement(depth) + "\n";
   }
@@ -64,7 +71,7 @@ std::string StatementWriter::lines(int depth, bool mayJump) {
   std::string text = sequence(choices.pick<int>({1, 1, 2}), depth);
   if (mayJump && canJump() && choices.uses(Feature::Jumps, 15))
     text += jump() + "\n";
-  scope.variables.resize(outer);
+  scope.leaveBlock(outer);
   return text;
 }
 
@@ -231,15 +238,16 @@ std::string StatementWriter::countingLoop(int depth) {
     bool isHidden = std::any_of(&variable + 1, &std::as_const(scope.variables).back() + 1,
                                 [&](const Variable &later) { return later.name == variable.name; });
     if (variable.type.isArray() && !isHidden && (variable.kind != Variable::Kind::Shared || scope.rights.mayShare))
-      arrays.push_back(variable);
+      arrays.insert(arrays.end(), variable.weight, variable);
   }
   std::optional<Variable> array;
   if (!arrays.empty() && choices.percent(80))
     array = choices.pick(arrays);
   int rounds = array ? array->type.high + 1 : choices.between(1, 2);
   std::string bound = concat({rounds});
+  auto isLarger = [&](const Type &type) { return isBound(type) && type.high > rounds; };
   if (expressions.canRead(isBound) && choices.percent(65)) {
-    Term limit = expressions.read(isBound, 0);
+    Term limit = array && expressions.canRead(isLarger) ? expressions.read(isLarger, 0) : expressions.read(isBound, 0);
     if (!array || limit.type.high <= rounds || scope.mayFail || choices.percent(50)) {
       bound = limit.text;
       rounds = limit.type.high;
@@ -253,7 +261,11 @@ std::string StatementWriter::countingLoop(int depth) {
   scope.variables.push_back({counter, type, Variable::Kind::Counter, 2});
   if (array)
     scope.variables.push_back({concat({array->name, "[", counter, "]"}), array->type.parts.front(), array->kind, 6});
-  std::string body = loopBody(isFor ? "" : counter + "++;\n", depth);
+  std::string first = isFor ? "" : counter + "++;\n";
+  auto isElement = [&](const Type &other) { return other == array->type.parts.front(); };
+  if (array && expressions.canWrite(isElement) && choices.percent(40))
+    first = concat({expressions.target(isElement, 0).text, " = ", scope.variables.back().name, ";\n"});
+  std::string body = loopBody(first, depth);
   scope.variables.resize(outer);
   if (isFor)
     return concat({"for (", start, "; ", test, "; ", counter, "++) ", body});

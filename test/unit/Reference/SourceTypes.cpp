@@ -95,8 +95,14 @@ void Palette::addRecord() {
 
 void Palette::addArrays() {
   Type element = pick([](const Type &type) { return type.kind != Kind::Real && type.valueCount() <= 9; });
+  // The translation takes an element outside of its array for 0, which shows only in a range without that value.
+  if (choices.uses(Feature::Loops, 20))
+    element = types.emplace_back(Type::range(1, choices.between(2, 3)));
   Type array = Type::arrayOf(element, element.valueCount() > 4 ? 2 : choices.pick<int>({1, 2, 2, 2, 2, 3}));
   types.insert(types.end(), 2 + choices.weight(Feature::Arrays, 1), array);
+  // A loop that counts up to such a number can pass the end of the array.
+  if (choices.uses(Feature::Loops, 25))
+    types.insert(types.end(), 2, Type::range(0, array.high + 2));
   if (array.valueCount() <= 9 && choices.percent(30))
     types.insert(types.end(), 2, Type::arrayOf(array, 2));
 }
@@ -109,6 +115,10 @@ Type Palette::pick(TypeTest test) {
 
 Type Palette::any() {
   return choices.pick(types);
+}
+
+Type Palette::enumeration() {
+  return pick([](const Type &type) { return type.kind == Kind::Enum; });
 }
 
 Type Palette::small() {

@@ -47,6 +47,8 @@ public:
   /// A type that passes the test, or `bool` if there is none.
   Type pick(TypeTest test);
   Type any();
+  /// It is `bool` if the model has none.
+  Type enumeration();
   /// A finite type with so few values that a variable can start with all of them.
   Type small();
   /// A constant of the type, which is often at an end of its range.

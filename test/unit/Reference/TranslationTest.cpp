@@ -17,7 +17,7 @@ namespace {
 
 constexpr size_t MaxStates = 200;
 
-/// Compares the system alone, and beside each property of its goals. There is no result if the text is refused.
+/// Compares the system alone, and what each goal asks about. There is no result if the text is refused.
 std::optional<BehaviorComparison> compareAll(LoweredText &text) {
   if (!text.ok())
     return std::nullopt;
@@ -26,10 +26,11 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
   for (const Goal &goal : text.model().goals) {
     if (!all.difference.empty() || !text.ok())
       break;
-    BehaviorComparison watched = compareBehavior(system, goal.property.text, *text.lowering, MaxStates);
+    BehaviorComparison watched =
+        compareBehavior(*text.model().findSystem(goal.subject.text), goal.property.text, *text.lowering, MaxStates);
     all.isComplete &= watched.isComplete;
     if (!watched.difference.empty())
-      all.difference = "with " + goal.property.text.str() + ":\n" + watched.difference;
+      all.difference = (goal.subject.text + " " + goal.property.text + ":\n").str() + watched.difference;
   }
   return text.ok() ? std::optional(all) : std::nullopt;
 }

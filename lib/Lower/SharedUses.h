@@ -1,0 +1,16 @@
+//===- SharedUses.h - Whether code uses shared variables ------------------===//
+
+#ifndef TENON_LIB_LOWER_SHAREDUSES_H
+#define TENON_LIB_LOWER_SHAREDUSES_H
+
+#include "tenon/Sema/ComponentModel.h"
+
+namespace tenon {
+
+/// Whether a component names a shared variable in code that constants do not rule out. Its program cannot tell, because
+/// a step that ranges make trivial or impossible no longer has the variable. The time is linear in its statements.
+bool usesSharedVariables(const ComponentModel &component);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_SHAREDUSES_H
