@@ -50,8 +50,10 @@ ExitCode runFmt(Session &session) {
     }
     if (options.inPlace && !changed)
       continue;
-    if (Error problem = writeNewVersion(options.inPlace ? file : options.output, file, *text))
-      return session.fail(std::move(problem));
+    if (Error problem = writeNewVersion(options.inPlace ? file : options.output, file, *text)) {
+      session.fail(std::move(problem));
+      good = false;
+    }
   }
   if (!good)
     return ExitCode::BadInput;

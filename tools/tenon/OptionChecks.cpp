@@ -220,7 +220,7 @@ static bool checkMan(const Options &options) {
   return true;
 }
 
-bool checkArguments(const Options &options) {
+static bool checkUsage(const Options &options) {
   size_t count = options.arguments.size();
   if (!checkOutput(options))
     return false;
@@ -277,6 +277,33 @@ bool checkArguments(const Options &options) {
     return checkMan(options);
   }
   llvm_unreachable("all commands are covered");
+}
+
+/// Whether the command writes the file of -o, into a folder that has to be there from the start.
+static bool needsOutputFile(const Options &options) {
+  switch (options.command) {
+  case Command::Animate:
+  case Command::Lsp:
+    return false;
+  case Command::Fmt:
+    return !options.inPlace && !options.checkFormat;
+  case Command::Grade: // It creates the folder of the pages, and looks at the file then.
+    return options.pages.empty();
+  case Command::Man:
+    return !sys::fs::is_directory(options.output);
+  default:
+    return true;
+  }
+}
+
+bool checkArguments(const Options &options) {
+  if (!checkUsage(options))
+    return false;
+  Error error = needsOutputFile(options) ? checkWritable(options.output) : Error::success();
+  if (!error)
+    return true;
+  errs() << "tenon: " << toString(std::move(error)) << '\n';
+  return false;
 }
 
 } // namespace tenon::driver

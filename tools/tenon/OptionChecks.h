@@ -12,8 +12,8 @@ namespace tenon::driver {
 /// Prints a mistake in the use of the command line, and returns false.
 bool usageError(const llvm::Twine &message);
 
-/// Whether the command's arguments are those that it needs and its options go together; otherwise the mistake is
-/// printed.
+/// Whether the command's arguments are those that it needs, its options go together, and its output can be written;
+/// otherwise the mistake is printed.
 bool checkArguments(const Options &options);
 
 /// Fails if an output would replace one of the inputs that are known so far. Writing it would fail, too

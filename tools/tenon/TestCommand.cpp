@@ -94,22 +94,6 @@ static void protectFromOutputs(const Options &options, const std::string &input)
       noteInput(input);
 }
 
-/// Tries to write a file, and leaves it as it is. A pipe is not opened, since its reader would take that for the end.
-static Error checkWritable(StringRef path) {
-  sys::fs::file_status status;
-  if (path.empty() || path == "-" || (!sys::fs::status(path, status) && is_other(status)))
-    return Error::success();
-  bool isOpen = false;
-  Error error = writeOutput(path, [&](raw_ostream &) {
-    isOpen = true;
-    return problem("this was only a trial");
-  });
-  if (!isOpen)
-    return error;
-  consumeError(std::move(error));
-  return Error::success();
-}
-
 /// In `--junit *.fsp`, the first model is not an input, and would be lost.
 static Error checkIsEarlierXml(StringRef path) {
   if (!fileIdentity(path) || path == "-" || path.ends_with_insensitive(".xml"))
@@ -124,8 +108,9 @@ static bool checkSuiteOutputs(const Session &session) {
   const Options &options = session.options();
   if (!session.checkOutputs())
     return false;
-  Error error = joinErrors(checkIsEarlierXml(options.junit),
-                           joinErrors(checkWritable(options.junit), checkWritable(options.output)));
+  if (options.junit.empty())
+    return true;
+  Error error = joinErrors(checkIsEarlierXml(options.junit), checkWritable(options.junit));
   return session.finish(std::move(error)) == ExitCode::Success;
 }
 

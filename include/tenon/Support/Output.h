@@ -14,11 +14,15 @@ namespace tenon {
 /// content is complete, and keeps its permissions; devices and pipes are written directly. A failure (a full disk, a
 /// closed pipe, a directory) is an error that names the file, and leaves an existing file as it was.
 ///
-/// A file that the run has read is not replaced, as checkReplaceable() says.
+/// A file that is read-only is not replaced, and neither is one that the run has read, as checkReplaceable() says.
 llvm::Error writeOutput(llvm::StringRef path, llvm::function_ref<llvm::Error(llvm::raw_ostream &)> write);
 
 /// Writes a repaired or formatted version of the file `source`. This is the only output that may replace that file.
 llvm::Error writeNewVersion(llvm::StringRef path, llvm::StringRef source, llvm::StringRef text);
+
+/// Fails as writeOutput() would before its first byte, and leaves the file as it is. A pipe is not opened, since its
+/// reader would take that for the end.
+llvm::Error checkWritable(llvm::StringRef path);
 
 /// Fails if `path` is, by whatever name or link, an input of this run (Input.h) other than `source`.
 llvm::Error checkReplaceable(llvm::StringRef path, llvm::StringRef source = "");
