@@ -1,6 +1,5 @@
 # Finds everything that Tenon is built from, and names all that is missing in one message. It defines the targets
-# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::minizip and tenon::libz, and the
-# command TENON_ANTLR.
+# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc and tenon::libz, and the command TENON_ANTLR.
 
 # Notes that `what` is missing, with its packages in Debian and in conda-forge.
 macro(tenon_lacks what debian conda)
@@ -130,11 +129,6 @@ endif()
 tenon_find_library(libz zlib.h z STATIC)
 if(NOT TARGET tenon::libz)
   tenon_lacks("zlib (LIBZ_INCLUDE_DIR, LIBZ_LIBRARY)" zlib1g-dev zlib)
-endif()
-
-tenon_find_library(minizip minizip/unzip.h minizip STATIC)
-if(NOT TARGET tenon::minizip)
-  tenon_lacks("MiniZip (MINIZIP_INCLUDE_DIR, MINIZIP_LIBRARY)" libminizip-dev minizip)
 endif()
 
 tenon_find_library(utf8proc utf8proc.h utf8proc STATIC)

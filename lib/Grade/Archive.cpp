@@ -1,13 +1,12 @@
 //===- Archive.cpp - The files in a ZIP archive ---------------------------===//
 
 #include "SavedFiles.h"
+#include "ZipFormat.h"
 
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
-
-#include <minizip/unzip.h>
 
 using namespace llvm;
 
@@ -24,80 +23,60 @@ constexpr unsigned MaxNesting = 3;
 
 } // namespace
 
-/// MiniZip reads an archive through these functions, so that an inner one need not be on the disk.
-static zlib_filefunc64_def functionsToRead(FILE *stream) {
-  zlib_filefunc64_def all{};
-  all.opaque = stream;
-  all.zopen64_file = [](void *file, const void *, int) { return file; };
-  all.zclose_file = [](void *, void *file) { return fclose(static_cast<FILE *>(file)); };
-  all.zerror_file = [](void *, void *file) { return ferror(static_cast<FILE *>(file)); };
-  all.ztell64_file = [](void *, void *file) -> ZPOS64_T { return ftello(static_cast<FILE *>(file)); };
-  all.zread_file = [](void *, void *file, void *buffer, unsigned long size) -> unsigned long {
-    return fread(buffer, 1, size, static_cast<FILE *>(file));
-  };
-  all.zseek64_file = [](void *, void *file, ZPOS64_T offset, int origin) -> long {
-    return fseeko(static_cast<FILE *>(file), off_t(offset), origin);
-  };
-  return all;
-}
-
 bool isArchiveName(StringRef path) {
   return path.ends_with_insensitive(".zip");
 }
 
-/// It lies below the archive, whatever dots and slashes the name has. It is empty for litter.
-static std::string pathOfEntry(std::string path, StringRef name) {
+/// The path lies below the archive, whatever dots and slashes the name has. A folder of litter stands for all in it.
+static SavedFile fileOfEntry(const std::string &archive, const ZipEntry &entry) {
   SmallVector<StringRef> parts;
-  SplitString(name, parts, "/\\");
+  SplitString(entry.name, parts, "/\\");
   erase_if(parts, [](StringRef part) { return part == "." || part == ".."; });
-  return parts.empty() || any_of(parts, isLitter) ? "" : path.append("/" + canonicalName(join(parts, "/")));
+  if (parts.empty() && !entry.isFolder)
+    parts.push_back("unnamed");
+  SavedFile file{archive, entry.time, entry.isFolder};
+  for (StringRef part : parts) {
+    file.path += "/" + canonicalName(part);
+    file.isLitter = isLitter(part);
+    if (file.isLitter)
+      break;
+  }
+  return file;
 }
 
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files);
 
-static Error readEntry(unzFile zip, const unz_file_info64 &entry, SavedFile &file, unsigned depth, Allowance &left,
+static Error readEntry(const ZipEntry &entry, SavedFile &file, unsigned depth, Allowance &left,
                        std::vector<SavedFile> &files) {
   bool isArchive = isArchiveName(file.path);
   if (isArchive && depth == MaxNesting)
     return problem("archives may be nested at most " + Twine(MaxNesting) + " deep");
-  if (uint64_t most = isArchive ? OfStudent.bytes : MaxSavedBytes; entry.uncompressed_size > most)
-    return problem("it is larger than " + Twine(most >> 20) + " MiB");
-  if (entry.flag & 1 || unzOpenCurrentFile(zip) != UNZ_OK)
-    return problem("it has a password, is damaged, or is packed with another method than Deflate");
-  // No more than the declared size is unpacked.
-  left.bytes -= int64_t(entry.uncompressed_size);
-  std::string bytes(entry.uncompressed_size, 0);
-  int count = bytes.empty() ? 0 : unzReadCurrentFile(zip, bytes.data(), unsigned(bytes.size()));
-  if (unzCloseCurrentFile(zip) != UNZ_OK || count != int(bytes.size()))
-    return problem("it is damaged");
-  return isArchive ? listArchive(file.path, bytes, depth + 1, OfStudent, left, files)
-                   : savedText(bytes).moveInto(file.text);
+  if (entry.isLink)
+    return problem("it is a link");
+  Expected<std::string> bytes = unpackZipEntry(entry, isArchive ? OfStudent.bytes : MaxSavedBytes, left.bytes);
+  if (!bytes)
+    return bytes.takeError();
+  return isArchive ? listArchive(file.path, *bytes, depth + 1, OfStudent, left, files)
+                   : savedText(std::move(*bytes)).moveInto(file.text);
 }
 
 /// The work is charged to `outer` even if it fails.
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files) {
-  zlib_filefunc64_def functions = functionsToRead(fmemopen(const_cast<char *>(bytes.data()), bytes.size(), "r"));
-  std::unique_ptr<void, int (*)(unzFile)> zip(unzOpen2_64("", &functions), unzClose);
-  unz_global_info64 all{};
-  if (!zip || unzGetGlobalInfo64(zip.get(), &all) != UNZ_OK)
-    return problem("it is no ZIP archive, or is damaged");
+  Expected<std::vector<ZipEntry>> entries = readZipDirectory(bytes);
+  if (!entries)
+    return entries.takeError();
   Allowance left = limit;
   std::vector<SavedFile> found;
-  uint64_t done = 0;
-  for (; done < all.number_entry && left.bytes >= 0 && --left.files >= 0; ++done) {
-    unz_file_info64 entry{};
-    std::array<char, 4096> name{};
-    if ((done == 0 ? unzGoToFirstFile : unzGoToNextFile)(zip.get()) != UNZ_OK ||
-        unzGetCurrentFileInfo64(zip.get(), &entry, name.data(), name.size() - 1, nullptr, 0, nullptr, 0) != UNZ_OK)
+  for (const ZipEntry &entry : *entries) {
+    if (left.bytes < 0 || --left.files < 0)
       break;
-    SavedFile file{pathOfEntry(path, name.data()), int64_t(entry.dosDate), StringRef(name.data()).ends_with("/")};
+    SavedFile file = fileOfEntry(path, entry);
     left.bytes -= int64_t(file.path.size());
-    if (file.path.empty())
-      continue;
-    if (!file.isFolder && (isArchiveName(file.path) || isModelName(file.path) || file.path.ends_with(".aut")))
-      file.problem = toString(readEntry(zip.get(), entry, file, depth, left, found));
+    if (!file.isFolder && !file.isLitter &&
+        (isArchiveName(file.path) || isModelName(file.path) || file.path.ends_with(".aut")))
+      file.problem = toString(readEntry(entry, file, depth, left, found));
     file.isFolder |= isArchiveName(file.path) && file.problem.empty();
     found.push_back(std::move(file));
   }
@@ -105,8 +84,6 @@ static Error listArchive(const std::string &path, StringRef bytes, unsigned dept
   if (left.bytes < 0 || left.files < 0)
     return problem("it holds more than " + (left.bytes < 0 ? std::to_string(limit.bytes >> 20) + " MiB"
                                                            : std::to_string(limit.files) + " files"));
-  if (done < all.number_entry)
-    return problem("it is damaged");
   std::ranges::move(found, std::back_inserter(files));
   return Error::success();
 }

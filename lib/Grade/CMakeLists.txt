@@ -1,2 +1,2 @@
 tenon_add_library(Grade OPTIMIZE g DEPENDS Support Syntax Sema Lts Lower Check Behavior Edit Repair Emit)
-target_link_libraries(tenonGrade PRIVATE tenon::minizip tenon::libz)
+target_link_libraries(tenonGrade PRIVATE tenon::libz)

@@ -86,30 +86,32 @@ static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, H
   return result.get();
 }
 
-/// Without workers, only the steps that ask a budget can be limited.
-static Expected<std::vector<Submission>> markHere(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
-                                                  const Budget &budget) {
-  std::vector<Submission> results;
-  for (const HandedFile &file : files) {
+/// A result for each file, which is missing if its work was not finished.
+using MarkedFiles = std::vector<std::optional<Submission>>;
+
+/// Without workers, only the steps that ask a budget can be limited. Returns why it has stopped early, or nothing.
+static std::string markHere(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+                            MarkedFiles &results) {
+  for (auto [file, result] : zip(files, results)) {
     Budget limits;
     limits.inherit(budget);
     limits.setTimeout(exercise.options.seconds);
     limits.setMaxMemory(exercise.options.memory);
-    results.push_back(markFile(exercise, file, level, limits));
+    Submission marked = markFile(exercise, file, level, limits);
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
-      return createStringError(make_error_code(std::errc::operation_canceled), budget.describe(limit));
+      return budget.describe(limit);
+    result = std::move(marked);
   }
-  return results;
+  return "";
 }
 
-/// The results are in the order of the files.
-static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
-                                                   const Budget &budget) {
-  if (!hasWorkers())
-    return markHere(exercise, files, level, budget);
-  std::vector<Submission> results(files.size(), undecidedBecause("the process that graded it broke down"));
+/// Returns why it has stopped early, or nothing.
+static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+                             MarkedFiles &results) {
   std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
   for (size_t next = 0; next < files.size() || !running.empty();) {
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      return budget.describe(limit);
     for (; next < files.size() && running.size() < exercise.options.jobs; ++next) {
       std::unique_ptr<Worker> worker = Worker::start([&] {
         Submission result = markWithinLimits(exercise, files[next], level);
@@ -122,29 +124,39 @@ static Expected<std::vector<Submission>> markApart(Exercise &exercise, ArrayRef<
         break;
       running.emplace_back(next, std::move(worker));
     }
-    if (Budget::Limit limit = budget.exceeded(); running.empty() || limit != Budget::Limit::None)
-      return createStringError(make_error_code(std::errc::operation_canceled),
-                               running.empty() ? describeShortage(Shortage::Threads) : budget.describe(limit));
+    if (running.empty())
+      return describeShortage(Shortage::Threads);
     auto workers = to_vector<8>(map_range(running, [](const auto &entry) { return entry.second.get(); }));
     if (std::optional<size_t> ended = Worker::waitForAny(workers, /*milliseconds=*/100)) {
       if (const std::optional<std::string> &answer = workers[*ended]->answer())
-        Parcel{*answer, 0}.carry(results[running[*ended].first]);
+        Parcel{*answer, 0}.carry(results[running[*ended].first].emplace());
       running.erase(running.begin() + ptrdiff_t(*ended));
     }
   }
-  for (auto [file, result] : zip(files, results)) {
+  return "";
+}
+
+/// The results are in the order of the files. After a stop, which the book notes, nothing more is marked.
+static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
+                                       const Budget &budget, Gradebook &book) {
+  MarkedFiles results(files.size());
+  if (book.stopped.empty())
+    book.stopped = (hasWorkers() ? markApart : markHere)(exercise, files, level, budget, results);
+  Submission missing = undecidedBecause(book.stopped.empty() ? "the process that graded it broke down" : book.stopped);
+  std::vector<Submission> all;
+  for (std::optional<Submission> &result : results) {
+    all.push_back(std::move(result).value_or(missing));
     // The report is written by this process, which must not replace what its workers have read.
-    noteInput(file.path);
-    for_each(std::exchange(result.inputs, {}), noteInput);
+    for_each(std::exchange(all.back().inputs, {}), noteInput);
   }
-  return results;
+  return all;
 }
 
 /// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
-static Error addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector<Submission> &all,
-                      const Budget &budget) {
+static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector<Submission> &all, const Budget &budget,
+                     Gradebook &book) {
   if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
-    return Error::success();
+    return;
   std::vector<HandedFile> failed;
   std::vector<Submission *> places;
   for (auto [file, submission] : zip(files, all))
@@ -152,15 +164,12 @@ static Error addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vecto
       failed.push_back(file);
       places.push_back(&submission);
     }
-  std::vector<Submission> hinted;
-  if (Error error = markApart(exercise, failed, HintLevel::Edit, budget).moveInto(hinted))
-    return error;
+  std::vector<Submission> hinted = markAll(exercise, failed, HintLevel::Edit, budget, book);
   for (auto [place, submission] : zip(places, hinted))
     if (submission.status == place->status)
       *place = std::move(submission);
     else if (exercise.modes.partialCredit)
       place->remarks.push_back("the search for edits did not end, so it may deserve more: " + submission.reason);
-  return Error::success();
 }
 
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
@@ -176,7 +185,7 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
   for (Submission &submission : all) {
     if (std::string includer = includers.lookup(realPathOf(submission.file));
         submission.lacksSystem && !includer.empty()) {
-      book.skipped[submission.file] = "it has no " + book.system + ", and is included by " + includer;
+      book.skip(submission.file, "it has no " + book.system + ", and is included by " + includer);
       continue;
     }
     size_t number = numbers.try_emplace(submission.status + submission.likeness, numbers.size()).first->second;
@@ -206,13 +215,17 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
     return error;
   if (Error error = book.modes.byStudent ? findStudents(files, paths, book).moveInto(files) : Error::success())
     return error;
-  for (const HandedFile &file : files)
+  for (const auto &[path, skipped] : book.skipped)
+    if (skipped.mayBeSubmission)
+      book.notes.push_back("'" + path + "' is not graded: " + skipped.reason);
+  for (const HandedFile &file : files) {
     exercise.handedIn.push_back(realPathOf(file.path));
-  std::vector<Submission> all;
-  if (Error error = markApart(exercise, files, std::min(options.hints, HintLevel::Run), budget).moveInto(all))
+    noteInput(file.path);
+  }
+  if (Error error = options.beforeMarking ? options.beforeMarking() : Error::success())
     return error;
-  if (Error error = addHints(exercise, files, all, budget))
-    return error;
+  std::vector<Submission> all = markAll(exercise, files, std::min(options.hints, HintLevel::Run), budget, book);
+  addHints(exercise, files, all, budget, book);
   for (auto [file, submission] : zip(files, all)) {
     std::tie(submission.file, submission.student, submission.id) = std::tie(file.path, file.student, file.id);
     append_range(submission.remarks, file.remarks);

@@ -73,7 +73,7 @@ static std::vector<std::string> conditionsOf(const Submission &submission) {
 }
 
 /// That, and what is said about its text.
-static std::vector<std::string> remarksOn(const Submission &submission, HintLevel level) {
+static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book) {
   std::vector<std::string> remarks = conditionsOf(submission);
   if (!submission.reason.empty())
     remarks.push_back(submission.reason);
@@ -85,7 +85,8 @@ static std::vector<std::string> remarksOn(const Submission &submission, HintLeve
   for (const GradeHint &hint : submission.hints)
     remarks.push_back(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
                                         : formatv("line {0}: {1}", hint.line, hint.edit).str());
-  if (level >= HintLevel::Place && submission.status == "failed" && submission.hints.empty())
+  if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == "failed" &&
+      submission.hints.empty())
     remarks.emplace_back("no small edit was found that mends it");
   return remarks;
 }
@@ -130,7 +131,7 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
       if (std::string run = runText(mark); !run.empty() && !passes)
         lines.push_back(criterion.name + ": " + run);
     for (const Submission &submission : group)
-      for (const std::string &remark : passes ? conditionsOf(submission) : remarksOn(submission, book.hints))
+      for (const std::string &remark : passes ? conditionsOf(submission) : remarksOn(submission, book))
         lines.push_back(remark.starts_with(submission.file + ":") ? remark : whose(submission) + ": " + remark);
     if (!lines.empty())
       os << '\n' << groupTitle(book, number) << '\n';
@@ -138,8 +139,8 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
       os << "  " << oneLine(line) << '\n';
   }
   os << '\n';
-  for (const auto &[file, reason] : book.skipped)
-    os << "skipped " << oneLine(file) << ": " << oneLine(reason) << '\n';
+  for (const auto &[file, skipped] : book.skipped)
+    os << "skipped " << oneLine(file) << ": " << oneLine(skipped.reason) << '\n';
   os << countOf(count, "submission") << " in " << countOf(book.groups.size(), "group") << ": " << passed << " passed\n";
 }
 
@@ -174,11 +175,12 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
           runs.push_back(criterion.name + ": " + run);
       }
       os << std::string(book.criteria.size() - submission.marks.size() + 1, ',') << csvCell(join(runs, " | ")) << ','
-         << csvCell(join(remarksOn(submission, book.hints), " | ")) << "\r\n";
+         << csvCell(join(remarksOn(submission, book), " | ")) << "\r\n";
     }
-  for (const auto &[file, reason] : book.skipped)
+  for (const auto &[file, skipped] : book.skipped)
     if (!book.modes.byStudent)
-      os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(reason) << "\r\n";
+      os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(skipped.reason)
+         << "\r\n";
 }
 
 static void writeSubmission(const Gradebook &book, const Submission &submission, size_t group, json::OStream &json) {
@@ -233,9 +235,12 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
           json.object([&] { writeSubmission(book, submission, number + 1, json); });
     });
     json.attributeArray("skipped", [&] {
-      for (const auto &[file, reason] : book.skipped)
-        json.value(json::Object{{"file", utf8(file)}, {"reason", utf8(reason)}});
+      for (const auto &[file, skipped] : book.skipped)
+        json.value(json::Object{
+            {"file", utf8(file)}, {"reason", utf8(skipped.reason)}, {"may_be_submission", skipped.mayBeSubmission}});
     });
+    if (!book.stopped.empty())
+      json.attribute("stopped", book.stopped);
   });
 }
 
@@ -287,7 +292,7 @@ static void writeMember(const Gradebook &book, const Submission &submission, siz
     os << "<p>" << html(mark.reason) << "</p>\n";
   }
   os << "</div><div>\n";
-  for (const std::string &remark : remarksOn(submission, book.hints))
+  for (const std::string &remark : remarksOn(submission, book))
     os << "<p><b>" << html(remark) << "</b></p>\n";
   os << "<ol>\n";
   int number = 0;
@@ -308,9 +313,15 @@ static bool isGradePage(const std::string &path) {
   return start && (*start)->getBuffer() == PageMark;
 }
 
-static Error writeGradePage(const std::string &path, const std::string &title, function_ref<void(raw_ostream &)> body) {
+static Error checkIsNoOtherFile(const std::string &path) {
   if (sys::fs::exists(path) && !isGradePage(path))
     return problem("'" + path + "' would be replaced, which 'tenon grade' has not written");
+  return Error::success();
+}
+
+static Error writeGradePage(const std::string &path, const std::string &title, function_ref<void(raw_ostream &)> body) {
+  if (Error error = checkIsNoOtherFile(path))
+    return error;
   return writeOutput(path, [&](raw_ostream &os) {
     body(os << PageMark << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
     return Error::success();
@@ -328,16 +339,36 @@ static std::string pageNameOf(const Submission &submission, StringSet<> &taken) 
   return "student-" + stem + ".html";
 }
 
-Error writeGradePages(const Gradebook &book, StringRef folder) {
-  if (std::error_code error = sys::fs::create_directories(folder))
-    return problem("cannot write '" + folder + "': " + error.message());
-  // A page that is left over could hold hints of a higher level.
+static std::vector<std::string> earlierPagesIn(StringRef folder) {
   static const Regex PageName("^(group-[0-9]+|student-.*)[.]html$");
+  std::vector<std::string> pages;
   std::error_code unread;
   for (sys::fs::directory_iterator entry(folder, unread), end; !unread && entry != end; entry.increment(unread))
     if (PageName.match(sys::path::filename(entry->path())) && isGradePage(entry->path()))
-      if (std::error_code failure = sys::fs::remove(entry->path()))
-        return problem("cannot remove '" + entry->path() + "': " + failure.message());
+      pages.push_back(entry->path());
+  std::ranges::sort(pages);
+  return pages;
+}
+
+Error prepareGradePages(StringRef folder) {
+  if (std::error_code error = sys::fs::create_directories(folder))
+    return problem("cannot write '" + folder + "': " + error.message());
+  for (const std::string &page : earlierPagesIn(folder))
+    if (Error error = checkWritable(page))
+      return error;
+  std::string index = (folder + "/index.html").str();
+  if (Error error = checkIsNoOtherFile(index))
+    return error;
+  return checkWritable(index);
+}
+
+Error writeGradePages(const Gradebook &book, StringRef folder) {
+  if (Error error = prepareGradePages(folder))
+    return error;
+  // A page that is left over could hold hints of a higher level.
+  for (const std::string &page : earlierPagesIn(folder))
+    if (std::error_code failure = sys::fs::remove(page))
+      return problem("cannot remove '" + page + "': " + failure.message());
   std::string index;
   StringSet<> taken;
   // A student's page has neither a link to another one nor the group, so that it can be sent as it is.

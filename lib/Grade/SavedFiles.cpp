@@ -55,11 +55,30 @@ Expected<std::string> savedText(std::string bytes) {
 }
 
 bool isLitter(StringRef name) {
-  return name.starts_with(".") || name == "__MACOSX";
+  return is_contained(
+      {"__macosx", ".ds_store", "thumbs.db", "desktop.ini", ".git", ".hg", ".svn", ".history", ".ipynb_checkpoints"},
+      name.lower());
+}
+
+bool isSourceName(StringRef path) {
+  return path.ends_with_insensitive(".fsp") || path.ends_with_insensitive(".lts");
 }
 
 bool isModelName(StringRef path) {
   return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
+}
+
+/// Without students, nothing tells hidden work from a backup. So it is not graded, but named. macOS keeps the
+/// attributes of a file in one whose name begins with `._`.
+static void passOverHidden(const std::string &path, bool isInClass, ArrayRef<std::string> ofExercise, Gradebook &book) {
+  bool hasModel = sys::fs::is_directory(path) ? any_of(modelsBelow(path, ofExercise), isSourceName)
+                                              : isSourceName(path) && !sys::path::filename(path).starts_with("._");
+  if (hasModel)
+    book.skip(path, "it is hidden", /*mayBeSubmission=*/isInClass);
+}
+
+static void passOverLink(const std::string &path, ArrayRef<std::string> ofExercise, Gradebook &book) {
+  book.skip(path, "it is a link", book.modes.byStudent && !is_contained(ofExercise, realPathOf(path)));
 }
 
 /// Each folder right below the one that was named is the home of all that it holds.
@@ -70,21 +89,25 @@ static void addFolder(const std::string &folder, const std::string &home, ArrayR
   std::error_code error;
   for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
     const std::string &path = entry->path();
-    if (isLitter(sys::path::filename(path)))
-      continue;
-    if (sys::fs::is_symlink_file(path))
-      book.skipped[path] = "it is a link";
+    StringRef name = sys::path::filename(path);
+    if (isLitter(name)) {
+      if (book.modes.byStudent)
+        book.skip(path, LitterReason);
+    } else if (sys::fs::is_symlink_file(path))
+      passOverLink(path, ofExercise, book);
+    else if (name.starts_with(".") && !book.modes.byStudent)
+      passOverHidden(path, /*isInClass=*/home.empty(), ofExercise, book);
     else if (sys::fs::is_directory(path))
       addFolder(path, home.empty() ? realPathOf(path) : home, ofExercise, book, found);
     else if (is_contained(ofExercise, realPathOf(path)))
-      book.skipped[path] = "it belongs to the exercise";
+      book.skip(path, "it belongs to the exercise");
     else if (!isModelName(path) && !book.modes.byStudent)
-      book.skipped[path] = "it does not end in .fsp, .lts or .txt";
+      book.skip(path, "it does not end in .fsp, .lts or .txt");
     else
       found.push_back({path, home.empty() ? realPathOf(folder) : home, home.empty()});
   }
   if (error)
-    book.skipped[folder] = error.message();
+    book.skip(folder, error.message(), /*mayBeSubmission=*/true);
 }
 
 std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::string> ofExercise) {
@@ -126,7 +149,11 @@ Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, A
   std::vector<HandedFile> found;
   for (const std::string &path : paths) {
     if (passesStudentsLink(path, book.exercise, paths)) {
-      book.skipped[path] = "it is a link";
+      passOverLink(path, ofExercise, book);
+      continue;
+    }
+    if (book.modes.byStudent && isLitter(sys::path::filename(path))) { // A shell expands `class/*` to `__MACOSX`, too.
+      book.skip(path, LitterReason);
       continue;
     }
     if (std::error_code error = sys::fs::access(path, sys::fs::AccessMode::Exist))
@@ -140,7 +167,8 @@ Expected<std::vector<HandedFile>> findSubmissions(ArrayRef<std::string> paths, A
   StringSet<> seen;
   erase_if(found, [&](const HandedFile &file) { return !seen.insert(realPathOf(file.path)).second; });
   if (found.empty() && !paths.empty() && book.skipped.contains(paths.front()))
-    return problem("there are no submissions: '" + paths.front() + "' is skipped: " + book.skipped[paths.front()]);
+    return problem("there are no submissions: '" + paths.front() +
+                   "' is skipped: " + book.skipped[paths.front()].reason);
   if (found.empty())
     return problem("there are no submissions: no file ends in .fsp, .lts or .txt");
   return found;

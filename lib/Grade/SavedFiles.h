@@ -16,8 +16,14 @@ struct SavedFile {
   int64_t time = 0; ///< It only serves to order the files of one folder or archive.
   bool isFolder = false;
   std::string text = {}, problem = {};
-  std::string name = {}; ///< What its author has called it.
-  uint64_t upload = 0;   ///< The number that Canvas has given it.
+  bool isLitter = false;
+  bool isModel = false;       ///< Its name or its text says so. It may have errors.
+  bool definesSystem = false; ///< It seems to define the system of the exercise.
+  std::string name = {};      ///< What its author has called it.
+  uint64_t upload = 0;        ///< The number that Canvas has given it.
+
+  /// Whether its text seems to include the file of this name.
+  bool includes(llvm::StringRef other) const { return llvm::StringRef(text).contains((other + "\"").str()); }
 };
 
 struct HandedFile {
@@ -30,8 +36,11 @@ struct HandedFile {
   std::vector<std::string> remarks = {};
 };
 
-/// Whether a file or folder of this name is one that a desktop leaves behind.
+/// Whether a file or folder of this name is one that a desktop, an editor or version control leaves behind.
 bool isLitter(llvm::StringRef name);
+inline constexpr llvm::StringLiteral LitterReason = "a tool has left it behind";
+/// Whether the name is one that only models have. Other text files may be models, too.
+bool isSourceName(llvm::StringRef path);
 bool isModelName(llvm::StringRef path);
 bool isArchiveName(llvm::StringRef path);
 
@@ -42,7 +51,7 @@ llvm::Expected<std::string> savedText(std::string bytes);
 
 /// The files, and the models in the folders, each once and in the order of names. Other files below the folders, those
 /// of the exercise among them, are noted in the book as skipped. So are links that a student may have made. When
-/// grading by student, all files and folders are listed.
+/// grading by student, all files and folders are listed, also hidden ones.
 llvm::Expected<std::vector<HandedFile>> findSubmissions(llvm::ArrayRef<std::string> paths,
                                                         llvm::ArrayRef<std::string> ofExercise, Gradebook &book);
 

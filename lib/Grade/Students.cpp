@@ -1,27 +1,20 @@
-//===- Students.cpp - Whose files are whose -------------------------------===//
+//===- Students.cpp - One model of each student ---------------------------===//
 
-#include "SavedFiles.h"
+#include "ClassLayout.h"
 
+#include "tenon/Emit/Report.h"
 #include "tenon/Support/Problem.h"
 #include "tenon/Syntax/Tokens.h"
 
-#include "tenon/Emit/Report.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Regex.h"
+
+#include <set>
 
 using namespace llvm;
 
 namespace tenon {
-
-/// What the path of a file tells.
-struct FileOwner {
-  std::string name, id;
-  std::string place;        ///< The student's own file or folder, on the way to the file.
-  std::string ownName = {}; ///< What the student has called that file.
-  uint64_t upload = 0;
-};
 
 /// An archive that can be read becomes a folder with its files.
 static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<SavedFile> &files) {
@@ -35,30 +28,6 @@ static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<
   return file;
 }
 
-/// The outermost name counts, because a student chooses the inner ones. Those of Canvas could be anybody's, so they
-/// count only in the folder of the class, and at the top of an archive that the teacher has named.
-static std::optional<FileOwner> exportedOwnerOf(const SavedFile &file, StringRef root, ArrayRef<std::string> named) {
-  static const Regex Moodle("^(.*)_([0-9]+)_assign(submission|feedback)_[a-z]+_?(.*)$");
-  static const Regex Canvas("^([^_]+(_[^_0-9][^_]*)*)_([0-9]+)_(([0-9]+)_(.+)|(text|link)[.]html)$");
-  static const Regex Again("-[0-9]+([.][^.]*)$"); // Canvas adds a number to the name of a second upload.
-  StringRef path = file.path;
-  for (StringRef part : split(path, "/")) {
-    StringRef place(path.begin(), part.end() - path.begin()), folder = sys::path::parent_path(place);
-    SmallVector<StringRef, 8> match;
-    if (Moodle.match(part, &match))
-      return FileOwner{join(split(match[1], "_"), " "), match[2].str(), place.str(), match[4].str()};
-    bool isFile = isArchiveName(part) || (place == path && !file.isFolder);
-    bool isAtTop = folder.size() <= root.size() || (isArchiveName(folder) && is_contained(named, folder));
-    if (uint64_t upload = 0; isFile && isAtTop && Canvas.match(part, &match)) {
-      match[1].consume_back_insensitive("_late");
-      to_integer(match[5], upload, 10);
-      return FileOwner{join(split(match[1], "_"), " "), match[3].str(), place.str(), Again.sub("\\1", match[6]),
-                       upload};
-    }
-  }
-  return std::nullopt;
-}
-
 /// Whether a text, which may have errors, has the head of a definition with this name. The time is linear.
 static bool seemsToDefine(StringRef text, StringRef name) {
   std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
@@ -70,38 +39,121 @@ static bool seemsToDefine(StringRef text, StringRef name) {
   return false;
 }
 
-/// Chooses the latest model that defines the system, or else the latest one that no other includes.
-static void chooseModel(HandedFile &work, Gradebook &book) {
+static void recognizeModel(SavedFile &file, StringRef system) {
+  StringRef text = file.text;
+  file.definesSystem = seemsToDefine(text, system);
+  file.isModel = !file.isFolder && (file.definesSystem || isSourceName(file.path) ||
+                                    (!file.path.ends_with(".aut") && text.contains('=') && text.contains("->")));
+}
+
+/// Of litter only its folder stays, which may be all that a student has handed in. macOS keeps the attributes of `x` in
+/// a binary file `._x`, but a student's name can begin in that way, too.
+static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
+  std::set<std::string> paths;
+  for (const SavedFile &file : files)
+    paths.insert(file.path);
+  for (SavedFile &file : files) {
+    StringRef name = sys::path::filename(file.path), folder = StringRef(file.path).drop_back(name.size());
+    bool hasAttributes =
+        !file.isFolder && name.consume_front("._") && (!file.problem.empty() || paths.contains((folder + name).str()));
+    if (!file.isLitter && !hasAttributes)
+      continue;
+    book.skip(file.path, LitterReason);
+    file = {.path = folder.rtrim('/').str(), .isFolder = true};
+  }
+  erase_if(files, [](const SavedFile &file) { return file.path.empty(); });
+}
+
+/// Adds the files of a student's shares to the work. Hidden ones count only if no other file is a model.
+static void collectFiles(ArrayRef<StudentShare> shares, HandedFile &work, Gradebook &book) {
+  std::vector<SavedFile> hidden;
+  for (const auto &[owner, place, files] : shares)
+    for (SavedFile file : files) {
+      if (file.isFolder)
+        continue;
+      file.name = place == file.path && !owner.ownName.empty() ? owner.ownName : sys::path::filename(file.path).str();
+      file.upload = owner.upload;
+      (StringRef(file.path).drop_front(place.size()).contains("/.") ? hidden : work.own).push_back(std::move(file));
+    }
+  auto isModel = std::mem_fn(&SavedFile::isModel);
+  if (none_of(work.own, isModel) && any_of(hidden, isModel))
+    append_range(work.own, hidden);
+  else
+    for (const SavedFile &file : hidden)
+      book.skip(file.path, "it is hidden");
+}
+
+/// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
+/// there is no model.
+static const SavedFile *chooseModel(HandedFile &work) {
   std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
     return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
   });
+  const SavedFile *chosen = nullptr;
   std::optional<std::tuple<bool, bool, bool>> best;
-  std::vector<StringRef> names;
+  StringSet<> names;
   size_t models = 0;
   for (const SavedFile &file : work.own) {
-    StringRef text = file.text, path = file.path;
-    bool isReplaced = file.upload && path.ends_with(file.name) && is_contained(names, file.name);
-    names.emplace_back(file.name);
+    bool isReplaced = !names.insert(file.name).second && file.upload && file.path.ends_with(file.name);
     if (!file.problem.empty())
       work.remarks.push_back(file.name + " was not read: " + file.problem);
-    bool defines = seemsToDefine(text, book.system);
-    bool isSource = path.ends_with_insensitive(".fsp") || path.ends_with_insensitive(".lts");
-    if (!defines && !isSource && (path.ends_with(".aut") || !text.contains('=') || !text.contains("->")))
+    if (!file.isModel || isReplaced)
       continue;
-    auto includesIt = [&](const SavedFile &one) { return StringRef(one.text).contains(file.name + '"'); };
-    models += size_t(!isReplaced && none_of(work.own, includesIt));
-    book.skipped[file.path] = "another file of this student is graded";
-    if (std::tuple rank(defines, defines || none_of(work.own, includesIt), isSource); !isReplaced && rank > best) {
+    bool isWhole = none_of(work.own, [&](const SavedFile &one) { return one.includes(file.name); });
+    models += size_t(isWhole);
+    if (std::tuple rank(file.definesSystem, file.definesSystem || isWhole, isSourceName(file.path)); rank > best) {
       best = rank;
-      work.path = file.path;
+      chosen = &file;
     }
   }
-  book.skipped.erase(work.path);
   if (models > 1)
     work.remarks.push_back("it is one of " + countOf(models, "model") + " that this student has handed in");
-  if (!best)
-    work.own = {{.path = work.path,
-                 .problem = "no model was handed in" + (names.empty() ? "" : ", only " + join(names, ", "))}};
+  return chosen;
+}
+
+/// Whether two solutions below one folder lie as those of two students would: in folders beside each other, or under
+/// two paths of the command line. Only an export can tell that they are one student's.
+static bool lieApart(StringRef one, StringRef other, ArrayRef<std::string> named) {
+  StringRef folder = sys::path::parent_path(one), otherFolder = sys::path::parent_path(other);
+  return (!isWithin(folder, otherFolder) && !isWithin(otherFolder, folder)) ||
+         none_of(named, [&](StringRef path) { return isWithin(one, path) && isWithin(other, path); });
+}
+
+/// Chooses the file that is graded for a student, and notes all others in the book.
+static HandedFile workOf(ArrayRef<StudentShare> shares, ArrayRef<std::string> named, Gradebook &book) {
+  const StudentShare &last = shares.back();
+  HandedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
+  collectFiles(shares, work, book);
+  const SavedFile *chosen = chooseModel(work);
+  bool isFolder = last.owner.source == FileOwner::Source::Plain && shares.size() == 1;
+  for (const SavedFile &file : work.own) {
+    if (&file == chosen)
+      continue;
+    if (!file.problem.empty())
+      book.skip(file.path, file.problem, mayBeSubmission(file));
+    else if (!file.isModel)
+      book.skip(file.path, "it is no model");
+    else if (isFolder && file.definesSystem && lieApart(file.path, chosen->path, named))
+      book.skip(file.path, "'" + last.place + "' is taken for one student, but may hold the work of several",
+                /*mayBeSubmission=*/true);
+    else
+      book.skip(file.path, "another file of this student is graded");
+  }
+  if (chosen) {
+    work.path = chosen->path;
+  } else {
+    std::string names = join(map_range(work.own, std::mem_fn(&SavedFile::name)), ", ");
+    work.own = {{.path = work.path, .problem = "no model was handed in" + (names.empty() ? "" : ", only " + names)}};
+  }
+  return work;
+}
+
+/// A link in a student's folder cannot stand for another student, so it matters only if its name is that of a model.
+static void excuseLinks(ArrayRef<StudentShare> shares, Gradebook &book) {
+  for (auto &[path, skipped] : book.skipped)
+    if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))
+      skipped.mayBeSubmission =
+          none_of(shares, [&link = path](const StudentShare &share) { return isWithin(link, share.place); });
 }
 
 Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, ArrayRef<std::string> paths,
@@ -111,40 +163,20 @@ Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, Arra
     files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));
   if (listed.size() == 1 && !files.back().problem.empty())
     return problem("cannot read '" + files.back().path + "': " + files.back().problem);
-  // The class is the innermost folder that holds all files.
-  std::optional<StringRef> common;
-  for (const SavedFile &file : files)
-    if (!file.isFolder)
-      for (common = common.value_or(sys::path::parent_path(file.path));
-           !common->empty() && !isWithin(file.path, *common);)
-        common = sys::path::parent_path(*common);
-  std::string root = common.value_or(paths.front()).str();
-  bool isExport = any_of(files, [&](const SavedFile &file) { return exportedOwnerOf(file, root, paths).has_value(); });
-  std::map<std::string, HandedFile> students;
-  for (SavedFile &file : files) {
-    std::optional<FileOwner> owner = exportedOwnerOf(file, root, paths);
-    if (StringRef path = file.path; !isExport && path.size() > root.size() && (root.empty() || isWithin(path, root))) {
-      StringRef place = path.take_front(path.find('/', root.size() + 1));
-      bool isFolder = (place != path || file.isFolder) && !isArchiveName(place);
-      owner = {(isFolder ? sys::path::filename(place) : sys::path::stem(place)).str(), "", place.str()};
-    }
-    if (!owner && !file.isFolder)
-      book.skipped[file.path] = "its name tells no student";
-    if (!owner && (StringRef(file.text).contains("->") || !file.problem.empty()))
-      book.notes.push_back("'" + file.path + "' is not graded: its name tells no student");
-    if (!owner || StringRef(owner->place).contains("_assignfeedback_"))
-      continue;
-    HandedFile &work = students[isExport ? owner->id : owner->name];
-    std::tie(work.path, work.student, work.id) = std::tie(owner->place, owner->name, owner->id);
-    file.name =
-        owner->place == file.path && !owner->ownName.empty() ? owner->ownName : sys::path::filename(file.path).str();
-    file.upload = owner->upload;
-    if (!file.isFolder)
-      work.own.push_back(std::move(file));
-  }
+  passOverLitter(files, book);
+  for (SavedFile &file : files)
+    recognizeModel(file, book.system);
+  std::vector<StudentShare> shares = divideClass(files, book);
+  excuseLinks(shares, book);
+  std::map<std::pair<std::string, FileOwner::Source>, std::vector<StudentShare>> students;
+  for (const StudentShare &share : shares)
+    if (share.owner.isFeedback)
+      book.skip(share.place, "it is a teacher's feedback");
+    else
+      students[{share.owner.key, share.owner.source}].push_back(share);
   std::vector<HandedFile> found;
-  for (HandedFile &work : make_second_range(students))
-    chooseModel(found.emplace_back(std::move(work)), book);
+  for (const std::vector<StudentShare> &own : make_second_range(students))
+    found.push_back(workOf(own, paths, book));
   if (found.empty())
     return problem("there are no submissions: no file or folder belongs to a student");
   std::ranges::stable_sort(found, {}, &HandedFile::student);

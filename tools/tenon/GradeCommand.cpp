@@ -1,12 +1,23 @@
 //===- GradeCommand.cpp - tenon grade -------------------------------------===//
 
+#include "OptionChecks.h"
 #include "Session.h"
 
 #include "tenon/Grade/Grade.h"
+#include "tenon/Support/Output.h"
 
 using namespace llvm;
 
 namespace tenon::driver {
+
+/// The pages come first, because the report may go into their folder.
+static Error prepareGradeOutputs(const Options &options) {
+  if (Error error = checkOutputsSpareInputs(options))
+    return error;
+  if (Error error = options.pages.empty() ? Error::success() : prepareGradePages(options.pages))
+    return error;
+  return checkWritable(options.output);
+}
 
 static GradeOptions gradeOptions(const Session &session) {
   const Options &options = session.options();
@@ -22,6 +33,7 @@ static GradeOptions gradeOptions(const Session &session) {
   how.sema = asking.sema;
   how.check = asking.check;
   how.check.jobs = 1; // The jobs are for the submissions.
+  how.beforeMarking = [&options] { return prepareGradeOutputs(options); };
   return how;
 }
 
@@ -43,8 +55,8 @@ ExitCode runGrade(Session &session) {
     return ExitCode::BadInput;
   for (const std::string &note : book->notes)
     errs() << "tenon: " << note << '\n';
-  if (Error error = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
-    return session.fail(std::move(error));
+  if (!book->stopped.empty())
+    errs() << "tenon: the grades are not complete: " << book->stopped << '\n';
   Error error = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeGradeJson(*book, os);
@@ -55,6 +67,11 @@ ExitCode runGrade(Session &session) {
   });
   if (error)
     return session.fail(std::move(error));
+  // The grades are safe by now, whatever becomes of the pages.
+  if (Error failure = options.pages.empty() ? Error::success() : writeGradePages(*book, options.pages))
+    return session.fail(std::move(failure));
+  if (!book->stopped.empty())
+    return ExitCode::Undecided;
   if (options.strict)
     warnAboutExercise(session);
   auto has = [&](StringRef status) {
@@ -62,7 +79,8 @@ ExitCode runGrade(Session &session) {
   };
   if (has("failed") || has("error"))
     return ExitCode::Failure;
-  return has("undecided") ? ExitCode::Undecided : ExitCode::Success;
+  bool mayLackOne = any_of(make_second_range(book->skipped), std::mem_fn(&SkippedFile::mayBeSubmission));
+  return has("undecided") || mayLackOne ? ExitCode::Undecided : ExitCode::Success;
 }
 
 } // namespace tenon::driver

@@ -30,6 +30,8 @@ struct GradeOptions {
   unsigned jobs = 1;
   CheckOptions check; ///< How the goals are answered.
   SemaOptions sema;
+  /// It is called when the submissions are found and noted as inputs. If it fails, none is graded.
+  std::function<llvm::Error()> beforeMarking;
 };
 
 /// A criterion earns points. It is a goal of the exercise, or the requirement to behave like the reference.
@@ -74,6 +76,12 @@ struct Submission {
   bool lacksSystem = false;
 };
 
+/// Why a file or folder is not graded.
+struct SkippedFile {
+  std::string reason;
+  bool mayBeSubmission = false; ///< Somebody's grade may be missing or wrong because of it.
+};
+
 struct Gradebook {
   std::string exercise, system;
   HintLevel hints = HintLevel::Run;
@@ -81,14 +89,21 @@ struct Gradebook {
   /// A group holds the submissions with the same verdicts and the same runs of actions that count, or the same error.
   /// The largest comes first.
   std::vector<std::vector<Submission>> groups;
-  std::map<std::string, std::string> skipped; ///< Files that are not submissions, and why.
-  std::vector<std::string> notes;             ///< They tell the teacher which goals are not graded, and why.
+  std::map<std::string, SkippedFile> skipped;
+  std::vector<std::string> notes; ///< They tell the teacher which goals and possible submissions are not graded.
   GradeModes modes;
+  std::string stopped = {}; ///< Why the run has ended early, if it has. What had no grade by then is undecided.
+
+  /// A possible submission stays one, whatever else is said of its path.
+  void skip(llvm::StringRef path, llvm::StringRef reason, bool mayBeSubmission = false) {
+    if (SkippedFile &file = skipped[path.str()]; !file.mayBeSubmission)
+      file = {reason.str(), mayBeSubmission};
+  }
 };
 
 /// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is a model of its own in a process
-/// of its own, whose systems take the place of the references. Fails if the exercise is wrong, if there are no
-/// submissions, or if the budget ends.
+/// of its own, whose systems take the place of the references. Fails if the exercise is wrong or if there are no
+/// submissions. If the budget ends, the book has the grades that were finished.
 llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
                                 const GradeOptions &options, const Budget &budget);
 
@@ -98,6 +113,8 @@ void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
 void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
 /// Writes the object `grades` of docs/schema.json.
 void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
+/// Creates the folder for pages. Fails if they could not be written there.
+llvm::Error prepareGradePages(llvm::StringRef folder);
 /// Writes `index.html` and `group-N.html`, or a page for each student, in place of those of an earlier run. Fails
 /// rather than replace other files.
 llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);

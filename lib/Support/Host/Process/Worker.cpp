@@ -44,8 +44,9 @@ void Worker::report(llvm::StringRef text) {
 }
 
 [[noreturn]] static void runWorker(pid_t parent, int end, llvm::function_ref<std::string()> work) {
-  // An interruption is the parent's concern, which ends its workers.
+  // An interruption is the parent's concern, which ends its workers. It often goes to all processes of the group.
   std::signal(SIGINT, SIG_IGN);
+  std::signal(SIGTERM, SIG_IGN);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);

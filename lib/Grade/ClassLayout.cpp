@@ -1,0 +1,207 @@
+//===- ClassLayout.cpp - Whose files are whose ----------------------------===//
+
+#include "ClassLayout.h"
+
+#include "llvm/Support/Path.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Something in a folder, with all that is below it. An archive that was read is a folder, too.
+struct FolderEntry : NamedEntry {
+  StringRef path;
+  bool isFolder = false;
+  ArrayRef<SavedFile> files = {};
+};
+
+/// The entries of a folder, dealt out to students.
+struct Division {
+  std::vector<StudentShare> shares;
+  std::vector<FolderEntry> strays;
+  bool isExport = false;
+};
+
+} // namespace
+
+bool mayBeSubmission(const SavedFile &file) {
+  std::string extension = sys::path::extension(file.path).lower();
+  return !file.isFolder && (file.isModel || is_contained({".zip", ".7z", ".rar", ".tar", ".tgz", ".gz"}, extension));
+}
+
+/// Sorts the files so that all below a folder follows it, and leaves each path once. Of the entries of an archive that
+/// have one name the last counts, as it does when the archive is unpacked.
+static void sortAsTree(std::vector<SavedFile> &files, Gradebook &book) {
+  auto rank = [](char c) { return c == '/' ? 0 : uint8_t(c) + 1; };
+  std::ranges::stable_sort(files, [&](const SavedFile &a, const SavedFile &b) {
+    return std::ranges::lexicographical_compare(a.path, b.path, {}, rank, rank);
+  });
+  std::vector<SavedFile> kept;
+  for (SavedFile &file : files) {
+    if (!kept.empty() && kept.back().path == file.path) {
+      if (mayBeSubmission(kept.back()) && (kept.back().text != file.text || !kept.back().problem.empty()))
+        book.skip(file.path, "its archive has a later entry of the same name", /*mayBeSubmission=*/true);
+      kept.pop_back();
+    }
+    kept.push_back(std::move(file));
+  }
+  files = std::move(kept);
+}
+
+/// The paths of the files have their first `common` characters in common, unless they end before.
+static std::vector<FolderEntry> entriesOf(ArrayRef<SavedFile> files, size_t common) {
+  std::vector<FolderEntry> entries;
+  files = files.drop_while([&](const SavedFile &file) { return file.path.size() < common; });
+  while (!files.empty()) {
+    FolderEntry &entry = entries.emplace_back();
+    entry.path = StringRef(files.front().path).take_front(files.front().path.find('/', common));
+    entry.name = entry.path.drop_front(common);
+    entry.files = files.take_while([&](const SavedFile &file) {
+      StringRef rest = file.path;
+      return rest.consume_front(entry.path) && (rest.empty() || rest.front() == '/');
+    });
+    entry.isFolder = entry.files.back().isFolder || entry.files.back().path != entry.path;
+    entry.isFile = !entry.isFolder || isArchiveName(entry.name);
+    entry.mayBeSubmission = any_of(entry.files, mayBeSubmission);
+    entry.definesSystem = any_of(entry.files, std::mem_fn(&SavedFile::definesSystem));
+    files = files.drop_front(entry.files.size());
+  }
+  return entries;
+}
+
+static std::vector<FolderEntry> entriesOf(const FolderEntry &folder) {
+  return entriesOf(folder.files, folder.path.size() + 1);
+}
+
+static std::vector<std::optional<FileOwner>> ownersOf(ArrayRef<FolderEntry> entries) {
+  return exportedOwners(std::vector<NamedEntry>(entries.begin(), entries.end()));
+}
+
+/// A name that begins with a dot can be a student's. Nothing but a model in it says so.
+static bool isHiddenAndNoWork(const FolderEntry &entry) {
+  return entry.name.starts_with(".") && entry.name != "." && entry.name != ".." && !entry.mayBeSubmission;
+}
+
+/// Outside of exports, `ada`, `ada.lts` and `ada.zip` in one folder belong to the student `ada`.
+static StudentShare shareByOwnName(const FolderEntry &entry) {
+  StringRef name = entry.isFile && !sys::path::stem(entry.name).empty() ? sys::path::stem(entry.name) : entry.name;
+  std::string key = (entry.path.drop_back(entry.name.size()) + name).str();
+  return {{FileOwner::Source::Plain, key, name.str()}, entry.path.str(), entry.files};
+}
+
+/// Counts the different values of a member among the owners that exports have named.
+static size_t countExported(ArrayRef<StudentShare> shares, std::string FileOwner::*member) {
+  std::set<StringRef> values;
+  for (const StudentShare &share : shares)
+    if (share.owner.source != FileOwner::Source::Plain)
+      values.insert(share.owner.*member);
+  return values.size();
+}
+
+static bool hasShareFrom(ArrayRef<StudentShare> shares, FileOwner::Source source) {
+  return any_of(shares, [&](const StudentShare &share) { return share.owner.source == source; });
+}
+
+/// Whether a folder holds the exported work of several students and no other work, which no student's folder does.
+static bool isOnlyExport(const Division &inner) {
+  return countExported(inner.shares, &FileOwner::name) > 1 && !hasShareFrom(inner.shares, FileOwner::Source::Plain) &&
+         none_of(inner.strays, std::mem_fn(&FolderEntry::mayBeSubmission));
+}
+
+/// A folder is an export if exports have named more students in it than it has other possible submissions. It may
+/// have sections, which are folders that are exports themselves. Every other folder with work in it is a student, and
+/// so is a file, unless it lies in an export.
+static Division divideEntries(ArrayRef<FolderEntry> entries, unsigned depth) {
+  constexpr unsigned MaxSectionDepth = 8;
+  Division division;
+  std::vector<std::pair<FolderEntry, Division>> sections;
+  std::vector<FolderEntry> others;
+  std::vector<std::optional<FileOwner>> owners = ownersOf(entries);
+  for (auto [entry, owner] : zip(entries, owners)) {
+    if (owner) {
+      division.shares.push_back({*owner, entry.path.str(), entry.files});
+      continue;
+    }
+    Division inner =
+        entry.isFolder && depth < MaxSectionDepth ? divideEntries(entriesOf(entry), depth + 1) : Division();
+    // One name in the manner of Canvas can be any student's choice.
+    if (inner.isExport &&
+        (countExported(inner.shares, &FileOwner::name) > 1 || hasShareFrom(inner.shares, FileOwner::Source::Moodle)))
+      sections.emplace_back(entry, std::move(inner));
+    else
+      others.push_back(entry);
+  }
+  std::vector<StudentShare> all = division.shares;
+  for (const Division &inner : make_second_range(sections))
+    append_range(all, inner.shares);
+  size_t students = countExported(all, &FileOwner::key);
+  division.isExport =
+      students >= sections.size() && students > size_t(count_if(others, std::mem_fn(&FolderEntry::mayBeSubmission)));
+  for (auto &[entry, inner] : sections)
+    if (division.isExport || isOnlyExport(inner)) {
+      append_range(division.shares, inner.shares);
+      append_range(division.strays, inner.strays);
+    } else {
+      others.push_back(entry);
+    }
+  for (const FolderEntry &entry : others)
+    if (division.isExport ? entry.isFolder && entry.mayBeSubmission : !isHiddenAndNoWork(entry))
+      division.shares.push_back(shareByOwnName(entry));
+    else
+      division.strays.push_back(entry);
+  return division;
+}
+
+/// Whether a folder is the work of one student, and no class. It has one model then, which includes the others or is
+/// named after the system, and so not after a student.
+static bool isOneWork(const FolderEntry &folder, StringRef system) {
+  auto defines = std::mem_fn(&SavedFile::definesSystem);
+  if (folder.name.trim('.').empty() || count_if(folder.files, defines) != 1)
+    return false;
+  const SavedFile &main = *find_if(folder.files, defines);
+  auto parts = make_filter_range(folder.files, [&](const SavedFile &file) { return file.isModel && &file != &main; });
+  if (sys::path::parent_path(main.path) != folder.path)
+    return false;
+  if (parts.empty())
+    return sys::path::stem(main.path).equals_insensitive(system);
+  return all_of(parts, [&](const SavedFile &part) {
+    return any_of(folder.files, [&](const SavedFile &file) { return file.includes(sys::path::filename(part.path)); });
+  });
+}
+
+/// Returns the one folder among the entries if it only wraps the class, or else null. With other files beside it, such
+/// as a list of the students, it has to hold several solutions for that.
+static const FolderEntry *wrapperAmong(ArrayRef<FolderEntry> entries, StringRef system) {
+  auto isWork = [](const FolderEntry &entry) {
+    return entry.mayBeSubmission || (entry.isFolder && !isHiddenAndNoWork(entry));
+  };
+  if (count_if(entries, isWork) != 1 || any_of(ownersOf(entries), [](const auto &owner) { return owner.has_value(); }))
+    return nullptr;
+  const FolderEntry *folder = find_if(entries, isWork);
+  bool isAlone = count_if(entries, std::not_fn(isHiddenAndNoWork)) == 1;
+  bool wraps =
+      isAlone ? !isOneWork(*folder, system) : count_if(folder->files, std::mem_fn(&SavedFile::definesSystem)) > 1;
+  return folder->isFolder && wraps ? folder : nullptr;
+}
+
+std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &book) {
+  sortAsTree(files, book);
+  std::vector<FolderEntry> entries = entriesOf(files, 0), strays;
+  while (const FolderEntry *wrapper = wrapperAmong(entries, book.system)) {
+    copy_if(entries, std::back_inserter(strays), [&](const FolderEntry &entry) { return &entry != wrapper; });
+    entries = entriesOf(*wrapper);
+  }
+  Division division = divideEntries(entries, 0);
+  for (const FolderEntry &stray : concat<FolderEntry>(strays, division.strays))
+    for (const SavedFile &file : stray.files)
+      if (!file.isFolder || stray.files.size() == 1)
+        book.skip(file.path, "its name tells no student" + (file.problem.empty() ? "" : ", and " + file.problem),
+                  mayBeSubmission(file));
+  return std::move(division.shares);
+}
+
+} // namespace tenon

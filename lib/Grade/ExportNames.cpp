@@ -1,0 +1,187 @@
+//===- ExportNames.cpp - What Moodle and Canvas put into file names -------===//
+
+#include "ExportNames.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Regex.h"
+
+#include <cmath>
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Moodle: NAME_ID_assignsubmission_file_OWN
+//===----------------------------------------------------------------------===//
+
+/// The first mark counts, because the student chooses what follows it. The group of those without a group has no id.
+static std::optional<FileOwner> moodleOwnerOf(StringRef entry) {
+  static const Regex Mark("_assign(submission|feedback)_[a-z]+_?(.*)$");
+  SmallVector<StringRef, 3> match;
+  if (!entry.contains("_assign") || !Mark.match(entry, &match))
+    return std::nullopt;
+  StringRef prefix = entry.take_front(match[0].begin() - entry.begin());
+  auto [name, id] = prefix.rsplit('_');
+  if (!all_of(id, isDigit))
+    std::tie(name, id) = std::pair(prefix, "");
+  FileOwner owner{FileOwner::Source::Moodle, "", join(split(name, "_"), " "), id.str(), match[2].str()};
+  owner.key = id.empty() ? owner.name : owner.id;
+  owner.isFeedback = match[1] == "feedback";
+  return owner;
+}
+
+//===----------------------------------------------------------------------===//
+// Canvas: NAME_ID_UPLOAD_OWN, with LATE before the id, or NAME_ID_text.html
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// One way to take a name apart. There are several if NAME ends with a number or OWN begins with one.
+struct CanvasReading {
+  FileOwner owner;
+  uint64_t id = 0;
+  bool isAgain = false; ///< Canvas has numbered OWN, as it does for a second upload of that name.
+  bool hasDateAsId = false;
+};
+
+/// Finds the readings that cannot all be right: an id has one name, and a student's uploads have a number each.
+class CanvasClashes {
+public:
+  void add(const CanvasReading &reading) {
+    names[reading.id].insert(reading.owner.name);
+    ++uploads[{reading.owner.key, reading.owner.upload}];
+  }
+  /// The reading is one of those that were added.
+  bool isSound(const CanvasReading &reading) const {
+    const FileOwner &owner = reading.owner;
+    return !reading.hasDateAsId && names.at(reading.id).size() == 1 &&
+           (owner.upload == 0 || uploads.at({owner.key, owner.upload}) == 1);
+  }
+
+private:
+  std::map<uint64_t, std::set<std::string>> names;
+  std::map<std::pair<std::string, uint64_t>, size_t> uploads;
+};
+
+} // namespace
+
+/// Whether a field is a date such as 20261001, or a part of one such as 2026_10_01 or 1_10_2026.
+static bool isPartOfDate(ArrayRef<StringRef> fields, size_t place) {
+  static const Regex Whole("^20[0-9][0-9](0[1-9]|1[0-2])(0[1-9]|[12][0-9]|3[01])$");
+  static const Regex Parts("^(20[0-9][0-9]_[01]?[0-9]_[0-3]?[0-9]|[0-3]?[0-9]_[0-3]?[0-9]_20[0-9][0-9])([^0-9]|$)");
+  for (size_t first = place < 2 ? 0 : place - 2; first <= place; ++first)
+    if (Parts.match(join(fields.drop_front(first).take_front(3), "_")))
+      return true;
+  return Whole.match(fields[place]);
+}
+
+/// The id is in the first row of numbers that can hold one, because the student chooses what follows.
+static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
+  static const Regex Again("-[0-9]+([.][^.]*)$");
+  constexpr size_t MaxReadings = 8;
+  SmallVector<StringRef> all;
+  entry.split(all, '_');
+  ArrayRef<StringRef> fields = all;
+  std::vector<CanvasReading> readings;
+  for (size_t i = 1; i + 1 < fields.size() && readings.size() < MaxReadings; ++i) {
+    CanvasReading reading;
+    FileOwner &owner = reading.owner;
+    bool isTyped = i + 2 == fields.size() && is_contained({"text.html", "link.html"}, fields.back());
+    bool hasUpload = i + 2 < fields.size() && to_integer(fields[i + 1], owner.upload, 10);
+    if (!to_integer(fields[i], reading.id, 10) || !(isTyped || hasUpload)) {
+      if (readings.empty())
+        continue;
+      break;
+    }
+    bool isLate = i > 1 && fields[i - 1].equals_insensitive("late");
+    std::string own = join(fields.drop_front(i + 2), "_");
+    owner.source = FileOwner::Source::Canvas;
+    owner.name = join(fields.take_front(i - size_t(isLate)), " ");
+    owner.id = fields[i];
+    owner.key = owner.name + "/" + owner.id;
+    owner.ownName = Again.sub("\\1", own);
+    reading.isAgain = owner.ownName != own;
+    reading.hasDateAsId = isPartOfDate(fields, i);
+    readings.push_back(std::move(reading));
+    if (isLate)
+      break;
+  }
+  return readings;
+}
+
+/// The median of the logarithms of the numbers other than 0.
+static std::optional<double> typicalMagnitude(std::vector<uint64_t> numbers) {
+  erase(numbers, 0);
+  std::ranges::sort(numbers);
+  return numbers.empty() ? std::nullopt : std::optional(std::log(double(numbers[numbers.size() / 2])));
+}
+
+/// Leaves each entry the reading that agrees best with the others. Canvas counts users and uploads, so their numbers
+/// are near those in the names that have only one reading. Without such names, a small number is more likely a part of
+/// a name.
+static void chooseReadings(std::vector<std::vector<CanvasReading>> &entries) {
+  constexpr uint64_t SmallNumber = 100;
+  CanvasClashes clashes;
+  std::set<std::string> sureOwners;
+  std::vector<uint64_t> ids, uploads;
+  for (const std::vector<CanvasReading> &readings : entries)
+    for (const CanvasReading &reading : readings) {
+      clashes.add(reading);
+      if (readings.size() > 1)
+        continue;
+      sureOwners.insert(reading.owner.key);
+      ids.push_back(reading.id);
+      uploads.push_back(reading.owner.upload);
+    }
+  std::optional<double> typicalId = typicalMagnitude(ids), typicalUpload = typicalMagnitude(uploads);
+  auto distance = [](uint64_t number, std::optional<double> typical) {
+    return number != 0 && typical ? std::abs(std::log(double(number)) - *typical) : 0;
+  };
+  auto doubts = [&](const CanvasReading &reading) {
+    uint64_t upload = reading.owner.upload, least = std::min({reading.id, upload ? upload : reading.id, SmallNumber});
+    return std::tuple(!sureOwners.contains(reading.owner.key), !clashes.isSound(reading),
+                      std::max(distance(reading.id, typicalId), distance(upload, typicalUpload)), SmallNumber - least);
+  };
+  for (std::vector<CanvasReading> &readings : entries)
+    if (readings.size() > 1)
+      readings = {*std::ranges::min_element(readings, {}, doubts)};
+}
+
+/// The students with sound readings have to outnumber the entries that speak against them. If all have one name, as
+/// `lab_1_ID_gate.lts` have, that name tells nobody, and it must not put two models into one row.
+static bool isCanvasExport(ArrayRef<NamedEntry> entries, ArrayRef<std::vector<CanvasReading>> chosen) {
+  CanvasClashes clashes;
+  for (const std::vector<CanvasReading> &readings : chosen)
+    for (const CanvasReading &reading : readings)
+      clashes.add(reading);
+  std::set<std::string> names;
+  std::map<std::string, size_t> models;
+  size_t others = 0;
+  for (auto [entry, readings] : zip(entries, chosen))
+    if (readings.empty() || !clashes.isSound(readings.front()) || moodleOwnerOf(entry.name)) {
+      others += size_t(entry.mayBeSubmission);
+    } else {
+      names.insert(readings.front().owner.name);
+      models[readings.front().owner.key] += size_t(entry.definesSystem && !readings.front().isAgain);
+    }
+  return models.size() > others &&
+         (names.size() > 1 || all_of(make_second_range(models), [](size_t count) { return count <= 1; }));
+}
+
+std::vector<std::optional<FileOwner>> exportedOwners(ArrayRef<NamedEntry> entries) {
+  std::vector<std::vector<CanvasReading>> readings;
+  for (const NamedEntry &entry : entries)
+    readings.push_back(canvasReadingsOf(entry.isFile ? entry.name : ""));
+  chooseReadings(readings);
+  bool isCanvas = isCanvasExport(entries, readings);
+  std::vector<std::optional<FileOwner>> owners;
+  for (auto [entry, chosen] : zip(entries, readings))
+    owners.push_back(isCanvas && !chosen.empty() ? chosen.front().owner : moodleOwnerOf(entry.name));
+  return owners;
+}
+
+} // namespace tenon
