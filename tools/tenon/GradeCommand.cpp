@@ -12,7 +12,7 @@ namespace tenon::driver {
 
 /// The pages come first, because the report may go into their folder.
 static Error prepareGradeOutputs(const Options &options) {
-  if (Error error = checkOutputsSpareInputs(options))
+  if (Error error = checkOutputFiles(options))
     return error;
   if (Error error = options.pages.empty() ? Error::success() : prepareGradePages(options.pages))
     return error;

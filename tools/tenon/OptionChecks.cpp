@@ -108,7 +108,7 @@ static bool isSameFile(StringRef a, StringRef b) {
          (sys::path::filename(a) == sys::path::filename(b) && sys::fs::equivalent(folder(a), folder(b)));
 }
 
-Error checkOutputsSpareInputs(const Options &options) {
+Error checkOutputFiles(const Options &options) {
   StringRef source = options.arguments.empty() ? StringRef() : options.arguments.front();
   bool isReport = options.diff || options.json || options.isMutation() || options.isProgramRepair();
   bool isRepair = options.command == Command::Repair;
@@ -120,7 +120,12 @@ Error checkOutputsSpareInputs(const Options &options) {
     return error;
   if (Error error = checkReplaceable(options.junit))
     return error;
-  return checkReplaceable(options.emitAssumption);
+  if (Error error = checkReplaceable(options.emitAssumption))
+    return error;
+  for (StringRef emitted : {StringRef(options.emitSource), StringRef(options.emitAssumption)})
+    if (Error error = emitted.empty() ? Error::success() : checkWritable(emitted))
+      return error;
+  return Error::success();
 }
 
 static bool checkOutput(const Options &options) {
@@ -142,7 +147,7 @@ static bool checkOutput(const Options &options) {
   noteInput(options.reference.value_or(""));
   if (options.json) // The session refuses the call instead, so that the JSON tells why.
     return true;
-  Error error = checkOutputsSpareInputs(options);
+  Error error = checkOutputFiles(options);
   return !error || usageError(toString(std::move(error)));
 }
 

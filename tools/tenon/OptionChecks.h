@@ -16,9 +16,9 @@ bool usageError(const llvm::Twine &message);
 /// otherwise the mistake is printed.
 bool checkArguments(const Options &options);
 
-/// Fails if an output would replace one of the inputs that are known so far. Writing it would fail, too
-/// (Support/Output.h), but only after the work is done and other outputs are written.
-llvm::Error checkOutputsSpareInputs(const Options &options);
+/// Fails if an output would replace one of the inputs that are known so far, or if a file that is to be emitted
+/// cannot be written. Writing it would fail, too (Support/Output.h), but only after the work is done.
+llvm::Error checkOutputFiles(const Options &options);
 
 } // namespace tenon::driver
 

@@ -173,7 +173,7 @@ std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) c
 }
 
 bool Session::checkOutputs() const {
-  Error error = checkOutputsSpareInputs(settings);
+  Error error = checkOutputFiles(settings);
   if (!error)
     return true;
   if (isInput(settings.output))
