@@ -2,6 +2,8 @@
 
 #include "ClassLayout.h"
 
+#include "AuthorNames.h"
+
 #include "llvm/Support/Path.h"
 
 #include <set>
@@ -24,6 +26,12 @@ struct Division {
   std::vector<StudentShare> shares;
   std::vector<FolderEntry> strays;
   bool isExport = false;
+};
+
+/// An entry, and how it would be divided if it were a section of the class.
+struct DividedEntry {
+  FolderEntry entry;
+  Division inner;
 };
 
 } // namespace
@@ -112,14 +120,65 @@ static bool isOnlyExport(const Division &inner) {
          none_of(inner.strays, std::mem_fn(&FolderEntry::mayBeSubmission));
 }
 
+/// If nothing in a folder defines the system, that may have another name. Then each model counts that no other
+/// includes.
+static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &inner) {
+  auto isWhole = [&](const SavedFile &file) {
+    StringRef name = sys::path::filename(file.path);
+    return file.isModel && none_of(folder.files, [&](const SavedFile &other) { return other.includes(name); });
+  };
+  auto isSolution = [&](const SavedFile &file) { return folder.definesSystem ? file.definesSystem : isWhole(file); };
+  FolderOfSolutions found{folder.name};
+  std::set<StringRef> seen;
+  for (const StudentShare &share : inner.shares)
+    if (any_of(share.files, isSolution) && seen.insert(share.owner.key).second)
+      found.solutions.push_back(share.owner.name + " " + share.owner.id);
+  for (const StudentShare &share : inner.shares)
+    if (!seen.contains(share.owner.key) && any_of(share.files, isWhole))
+      found.otherModels.push_back(share.owner.name);
+  return found;
+}
+
+static void addSection(const Division &inner, Division &division) {
+  append_range(division.shares, inner.shares);
+  append_range(division.strays, inner.strays);
+}
+
+/// Deals out the entries that no export has named. Each is a student, or else a section that has students in it.
+static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book, Division &division) {
+  std::vector<const DividedEntry *> folders;
+  std::vector<FolderOfSolutions> named;
+  size_t loose = 0;
+  for (const DividedEntry &one : entries) {
+    const auto &[entry, inner] = one;
+    if (entry.isFolder && entry.mayBeSubmission) {
+      folders.push_back(&one);
+      named.push_back(solutionsIn(entry, inner));
+    } else if (division.isExport || isHiddenAndNoWork(entry)) {
+      division.strays.push_back(entry);
+    } else {
+      division.shares.push_back(shareByOwnName(entry));
+      loose += size_t(entry.definesSystem);
+    }
+  }
+  std::vector<FolderRole> roles = rolesOfFolders(named, loose, {book.system, sys::path::stem(book.exercise)});
+  for (auto [folder, role] : zip(folders, roles))
+    if (role == FolderRole::Section) {
+      addSection(folder->inner, division);
+    } else {
+      division.shares.push_back(shareByOwnName(folder->entry));
+      division.shares.back().mayBeOfSeveral =
+          role == FolderRole::Doubtful || any_of(folder->inner.shares, std::mem_fn(&StudentShare::mayBeOfSeveral));
+    }
+}
+
 /// A folder is an export if exports have named more students in it than it has other possible submissions. It may
-/// have sections, which are folders that are exports themselves. Every other folder with work in it is a student, and
-/// so is a file, unless it lies in an export.
-static Division divideEntries(ArrayRef<FolderEntry> entries, unsigned depth) {
+/// have sections, which are folders that are exports themselves. A file that lies in an export belongs to
+/// nobody, unless its name says so.
+static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &book, unsigned depth) {
   constexpr unsigned MaxSectionDepth = 8;
   Division division;
-  std::vector<std::pair<FolderEntry, Division>> sections;
-  std::vector<FolderEntry> others;
+  std::vector<DividedEntry> sections, others;
   std::vector<std::optional<FileOwner>> owners = ownersOf(entries);
   for (auto [entry, owner] : zip(entries, owners)) {
     if (owner) {
@@ -127,32 +186,26 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, unsigned depth) {
       continue;
     }
     Division inner =
-        entry.isFolder && depth < MaxSectionDepth ? divideEntries(entriesOf(entry), depth + 1) : Division();
+        entry.isFolder && depth < MaxSectionDepth ? divideEntries(entriesOf(entry), book, depth + 1) : Division();
     // One name in the manner of Canvas can be any student's choice.
     if (inner.isExport &&
         (countExported(inner.shares, &FileOwner::name) > 1 || hasShareFrom(inner.shares, FileOwner::Source::Moodle)))
-      sections.emplace_back(entry, std::move(inner));
+      sections.push_back({entry, std::move(inner)});
     else
-      others.push_back(entry);
+      others.push_back({entry, std::move(inner)});
   }
   std::vector<StudentShare> all = division.shares;
-  for (const Division &inner : make_second_range(sections))
-    append_range(all, inner.shares);
+  for (const DividedEntry &section : sections)
+    append_range(all, section.inner.shares);
   size_t students = countExported(all, &FileOwner::key);
-  division.isExport =
-      students >= sections.size() && students > size_t(count_if(others, std::mem_fn(&FolderEntry::mayBeSubmission)));
-  for (auto &[entry, inner] : sections)
-    if (division.isExport || isOnlyExport(inner)) {
-      append_range(division.shares, inner.shares);
-      append_range(division.strays, inner.strays);
-    } else {
-      others.push_back(entry);
-    }
-  for (const FolderEntry &entry : others)
-    if (division.isExport ? entry.isFolder && entry.mayBeSubmission : !isHiddenAndNoWork(entry))
-      division.shares.push_back(shareByOwnName(entry));
+  size_t unnamed = count_if(others, [](const DividedEntry &other) { return other.entry.mayBeSubmission; });
+  division.isExport = students >= sections.size() && students > unnamed;
+  for (DividedEntry &section : sections)
+    if (division.isExport || isOnlyExport(section.inner))
+      addSection(section.inner, division);
     else
-      division.strays.push_back(entry);
+      others.push_back(std::move(section));
+  addByOwnNames(others, book, division);
   return division;
 }
 
@@ -195,7 +248,7 @@ std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &
     copy_if(entries, std::back_inserter(strays), [&](const FolderEntry &entry) { return &entry != wrapper; });
     entries = entriesOf(*wrapper);
   }
-  Division division = divideEntries(entries, 0);
+  Division division = divideEntries(entries, book, 0);
   for (const FolderEntry &stray : concat<FolderEntry>(strays, division.strays))
     for (const SavedFile &file : stray.files)
       if (!file.isFolder || stray.files.size() == 1)

@@ -13,6 +13,7 @@ struct StudentShare {
   FileOwner owner;
   std::string place;
   llvm::ArrayRef<SavedFile> files;
+  bool mayBeOfSeveral = false; ///< It has solutions that are named like those of different students.
 };
 
 /// Whether a file is a model, or an archive that has not been read.

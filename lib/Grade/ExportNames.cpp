@@ -38,6 +38,8 @@ static std::optional<FileOwner> moodleOwnerOf(StringRef entry) {
 // Canvas: NAME_ID_UPLOAD_OWN, with LATE before the id, or NAME_ID_text.html
 //===----------------------------------------------------------------------===//
 
+static constexpr StringLiteral AnonymousName = "anon";
+
 namespace {
 
 /// One way to take a name apart. There are several if NAME ends with a number or OWN begins with one.
@@ -46,24 +48,25 @@ struct CanvasReading {
   uint64_t id = 0;
   bool isAgain = false; ///< Canvas has numbered OWN, as it does for a second upload of that name.
   bool hasDateAsId = false;
+  bool hasCode = false; ///< The id is an anonymous code, which tells the student as a name would.
 };
 
 /// Finds the readings that cannot all be right: an id has one name, and a student's uploads have a number each.
 class CanvasClashes {
 public:
   void add(const CanvasReading &reading) {
-    names[reading.id].insert(reading.owner.name);
+    names[reading.owner.id].insert(reading.owner.name);
     ++uploads[{reading.owner.key, reading.owner.upload}];
   }
   /// The reading is one of those that were added.
   bool isSound(const CanvasReading &reading) const {
     const FileOwner &owner = reading.owner;
-    return !reading.hasDateAsId && names.at(reading.id).size() == 1 &&
+    return !reading.hasDateAsId && names.at(owner.id).size() == 1 &&
            (owner.upload == 0 || uploads.at({owner.key, owner.upload}) == 1);
   }
 
 private:
-  std::map<uint64_t, std::set<std::string>> names;
+  std::map<std::string, std::set<std::string>> names;
   std::map<std::pair<std::string, uint64_t>, size_t> uploads;
 };
 
@@ -79,37 +82,62 @@ static bool isPartOfDate(ArrayRef<StringRef> fields, size_t place) {
   return Whole.match(fields[place]);
 }
 
-/// The id is in the first row of numbers that can hold one, because the student chooses what follows.
-static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
+/// Returns the reading in which the id is the field at `place`, if an upload or a typed text follows that.
+static std::optional<CanvasReading> canvasReadingAt(ArrayRef<StringRef> fields, size_t place, std::string name) {
   static const Regex Again("-[0-9]+([.][^.]*)$");
+  CanvasReading reading;
+  FileOwner &owner = reading.owner;
+  bool isTyped = place + 2 == fields.size() && is_contained({"text.html", "link.html"}, fields.back());
+  if (!isTyped && !(place + 2 < fields.size() && to_integer(fields[place + 1], owner.upload, 10)))
+    return std::nullopt;
+  std::string own = join(fields.drop_front(place + 2), "_");
+  owner.source = FileOwner::Source::Canvas;
+  owner.name = name.empty() ? AnonymousName.str() : std::move(name);
+  owner.id = fields[place];
+  owner.key = owner.name + "/" + owner.id;
+  owner.ownName = Again.sub("\\1", own);
+  reading.isAgain = owner.ownName != own;
+  reading.hasDateAsId = isPartOfDate(fields, place);
+  return reading;
+}
+
+/// For anonymous grading, Canvas writes `anon` and a code of five letters or digits in place of the name and the id.
+static std::optional<CanvasReading> anonymousReadingOf(ArrayRef<StringRef> fields) {
+  constexpr size_t CodeLength = 5;
+  fields = fields.drop_front(size_t(fields.front() == "LATE"));
+  if (fields.size() < 2 || fields[0] != AnonymousName || fields[1].size() != CodeLength || !all_of(fields[1], isAlnum))
+    return std::nullopt;
+  std::optional<CanvasReading> reading = canvasReadingAt(fields, 1, "");
+  if (reading)
+    reading->hasCode = true;
+  return reading;
+}
+
+/// The id is in the first row of numbers that can hold one, because the student chooses what follows. The name may be
+/// left out, but then the numbers alone have to look like those of Canvas.
+static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
+  static const Regex Nameless("^[1-9][0-9]{2,}_([1-9][0-9]{2,}_|(text|link)[.]html$)");
   constexpr size_t MaxReadings = 8;
   SmallVector<StringRef> all;
   entry.split(all, '_');
   ArrayRef<StringRef> fields = all;
+  if (std::optional<CanvasReading> reading = anonymousReadingOf(fields))
+    return {*reading};
   std::vector<CanvasReading> readings;
+  auto addReading = [&](size_t place, ArrayRef<StringRef> name) {
+    std::optional<CanvasReading> reading = canvasReadingAt(fields, place, join(name, " "));
+    if (!reading || !to_integer(fields[place], reading->id, 10))
+      return false;
+    readings.push_back(std::move(*reading));
+    return true;
+  };
   for (size_t i = 1; i + 1 < fields.size() && readings.size() < MaxReadings; ++i) {
-    CanvasReading reading;
-    FileOwner &owner = reading.owner;
-    bool isTyped = i + 2 == fields.size() && is_contained({"text.html", "link.html"}, fields.back());
-    bool hasUpload = i + 2 < fields.size() && to_integer(fields[i + 1], owner.upload, 10);
-    if (!to_integer(fields[i], reading.id, 10) || !(isTyped || hasUpload)) {
-      if (readings.empty())
-        continue;
-      break;
-    }
-    bool isLate = i > 1 && fields[i - 1].equals_insensitive("late");
-    std::string own = join(fields.drop_front(i + 2), "_");
-    owner.source = FileOwner::Source::Canvas;
-    owner.name = join(fields.take_front(i - size_t(isLate)), " ");
-    owner.id = fields[i];
-    owner.key = owner.name + "/" + owner.id;
-    owner.ownName = Again.sub("\\1", own);
-    reading.isAgain = owner.ownName != own;
-    reading.hasDateAsId = isPartOfDate(fields, i);
-    readings.push_back(std::move(reading));
-    if (isLate)
+    bool isLate = i > 1 ? fields[i - 1].equals_insensitive("late") : fields[0] == "LATE";
+    if (addReading(i, fields.take_front(i - size_t(isLate))) ? isLate : !readings.empty())
       break;
   }
+  if (readings.empty() && Nameless.match(entry))
+    addReading(0, {});
   return readings;
 }
 
@@ -165,7 +193,7 @@ static bool isCanvasExport(ArrayRef<NamedEntry> entries, ArrayRef<std::vector<Ca
     if (readings.empty() || !clashes.isSound(readings.front()) || moodleOwnerOf(entry.name)) {
       others += size_t(entry.mayBeSubmission);
     } else {
-      names.insert(readings.front().owner.name);
+      names.insert(readings.front().hasCode ? readings.front().owner.key : readings.front().owner.name);
       models[readings.front().owner.key] += size_t(entry.definesSystem && !readings.front().isAgain);
     }
   return models.size() > others &&

@@ -45,7 +45,7 @@ Expected<std::string> readSavedText(StringRef path) {
 Expected<std::string> savedText(std::string bytes) {
   std::string saved = asUtf8(std::move(bytes)), text;
   if (saved.starts_with("PK\3\4"))
-    return problem("a ZIP file is read only with --by-student, or if nothing else is named");
+    return problem("a ZIP file is read only with --by-student, or if nothing else is named, and must end in .zip");
   if (saved.starts_with("{\\rtf") || saved.starts_with("%PDF") || StringRef(saved).contains('\0'))
     return problem("the file was not saved as plain text");
   for (size_t i = 0; i < saved.size(); ++i)
@@ -55,9 +55,9 @@ Expected<std::string> savedText(std::string bytes) {
 }
 
 bool isLitter(StringRef name) {
-  return is_contained(
-      {"__macosx", ".ds_store", "thumbs.db", "desktop.ini", ".git", ".hg", ".svn", ".history", ".ipynb_checkpoints"},
-      name.lower());
+  return is_contained({"__macosx", ".ds_store", "thumbs.db", "desktop.ini", ".git", ".hg", ".svn", ".history",
+                       ".ipynb_checkpoints", "meta-inf"},
+                      name.lower());
 }
 
 bool isSourceName(StringRef path) {

@@ -67,20 +67,23 @@ static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
 /// Adds the files of a student's shares to the work. Hidden ones count only if no other file is a model.
 static void collectFiles(ArrayRef<StudentShare> shares, HandedFile &work, Gradebook &book) {
   std::vector<SavedFile> hidden;
-  for (const auto &[owner, place, files] : shares)
-    for (SavedFile file : files) {
+  for (const StudentShare &share : shares)
+    for (SavedFile file : share.files) {
+      const FileOwner &owner = share.owner;
       if (file.isFolder)
         continue;
-      file.name = place == file.path && !owner.ownName.empty() ? owner.ownName : sys::path::filename(file.path).str();
+      file.name =
+          share.place == file.path && !owner.ownName.empty() ? owner.ownName : sys::path::filename(file.path).str();
       file.upload = owner.upload;
-      (StringRef(file.path).drop_front(place.size()).contains("/.") ? hidden : work.own).push_back(std::move(file));
+      bool isHidden = StringRef(file.path).drop_front(share.place.size()).contains("/.");
+      (isHidden ? hidden : work.own).push_back(std::move(file));
     }
   auto isModel = std::mem_fn(&SavedFile::isModel);
   if (none_of(work.own, isModel) && any_of(hidden, isModel))
     append_range(work.own, hidden);
   else
     for (const SavedFile &file : hidden)
-      book.skip(file.path, "it is hidden");
+      book.skip(file.path, "it is hidden", file.isModel && any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral)));
 }
 
 /// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
@@ -111,21 +114,13 @@ static const SavedFile *chooseModel(HandedFile &work) {
   return chosen;
 }
 
-/// Whether two solutions below one folder lie as those of two students would: in folders beside each other, or under
-/// two paths of the command line. Only an export can tell that they are one student's.
-static bool lieApart(StringRef one, StringRef other, ArrayRef<std::string> named) {
-  StringRef folder = sys::path::parent_path(one), otherFolder = sys::path::parent_path(other);
-  return (!isWithin(folder, otherFolder) && !isWithin(otherFolder, folder)) ||
-         none_of(named, [&](StringRef path) { return isWithin(one, path) && isWithin(other, path); });
-}
-
 /// Chooses the file that is graded for a student, and notes all others in the book.
-static HandedFile workOf(ArrayRef<StudentShare> shares, ArrayRef<std::string> named, Gradebook &book) {
+static HandedFile workOf(ArrayRef<StudentShare> shares, Gradebook &book) {
   const StudentShare &last = shares.back();
   HandedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
   collectFiles(shares, work, book);
   const SavedFile *chosen = chooseModel(work);
-  bool isFolder = last.owner.source == FileOwner::Source::Plain && shares.size() == 1;
+  bool mayBeSeveral = any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral));
   for (const SavedFile &file : work.own) {
     if (&file == chosen)
       continue;
@@ -133,7 +128,7 @@ static HandedFile workOf(ArrayRef<StudentShare> shares, ArrayRef<std::string> na
       book.skip(file.path, file.problem, mayBeSubmission(file));
     else if (!file.isModel)
       book.skip(file.path, "it is no model");
-    else if (isFolder && file.definesSystem && lieApart(file.path, chosen->path, named))
+    else if (mayBeSeveral && !chosen->includes(file.name))
       book.skip(file.path, "'" + last.place + "' is taken for one student, but may hold the work of several",
                 /*mayBeSubmission=*/true);
     else
@@ -176,7 +171,7 @@ Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, Arra
       students[{share.owner.key, share.owner.source}].push_back(share);
   std::vector<HandedFile> found;
   for (const std::vector<StudentShare> &own : make_second_range(students))
-    found.push_back(workOf(own, paths, book));
+    found.push_back(workOf(own, book));
   if (found.empty())
     return problem("there are no submissions: no file or folder belongs to a student");
   std::ranges::stable_sort(found, {}, &HandedFile::student);

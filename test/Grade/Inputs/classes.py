@@ -34,7 +34,7 @@ class Course:
         self.students, self.files, self.strays = [], {}, []
         self.all_pass = self.chance(0.3)
         self.size = self.random.randint(2, 7)
-        self.random.choice([self.moodle, self.canvas, self.plain])()
+        self.random.choice([self.moodle, self.canvas, self.plain, self.anonymous, self.sections])()
         wrapper = self.random.choice(["", "", "class/", "term_2026_10_01/lab 2/"])
         for litter in self.random.sample([".DS_Store", "Thumbs.db", "__MACOSX/._x.lts", ".git/HEAD"], self.random.randrange(3)):
             self.files[self.random.choice(["", wrapper]) + "\0" + litter] = b"\0"
@@ -105,6 +105,23 @@ class Course:
                 own = own.replace("assignsubmission", "copy") if len(self.students) != 4 else own
                 self.files[f"{prefix}_{next(uploads)}_{own}"] = text
         self.add_stray()
+
+    def anonymous(self):
+        uploads = iter(self.numbers(40))
+        for _ in range(self.size):
+            code = "".join(self.random.choices("abXY0123456789", k=5))
+            prefix = f"{'LATE_' * self.chance(0.2)}anon_{code}"
+            for own, text in self.uploads(self.enroll("anon", code)).items():
+                self.files[f"{prefix}_{next(uploads)}_{own.replace('assignsubmission', 'copy')}"] = text
+        self.add_stray()
+
+    def sections(self):
+        self.size += 2
+        form = self.random.choice(["{}", "fan_{}", "lab 2 {}", "{}_" + self.date()])
+        people = self.random.sample([name for name in FIRST if name != "."], self.size)
+        for place, name in enumerate(map(form.format, people)):
+            section = ["monday", "group 2", "friday.pm"][place // 2 % 3]
+            self.files[f"{section}/{name}{self.random.choice(['.lts', '/fan.lts'])}"] = self.enroll(name).encode()
 
     def plain(self):
         date = self.date()
