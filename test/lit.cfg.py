@@ -26,6 +26,7 @@ expect_exit = "sh " + os.path.join(config.test_source_root, "expect-exit.sh")
 config.substitutions += [
     ("%expect_exit", expect_exit),
     ("%tenon-error", expect_exit + " 2 tenon"),
+    ("%patiently", "sh " + os.path.join(config.test_source_root, "patiently.sh")),
     ("%corpus", config.tenon_corpus),
     ("%examples", os.path.join(config.tenon_source_dir, "examples")),
     ("%build", os.path.dirname(config.tenon_tools_dir)),

@@ -18,6 +18,9 @@
 using namespace tenon;
 using namespace tenon::test;
 
+/// A fuzzer calls more seconds than these a hang.
+static constexpr double FuzzerPatience = 20;
+
 /// The sizes of all definitions, as far as they could be built.
 static std::string sizes(LoweredText &text) {
   std::string result;
@@ -32,6 +35,7 @@ static std::string sizes(LoweredText &text) {
 
 static void lower(llvm::StringRef source, const std::string &printed) {
   LoweredText text(source);
+  text.budget.setTimeout(FuzzerPatience);
   if (!text.lowering) {
     text.diagnostics();
     return;
@@ -41,6 +45,7 @@ static void lower(llvm::StringRef source, const std::string &printed) {
   if (before.empty())
     return;
   LoweredText again(printed);
+  again.budget.setTimeout(FuzzerPatience);
   if (!again.lowering || sizes(again) != before) {
     llvm::errs() << "the standard layout denotes something else: " << before << "\n" << printed;
     abort();

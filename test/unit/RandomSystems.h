@@ -127,6 +127,11 @@ private:
 uint64_t systemsToTry(uint64_t usual);
 /// Whether TENON_RUNS is set. Tests then print their figures.
 bool isLongRun();
+/// The time limit for one random system. The usual ones are all decided, so there it only ends a hang. A long run also
+/// meets some that never are, and gives up on them after `inLongRun`.
+inline double secondsForSystem(double inLongRun) {
+  return isLongRun() ? inLongRun : 3600;
+}
 
 /// `(0,a,1) (1,tau,ERROR) …`, with the alphabet: what a failing property shows.
 std::string describe(const Lts &lts);

@@ -4,7 +4,7 @@ import itertools
 import pathlib
 import sys
 
-from client import Client, expect
+from client import ENDLESS, Client, expect
 from files import edited, edits_of
 
 MODEL = "A = (ask -> tell -> A).\nB = (tell -> ask -> B).\n||S = (A || B).\n  check deadlockfree S;\ncheck deadlockfree A;\n"
@@ -95,8 +95,7 @@ client.open("file:///a.c", "int x;\nint main(void) { assert(x); }\n", "c")
 expect(titles(client, 1, uri="file:///a.c") == ["Check: the program", "Look for a repair: the program"])
 
 # Actions are answered while a check runs, and one of them ends it.
-client.replace(URI, "C = C[0], C[i:0..99] = (up -> C[(i+1)%100] | down -> C[(i+99)%100]).\n"
-                    "||S = (c[1..9]:C).\ncheck deadlockfree S;\n")
+client.replace(URI, ENDLESS)
 running = client.request("workspace/executeCommand", command_of(actions(client, 2)[0]))
 offered = actions(client, 2)
 expect(offered[0]["title"] == "Cancel the check: deadlockfree S", offered)

@@ -17,6 +17,18 @@ FULL = {
     "textDocument": {"codeAction": {"resolveSupport": {"properties": ["edit"]}}},
 }
 
+# No method decides the goal of this model, which is its third definition, on any machine.
+ENDLESS = """CLOCK(I=0, P=1009) = C[0], C[x:0..P-1] = (when (x != I+1) tick[I] -> C[(x+1)%P] | tick[(I+1)%4] -> C[(x+1)%P] \
+| tick[(I+2)%4] -> C[(x+1)%P] | tick[(I+3)%4] -> C[(x+1)%P]).
+||S = (CLOCK(0, 1009) || CLOCK(1, 1013) || CLOCK(2, 1019) || CLOCK(3, 1021)).
+check deadlockfree S;
+"""
+
+
+def framed(**message):
+    content = json.dumps({"jsonrpc": "2.0", **message}).encode()
+    return b"Content-Length: %d\r\n\r\n" % len(content) + content
+
 
 class Client:
     def __init__(self, *arguments, capabilities=FULL, options=None, initialize=True, **workspace):
@@ -58,8 +70,7 @@ class Client:
         self.process.stdin.flush()
 
     def send(self, **message):
-        content = json.dumps({"jsonrpc": "2.0", **message}).encode()
-        self.write(b"Content-Length: %d\r\n\r\n" % len(content) + content)
+        self.write(framed(**message))
 
     def notify(self, method, params=None):
         self.send(method=method, params=params)

@@ -3,7 +3,7 @@
 import sys
 import time
 
-from client import Client, expect
+from client import Client, expect, framed
 
 lines = int(sys.argv[1])
 limit = float(sys.argv[3]) if len(sys.argv) > 3 else None
@@ -56,8 +56,12 @@ if limit:
 # Typing at speed: 200 letters at once are one analysis or few.
 published = len(client.messages_of("textDocument/publishDiagnostics"))
 begin = time.monotonic()
-for number in range(200):
-    client.change(uri, {"range": {"start": {"line": 0, "character": 0}, "end": {"line": 0, "character": 0}}, "text": " "})
+start = {"line": 0, "character": 0}
+versions = range(client.versions[uri] + 1, client.versions[uri] + 201)
+client.versions[uri] = versions[-1]
+client.write(b"".join(framed(method="textDocument/didChange", params={
+    "textDocument": {"uri": uri, "version": version},
+    "contentChanges": [{"range": {"start": start, "end": start}, "text": " "}]}) for version in versions))
 client.diagnostics(uri)
 print(f"200 edits at once: {1000 * (time.monotonic() - begin):.0f} ms")
 expect(len(client.messages_of("textDocument/publishDiagnostics")) - published < 50)

@@ -6,7 +6,7 @@ import sys
 import tempfile
 import os
 
-from client import Client, expect
+from client import ENDLESS, Client, expect
 
 # Before initialize there is nothing.
 client = Client(initialize=False)
@@ -123,8 +123,7 @@ with tempfile.TemporaryDirectory() as folder:
 
 # A request may be taken back while it waits or is worked on; an edit ends what was begun before it.
 slow = "file:///models/slow.fsp"
-text = "C = C[0], C[i:0..99] = (up -> C[(i+1)%100] | down -> C[(i+99)%100]).\n||S = (c[1..9]:C).\ncheck deadlockfree S;\n"
-client.open(slow, text)
+client.open(slow, ENDLESS)
 expect(client.diagnostics(slow) == [])
 check = {"command": "tenon.check", "arguments": [slow, 2]}
 first = client.request("workspace/executeCommand", check)
@@ -164,10 +163,10 @@ client.notify("exit")
 expect(client.process.wait(timeout=20) == 1)
 expect(subprocess.run(["tenon", "lsp"], input=b"", stdout=subprocess.PIPE).returncode == 1)
 
-# A budget ends a check, long before so many states are explored that other methods are tried, which need few.
-client = Client(options={"timeout": 0.05})
+# A budget ends a check. The arguments are those that some editors add.
+client = Client(f"--clientProcessId={os.getpid()}", "--stdio", options={"timeout": 0.05})
 expect(client.server["capabilities"]["positionEncoding"] == "utf-8")
-client.open(slow, text)
+client.open(slow, ENDLESS)
 result = client.call("workspace/executeCommand", check)["results"][0]
 expect(result["verdict"] == "unknown" and not result["wanted"], result)
 notes = client.messages_of("$/progress")

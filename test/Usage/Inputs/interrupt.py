@@ -15,7 +15,7 @@ command = subprocess.Popen(sys.argv[1:], stdin=subprocess.PIPE)
 with open("waiting.fsp", "w") as pipe:
     os.remove("waiting.fsp")
     command.send_signal(signal.SIGINT)
-    code = command.wait(10)
+    code = command.wait()
     readers = select.poll()
     readers.register(pipe, select.POLLERR)
     assert readers.poll(10000), "a child process is left"

@@ -193,7 +193,6 @@ try {
     expect((await page.evaluate(stateOf("SHADE"))) === "moved to ERROR", "the property is in ERROR");
     await page.evaluate(`location.hash = "#system/0"`);
     await page.until(`document.querySelector(".structure a.button")`, "the system");
-    const begin = Date.now();
     await page.evaluate(`document.querySelector(".structure a.button").click()`);
     await page.until(`document.querySelector("#state-search") && document.querySelectorAll(".explorer .node").length > 1`, "a neighborhood");
     await page.press("/");
@@ -201,7 +200,7 @@ try {
     await page.press("Enter");
     await page.until(`${text("#current-state")} === "50000"`, "the state");
     await page.until(`document.querySelector(".explorer .node.current .first")?.textContent === "50000"`, "the state in the drawing");
-    console.log(`warehouse: state 50000 found in ${Date.now() - begin < 30000 ? "time" : Date.now() - begin}`);
+    console.log("warehouse: state 50000 found");
     expect((await page.evaluate(`document.querySelectorAll(".explorer .node").length`)) < 80, "no hairball");
     expect((await page.evaluate(`document.querySelector(".side table").textContent`)).includes("fruit:STOCK"), "the components are named");
     await page.press("1");

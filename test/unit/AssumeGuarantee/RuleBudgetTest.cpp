@@ -119,20 +119,23 @@ TEST(RuleBudget, EndsBeforeItBegins) {
   }
 }
 
+/// The limit grows from one that nothing can meet until it is enough, however fast the machine is.
 TEST(RuleBudget, EndsAtAnyMoment) {
-  unsigned unknown = 0, holds = 0;
   ClientServer system(4, false);
-  for (double seconds = 0.00005; seconds < 0.1; seconds *= 1.5)
-    for (unsigned way = 0; way < Ways; ++way) {
-      SCOPED_TRACE(way);
+  for (unsigned way = 0; way < Ways; ++way) {
+    SCOPED_TRACE(way);
+    unsigned unknown = 0;
+    for (double seconds = 1e-9;; seconds *= 1.5, ++unknown) {
+      ASSERT_LT(seconds, 3600);
       Budget budget;
       budget.setTimeout(seconds);
       Answer result = system.verify(optionsFor(way), budget);
       expectRightOrUnknown(result, Verdict::Holds, "time limit");
-      (result.verdict == Verdict::Unknown ? unknown : holds)++;
+      if (result.verdict != Verdict::Unknown)
+        break;
     }
-  EXPECT_GT(unknown, 0U);
-  EXPECT_GT(holds, 0U);
+    EXPECT_GT(unknown, 0U);
+  }
 }
 
 /// A table that does not fit is a limit, too, even if the process itself is still within it.

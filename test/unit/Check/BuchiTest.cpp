@@ -186,7 +186,9 @@ TEST(Buchi, LabelsThatNeverOccurAreNotRead) {
 }
 
 TEST(Buchi, TranslationsEndWithTheBudget) {
-  LoweredText text(Fluents.str() + "assert A = forall[i:1..10] [](REQ[i] -> <>CRIT[i])\n");
+  LoweredText text("fluent REQ[i:1..40] = <r[i], s[i]>\n"
+                   "fluent CRIT[i:1..40] = <enter[i], exit[i]>\n"
+                   "assert A = forall[i:1..40] [](REQ[i] -> <>CRIT[i])\n");
   text.budget.setTimeout(0.05);
   EXPECT_FALSE(buchiAutomaton(text.model(), *text.model().assertions.front().formula, text.budget));
 }

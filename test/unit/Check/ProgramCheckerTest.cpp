@@ -94,7 +94,7 @@ TEST(ProgramCheckerTest, StatesAndSearchFindTheSameRun) {
         ProgramCheckOptions options = onlyWith(engine);
         options.goal = goal;
         Budget budget;
-        budget.setTimeout(10);
+        budget.setTimeout(secondsForSystem(10));
         answers[engine == ProgramEngine::Search] = checkProgram(example.system, options, budget);
       }
       if (answers[1].verdict == Verdict::Unknown)
@@ -177,7 +177,7 @@ TEST(ProgramCheckerTest, EvidenceAboutUnboundedDataIsRight) {
     ProgramCheckOptions options;
     options.wantInvariant = true;
     Budget budget;
-    budget.setTimeout(1);
+    budget.setTimeout(secondsForSystem(1));
     ProgramAnswer answer = checkProgram(system.system, options, budget);
     unknown += answer.verdict == Verdict::Unknown;
     if (answer.verdict == Verdict::Violated) {
@@ -209,15 +209,16 @@ TEST(ProgramCheckerTest, ProversAreRight) {
     trials += !expected.violationDepth;
     for (ProgramEngine engine : {ProgramEngine::Intervals, ProgramEngine::Induction, ProgramEngine::Spacer}) {
       ProgramCheckOptions options = onlyWith(engine);
+      options.countsWork = true; // A prover may go on for ever, and where it is stopped must not depend on the machine.
       Budget budget;
-      budget.setTimeout(2);
+      budget.limitWork(2000 * WorkPerMillisecond);
       ProgramAnswer answer = checkProgram(system.system, options, budget);
       ASSERT_NE(answer.verdict, Verdict::Violated);
       if (answer.verdict != Verdict::Holds)
         continue;
       ++proofs[static_cast<unsigned>(engine)];
       ASSERT_FALSE(expected.violationDepth) << "seed " << seed << programEngineName(engine).str() << system.describe();
-      ASSERT_EQ(certifyInvariant(system.system, options.goal, *answer.invariant, budget), true)
+      ASSERT_EQ(certifyInvariant(system.system, options.goal, *answer.invariant, Budget()), true)
           << "seed " << seed << ": " << programEngineName(engine).str() << '\n'
           << system.describe() << join(describeInvariant(system.system, *answer.invariant), "\n");
     }
@@ -292,7 +293,7 @@ void expectProof(const ProgramSystem &system, ArrayRef<ProgramEngine> engines, R
           other == engine || (other == ProgramEngine::Intervals && engine != ProgramEngine::Search);
     }
     Budget budget;
-    budget.setTimeout(60);
+    budget.setTimeout(3600);
     ProgramAnswer answer = checkProgram(system, options, budget);
     ASSERT_EQ(answer.verdict, Verdict::Holds) << programEngineName(engine).str() << ": " << answer.reason;
     ASSERT_TRUE(answer.invariant);

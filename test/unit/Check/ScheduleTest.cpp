@@ -94,7 +94,6 @@ void forRandomModels(uint64_t count, llvm::function_ref<void(LoweredText &, uint
     std::string source = randomModel(seed);
     SCOPED_TRACE(source);
     LoweredText text(source);
-    text.budget.setTimeout(3600);
     std::optional<Network> network = text.network("S");
     if (!network || searchSafety(*network, {.maxStates = 150}, text.budget).limit != Budget::Limit::None)
       continue;

@@ -71,7 +71,6 @@ TEST(ShortWalk, IsNearlyShortest) {
     SCOPED_TRACE(source);
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    text.budget.setTimeout(3600);
     text.budget.onProgress = nullptr;
     size_t shortest = traceOf(text, "direct").size();
     std::vector<size_t> lengths;

@@ -20,7 +20,7 @@ public:
     options.readFile = [](llvm::StringRef) -> llvm::ErrorOr<std::string> {
       return std::make_error_code(std::errc::no_such_file_or_directory);
     };
-    budget.setTimeout(20); // Far above what any test needs; a fuzzer calls more than that a hang.
+    budget.setTimeout(3600); // It only ends a hang. No test comes near it, even on a slow machine.
     budget.onProgress = [this](const SearchProgress &progress) {
       if (progress.states > MaxStates)
         budget.cancel();

@@ -252,10 +252,10 @@ TEST_F(TransformTest, DeterminizationOfEnd) {
 TEST_F(TransformTest, DeterminizationStopsAtTheBudget) {
   // The n-th letter from the end is an a: 2^n subsets.
   LtsBuilder builder(table);
-  builder.reserveStates(26);
+  builder.reserveStates(61);
   for (const char *text : {"a", "b"}) {
     builder.add(0, label(text), 0);
-    for (StateId s = 1; s < 25; ++s)
+    for (StateId s = 1; s < 60; ++s)
       builder.add(s, label(text), s + 1);
   }
   builder.add(0, label("a"), 1);

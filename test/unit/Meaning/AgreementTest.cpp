@@ -25,7 +25,6 @@ public:
 
   /// False if the model is large, and another one is to be drawn.
   bool run() {
-    text.budget.setTimeout(3600);
     network = text.ok() ? text.network("S") : std::nullopt;
     EXPECT_TRUE(text.ok()) << text.diagnostics();
     if (!network || searchSafety(*network, {.maxStates = MaxStates}, text.budget).limit != Budget::Limit::None)

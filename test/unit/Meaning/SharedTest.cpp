@@ -241,7 +241,6 @@ TEST(Meaning, SharedVariablesAreOperationsWrittenOut) {
     std::vector<bool> stuck;
     for (const std::string *source : {&model.plainText, &model.briefText}) {
       LoweredText text(*source);
-      text.budget.setTimeout(3600);
       text.budget.onProgress = nullptr;
       ASSERT_TRUE(text.ok()) << text.diagnostics();
       std::optional<ProgramSystem> programs = lowerSystem(*text.model().findSystem("S"), *text.lowering);

@@ -122,7 +122,6 @@ public:
 
   void run() {
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    text.budget.setTimeout(3600);
     text.budget.onProgress = nullptr;
     programs = lowerSystem(*text.model().findSystem("S"), *text.lowering);
     NaiveDistances naive(*programs, condition);

@@ -90,7 +90,6 @@ public:
   void run(const std::string &source) {
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    text.budget.setTimeout(3600);
     const SystemModel *data = text.model().findSystem("S");
     ProgramSystem programs = data ? *lowerSystem(*data, *text.lowering) : programsOf(*text.network("S"));
     NaiveThreads naive(programs, MaxStates);
@@ -196,7 +195,6 @@ TEST(Threads, EachPassPreservesLiveness) {
     std::string source = seed % 2 ? randomThreads(seed) : randomModel(seed) + "assert ByAction = [](a -> <>b)\n";
     SCOPED_TRACE("// model " + std::to_string(seed) + "\n" + source);
     LoweredText text(source);
-    text.budget.setTimeout(3600);
     text.budget.onProgress = nullptr;
     const SystemModel *data = text.model().findSystem("S");
     if (!data || !text.lowering->graph(*data, {.passes = {.resetDead = false}, .maxStates = MaxStates}))

@@ -195,7 +195,7 @@ TEST(AssumeGuaranteeRepair, RepairsRandomSystems) {
                                     seed % 4 < 2 ? Placement::Early : Placement::End);
     options.maxRepairs = 40;
     Budget budget;
-    budget.setTimeout(20);
+    budget.setTimeout(secondsForSystem(20));
     AgrResult result = repairComponent(example.system, 1, options, budget);
     ++outcomes[static_cast<int>(result.outcome)];
     SCOPED_TRACE("seed " + std::to_string(seed) + " " + outcomeName(result.outcome).str() + " " + result.reason + "\n" +

@@ -81,7 +81,7 @@ std::optional<std::string> repair(const std::string &source, const RepairQuestio
                                   Tally &tally) {
   ++tally.flawed;
   Budget budget;
-  budget.setTimeout(10);
+  budget.setTimeout(secondsForSystem(10));
   Expected<Answer> result = repairSource(source, "m.fsp", question, settingsFor(seed), budget);
   if (!result) {
     // Labels that its definition does not have, for one.
