@@ -53,6 +53,8 @@ if shutil.which("chromium") and shutil.which("node"):
     config.available_features.add("browser")
 if shutil.which("node") and os.path.isdir(os.path.join(config.tenon_source_dir, "tools/vscode/node_modules")):
     config.available_features.add("vscode-packages")
+if shutil.which("code-server"):
+    config.available_features.add("code-server")
 if shutil.which("node") and os.path.isfile(os.path.join(web, "tenon.html")):
     config.available_features.add("web")
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))

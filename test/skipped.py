@@ -10,6 +10,7 @@ from xml.etree import ElementTree
 
 REMEDIES = {
     "browser": "install Chromium and Node.js",
+    "code-server": "put code-server, from npm or conda-forge, into PATH",
     "corpus": "set TENON_CORPUS",
     "long-run": "set TENON_RUNS=1",
     "mpi": "./dev mpi installs it",

@@ -47,11 +47,11 @@ public:
   Completer(const Document &document, const ParsedText &parsed, size_t offset, ArrayRef<KnownName> known)
       : document(document), parsed(parsed), cursor(offset), known(known) {}
 
-  json::Value run() {
-    if (parsed.isC())
+  json::Value run(bool isUnasked) {
+    if (!parsed.isC())
+      completeModel(isUnasked);
+    else if (!isUnasked) // What must follow a dot in C is a member, and those are not known here.
       completeC();
-    else
-      completeModel();
     return json::Object{{"isIncomplete", false}, {"items", std::move(items)}};
   }
 
@@ -85,10 +85,11 @@ private:
   }
 
   void completeC();
-  void completeModel();
+  void completeModel(bool isUnasked);
   bool locate();
   void readDefinition();
   Place placeFromTokens() const;
+  bool mustNameFollow(Place place) const;
   void offer(Place place);
   void offerGoal();
   void offerCondition();
@@ -260,11 +261,17 @@ bool Completer::locate() {
     return false;
   std::vector<size_t> starts = DefinitionStarts(document.text(), tokens).find();
   auto next = upper_bound(starts, *behind);
-  // These definitions do not end with a full stop, so there it is the dot of a name.
-  if (*behind > 0 && tokens[*behind - 1].text == ".")
-    if (auto own = upper_bound(starts, *behind - 1);
-        is_contained({"invariant", "fluent", "check"}, tokens[*std::prev(own)].text))
+  if (*behind > 0) {
+    auto own = upper_bound(starts, *behind - 1);
+    StringRef first = tokens[*std::prev(own)].text, last = tokens[*behind - 1].text;
+    // These definitions do not end with a full stop, so there it is the dot of a name.
+    bool isInName = last == "." && is_contained({"invariant", "fluent", "check"}, first);
+    // A goal goes on until its semicolon, even if the next definition stands ready behind the cursor.
+    bool isInGoal = last != ";" && is_contained({"check", "repair", "interface"}, first) && *behind < tokens.size() &&
+                    tokens[*behind].text.begin() > document.text().data() + cursor;
+    if (isInName || isInGoal)
       next = own;
+  }
 
   size_t begin = *std::prev(next), end = next == starts.end() ? tokens.size() : *next;
   for (size_t i = begin; i < std::min(tokens.size(), std::max(end, *behind)); ++i) {
@@ -305,6 +312,18 @@ void Completer::readDefinition() {
   }
 }
 
+/// The innermost comes last.
+static std::vector<StringRef> bracketsOpenAfter(ArrayRef<TextToken> tokens) {
+  std::vector<StringRef> open;
+  for (const TextToken &token : tokens) {
+    if (token.text == "[" || token.text == "(" || token.text == "{")
+      open.push_back(token.text);
+    if ((token.text == "]" || token.text == ")" || token.text == "}") && !open.empty())
+      open.pop_back();
+  }
+  return open;
+}
+
 Place Completer::placeFromTokens() const {
   if (before.empty())
     return Place::Definition;
@@ -320,14 +339,7 @@ Place Completer::placeFromTokens() const {
     return value[1].text == "[" ? Place::Condition : Place::Values;
   if (first == "check" || first == "repair" || first == "interface")
     return Place::Goal;
-  // What bracket is open?
-  std::vector<StringRef> open;
-  for (const TextToken &token : before) {
-    if (token.text == "[" || token.text == "(" || token.text == "{")
-      open.push_back(token.text);
-    if ((token.text == "]" || token.text == ")" || token.text == "}") && !open.empty())
-      open.pop_back();
-  }
+  std::vector<StringRef> open = bracketsOpenAfter(before);
   bool isComposite =
       any_of(ArrayRef(before).take_front(5), [](const TextToken &t) { return t.text == "||"; }) && first != "assert";
   if (((first == "component" || first == "struct") && is_contained(open, "{")) || first == "operation" ||
@@ -346,6 +358,28 @@ Place Completer::placeFromTokens() const {
   if (isComposite)
     return last == "||" && before.size() <= 2 ? Place::Nowhere : Place::Composite;
   return Place::Body;
+}
+
+/// That is so behind the dot within a name, and behind the words of a goal that introduce a name. Behind a bracket or
+/// an operator, a number or another bracket may follow as well.
+bool Completer::mustNameFollow(Place place) const {
+  if (before.empty())
+    return false;
+  using enum TextToken::Kind;
+  const TextToken *previous = before.size() > 1 ? &before[before.size() - 2] : nullptr;
+  if (word(0) == ".") {
+    bool continuesName =
+        previous && (previous->kind == LowerName || previous->kind == UpperName || previous->text == "]");
+    bool hasTarget = place == Place::Goal && is_contained(map_range(before, std::mem_fn(&TextToken::text)), "reaches");
+    bool cannotEnd = !bracketsOpenAfter(before).empty() || place == Place::Condition || hasTarget;
+    return continuesName && cannotEnd && before.back().text.end() == document.text().data() + cursor;
+  }
+  // In a target, the words of goals are actions like any other.
+  if (place != Place::Goal || (previous && is_contained({"reaches", ".", "{", ","}, previous->text)))
+    return false;
+  return goalKindNamed(word(0)) || is_contained({"check", "repair", "interface", "satisfies", "refines", "simulates",
+                                                 "in", "for", "using", "expect", "fair"},
+                                                word(0));
 }
 
 //===----------------------------------------------------------------------===//
@@ -503,19 +537,22 @@ void Completer::offer(Place place) {
   }
 }
 
-void Completer::completeModel() {
+void Completer::completeModel(bool isUnasked) {
   if (!locate())
+    return;
+  Place place = placeFromTokens();
+  if (isUnasked && !mustNameFollow(place))
     return;
   current = namesOf(parsed);
   readDefinition();
   if (word(0) == ".")
     addKinds({SymbolKind::Member}, '0');
-  offer(placeFromTokens());
+  offer(place);
 }
 
-json::Value completionsAt(const Document &document, const ParsedText &parsed, size_t offset,
-                          ArrayRef<KnownName> known) {
-  return Completer(document, parsed, offset, known).run();
+json::Value completionsAt(const Document &document, const ParsedText &parsed, size_t offset, ArrayRef<KnownName> known,
+                          bool isUnasked) {
+  return Completer(document, parsed, offset, known).run(isUnasked);
 }
 
 } // namespace tenon::lsp

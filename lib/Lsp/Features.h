@@ -21,9 +21,9 @@ llvm::json::Value highlightsOf(const Snapshot &snapshot, SymbolId symbol);
 llvm::json::Value outlineOf(const Snapshot &snapshot);
 
 /// A definition whose verdict a code lens asks for: a goal, or, in a text without goals, a composite that no other
-/// uses.
+/// uses. A text with neither has one question about all of its processes.
 struct Question {
-  GoalNumber number = 0;
+  std::optional<GoalNumber> number; ///< The question about all processes has none.
   llvm::SMRange range;
   bool canRepair = false;
   std::string text; ///< `check S satisfies P`
@@ -37,9 +37,10 @@ struct KnownName {
 };
 std::vector<KnownName> namesOf(const ParsedText &parsed);
 
-/// `known`: those of an earlier state of the text, too.
+/// `known`: those of an earlier state of the text, too. `isUnasked` says that the editor asks because a character was
+/// typed. Its list would then take the next Enter, so there are completions only if a name must follow.
 llvm::json::Value completionsAt(const Document &document, const ParsedText &parsed, size_t offset,
-                                llvm::ArrayRef<KnownName> known);
+                                llvm::ArrayRef<KnownName> known, bool isUnasked);
 
 /// The protocol's CompletionItemKind and SymbolKind for a kind of name.
 struct ProtocolKinds {

@@ -241,7 +241,7 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
 }
 
 static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
-  StringRef title = !fixes.empty()                 ? "✓ repaired"
+  StringRef title = !fixes.empty()                 ? "found, not yet applied"
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";

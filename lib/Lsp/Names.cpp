@@ -183,7 +183,7 @@ json::Value outlineOf(const Snapshot &snapshot) {
     if (auto found = children.find(id); found != children.end())
       entries[index].second["children"] = std::move(found->second);
   for (const Question &question : questionsOf(snapshot.parsed))
-    if (isa<ast::GoalDefinition>(snapshot.parsed.definitions()[question.number]))
+    if (question.number && isa<ast::GoalDefinition>(snapshot.parsed.definitions()[*question.number]))
       entries.emplace_back(question.range.Start.getPointer(),
                            outlineEntry(snapshot, question.text, "goal", 7, question.range, question.range));
   stable_sort(entries, [](const auto &a, const auto &b) { return a.first < b.first; });
@@ -232,6 +232,11 @@ std::vector<Question> questionsOf(const ParsedText &parsed) {
     if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definitions[i]);
         composite && !parts.contains(composite->name.name))
       questions.push_back({i, composite->range, true, "default checks of " + composite->name.name.str()});
+  auto behaves = [](const ast::Definition *definition) {
+    return isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::ImportDefinition>(definition);
+  };
+  if (const auto *first = find_if(definitions, behaves); questions.empty() && first != definitions.end())
+    questions.push_back({std::nullopt, {(*first)->range.Start, definitions.back()->range.End}, true, "the whole file"});
   return questions;
 }
 

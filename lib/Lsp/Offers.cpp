@@ -13,8 +13,8 @@ namespace tenon::lsp {
 Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::optional<GoalNumber> goal, SMRange range,
                                 std::string subject) const {
   static const GoalState Unknown;
-  // The verdicts of a model belong to its goals, and never to the whole file.
-  auto state = goal || open.document->isC ? open.goals.find(goal) : open.goals.end();
+  // What stands nowhere in the text has no verdict of its own, since those belong to the goals.
+  auto state = range.isValid() ? open.goals.find(goal) : open.goals.end();
   bool isRunning = any_of(jobs, [&](const Job &job) {
     return job.kind == kind && job.uri == open.document->uri && (job.goal == goal || !job.goal);
   });

@@ -48,7 +48,10 @@ void Session::completion(OpenDocument &open, const Params &params, const Request
   const ParsedText &text = parsed(open); // First: it may renew the names that are known.
   if (text.isForeign())
     return reply(request, json::Array());
-  reply(request, completionsAt(*open.document, text, offsetIn(open, params).value_or(0), open.known));
+  constexpr int64_t TriggerCharacter = 2;
+  const json::Object *context = params.getObject("context");
+  bool isUnasked = context && context->getInteger("triggerKind") == TriggerCharacter;
+  reply(request, completionsAt(*open.document, text, offsetIn(open, params).value_or(0), open.known, isUnasked));
 }
 
 void Session::hover(OpenDocument &open, const Params &params, const Request &request) {

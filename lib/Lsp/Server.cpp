@@ -249,7 +249,7 @@ static json::Object capabilities(StringRef encoding) {
   return json::Object{
       {"positionEncoding", encoding},
       {"textDocumentSync", json::Object{{"openClose", true}, {"change", 2}, {"save", false}}},
-      {"completionProvider", json::Object{{"triggerCharacters", json::Array{".", "[", "{", "(", ">", "|", " "}}}},
+      {"completionProvider", json::Object{{"triggerCharacters", json::Array{".", " "}}}},
       {"hoverProvider", true},
       {"definitionProvider", true},
       {"referencesProvider", true},

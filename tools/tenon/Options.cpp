@@ -475,6 +475,10 @@ cl::opt<bool>
 
 cl::opt<bool> stdio("stdio", cl::desc("This option changes nothing, and is accepted because many editors pass it"),
                     cl::sub(lspCommand), cl::cat(category));
+cl::opt<std::string> clientProcessId(
+    "clientProcessId",
+    cl::desc("This option is accepted because some editors pass it; the server ends when the editor closes its input"),
+    cl::value_desc("N"), cl::sub(lspCommand), cl::cat(category));
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
 cl::opt<bool> checkFormat("check",
                           cl::desc("Only list the files that need formatting, and exit with 1 if there are any"),

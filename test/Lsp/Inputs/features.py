@@ -123,6 +123,29 @@ found = labels(DATA.replace("enc!pw;", "@@"))
 expect({"pw", "sum"} <= set(found[:5]) and {"enc", "ack", "while", "select", "int"} <= set(found), found)
 expect("key" not in found, found)
 
+
+# A list that opens by itself takes the next Enter, so a typed character opens one only where a name must follow.
+def opens(text, uri="file:///models/typed.fsp", language="fsp"):
+    client.open(uri, text.replace("@@", ""), language)
+    context = {"triggerKind": 2, "triggerCharacter": text[text.index("@@") - 1]}
+    items = client.at("completion", uri, position(text, "@@"), context=context)["items"]
+    client.notify("textDocument/didClose", {"textDocument": {"uri": uri}})
+    return bool(items)
+
+
+for rest in "", "\n", "\nLAST = STOP.\n":
+    for typed in ("G = (coin -> enter -> G).", "G = STOP.", "G = Q[0].", "G = (a -> G) \\ {a}.", "G = (a -> G). ", "G = (",
+                  "G = (a ->", "G = (a -> ", "G = (a -> G |", "G = Q[", "range S = 0.", "range S = 0..", "G = Q[0.",
+                  "component C {", "component C { real r = 1.", "component C { a; ", "set S = {", "||G = (USER ||",
+                  "||G = (USER || USER).", "check deadlockfree USER ", "check deadlockfree USER.", "check USER satisfies ORDER; ",
+                  "check USER reaches in ", "// check ", "// a.", "const Z = 1 "):
+        expect(not opens(f"{MODEL}\n{typed}@@{rest}"), typed, rest)
+    for typed in ("check ", "check deadlockfree ", "check USER satisfies ", "repair USER in ", "check USER satisfies ORDER using ",
+                  "check USER reaches put expect ", "check USER reaches b."):
+        expect(opens(f"{MODEL}\n{typed}@@{rest}"), typed, rest)
+expect(opens(MODEL + "\nG = (b.@@)") and opens(MODEL + "\nG = (b[1].@@") and opens(DATA + "\ninvariant I = Client.@@"))
+expect(not opens("G = STOP.@@// done") and not opens("int main(void) { int x = 1; @@", "file:///models/typed.c", "c"))
+
 # Definitions and references.
 expect(places(at("definition", "N*2")) == [(1, "N")])
 expect(places(at("definition", "K) put")) == [(6, "K")])

@@ -112,7 +112,7 @@ client.choice = {"title": "Apply"}
 execute(client, lenses(client, URI)[3])
 applied = client.until(lambda: [q for q in client.questions if q["method"] == "workspace/applyEdit"])
 repaired = apply_edits(PASSWORD, applied[0]["params"]["edit"]["changes"][URI])
-expect(lenses(client, URI)[3][1] == "repair: ✓ repaired", lenses(client, URI))
+expect(lenses(client, URI)[3][1] == "repair: found, not yet applied", lenses(client, URI))
 offered = actions(client, URI, line + 1)
 expect(len(offered) == 1 and offered[0]["isPreferred"] and
        apply_edits(PASSWORD, offered[0]["edit"]["changes"][URI]) == repaired, offered)
@@ -196,6 +196,22 @@ client.open(URI, "channel c : bool;\nchannel d : bool; // tenon: allow unused-ch
 named = [(d["range"]["start"]["line"], d["code"]) for d in client.diagnostics(URI)]
 expect(named == [(0, "unused-channel")], named)
 expect(execute(client, lenses(client, URI)[0])["results"][0]["title"] == "✓ vacuous, as expected")
+client.finish()
+
+# A text with neither goals nor compositions has lenses for all of its processes together.
+client = Client()
+for text in "const N = 1\nA = (ask -> tell -> STOP).\n", "const N = 1\nA = (ask -> tell -> A).\nB = (tell -> ask -> B).\n":
+    client.open(URI, text)
+    expect(lenses(client, URI) == [(1, "check", "tenon.check", [URI, None]), (1, "repair", "tenon.repair", [URI, None])])
+    execute(client, lenses(client, URI)[0])
+    expect("deadlock ✗ violated" in lenses(client, URI)[0][1], lenses(client, URI))
+    expect(actions(client, URI, text.count("\n") - 1), "the verdict has a quick fix")
+    client.replace(URI, apply_edits(text, execute(client, lenses(client, URI)[1])["fixes"][0]["edits"]))
+    execute(client, lenses(client, URI)[0])
+    expect("deadlock" not in lenses(client, URI)[0][1], lenses(client, URI))
+    client.notify("textDocument/didClose", {"textDocument": {"uri": URI}})
+client.open(URI, "const N = 1\n")
+expect(lenses(client, URI) == [])
 client.finish()
 
 # A client that cannot resolve actions gets a command, which applies the repair.
