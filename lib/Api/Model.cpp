@@ -24,6 +24,7 @@ struct GivenModel {
   std::string path;
   std::optional<std::string> text; ///< There is none if the file could not be read.
   api::Values constants;
+  std::error_code flaw = {}; ///< Why the text could not be decoded.
 };
 
 namespace {
@@ -73,6 +74,10 @@ bool ApiCall::open() {
   if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
                                         : setLimits()) {
     reporter.add(std::move(error));
+    return false;
+  }
+  if (model.flaw) {
+    reporter.add(problem("cannot read '" + model.path + "': " + model.flaw.message()));
     return false;
   }
   WorkspaceOptions how;
@@ -190,7 +195,11 @@ struct api::Model::Source {
       else if (auto file = MemoryBuffer::getFile(given.path, /*IsText=*/false, /*RequiresNullTerminator=*/false,
                                                  /*IsVolatile=*/true))
         given.text = (*file)->getBuffer();
-      Report loading = answerCall(given, {}, &ApiCall::load);
+      if (ErrorOr<std::string> plain = decodedText(given.text.value_or("")); !plain)
+        given.flaw = plain.getError();
+      else if (given.text)
+        given.text = std::move(*plain);
+      Report loading = answerCall(given, {}, std::mem_fn(&ApiCall::load));
       model.source = std::make_shared<const Source>(Source{std::move(given), std::move(loading)});
     });
     return model;

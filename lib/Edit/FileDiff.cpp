@@ -30,6 +30,8 @@ std::string diffOfFiles(ArrayRef<FileChange> files) {
     // What follows a tab in a header is a comment.
     if (!diff.empty() && !wayUp.empty())
       diff.insert(diff.find('\n'), ("\t(apply in " + wayUp + ")").str());
+    if (!diff.empty() && savedEncodingOf(file.path) != FileEncoding::Bytes)
+      diff.insert(diff.find('\n'), "\t(convert the file from UTF-16 to UTF-8 first)");
     all += diff;
   }
   return all;

@@ -19,6 +19,7 @@ struct NotedInputs {
   std::recursive_mutex mutex; ///< Memory can run out in the thread that holds it, which then writes the report.
   std::map<sys::fs::UniqueID, std::string> paths;
   std::map<std::string, std::string> savedTexts; ///< By path, for the files whose line ends were replaced.
+  std::map<std::string, FileEncoding> encodings; ///< By path, for the files that were decoded.
 };
 
 } // namespace
@@ -67,12 +68,33 @@ std::vector<std::string> inputPaths() {
   return paths;
 }
 
+static ErrorOr<std::unique_ptr<MemoryBuffer>> decodedInput(StringRef path, std::unique_ptr<MemoryBuffer> buffer) {
+  FileEncoding encoding = encodingOf(buffer->getBuffer());
+  std::scoped_lock lock(notedInputs().mutex);
+  notedInputs().encodings.erase(path.str());
+  if (encoding == FileEncoding::Bytes)
+    return buffer;
+  ErrorOr<std::string> text = decodedText(buffer->getBuffer());
+  if (!text)
+    return text.getError();
+  notedInputs().encodings[path.str()] = encoding;
+  return MemoryBuffer::getMemBufferCopy(*text, buffer->getBufferIdentifier());
+}
+
+FileEncoding savedEncodingOf(StringRef path) {
+  std::scoped_lock lock(notedInputs().mutex);
+  auto found = notedInputs().encodings.find(path.str());
+  return found == notedInputs().encodings.end() ? FileEncoding::Bytes : found->second;
+}
+
 ErrorOr<std::unique_ptr<MemoryBuffer>> readInput(StringRef path) {
   noteInput(path);
   // A file is copied rather than mapped, because an editor may write to it while its text is in use.
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer =
       path == "-" ? MemoryBuffer::getSTDIN()
                   : MemoryBuffer::getFile(path, /*IsText=*/false, /*RequiresNullTerminator=*/true, /*IsVolatile=*/true);
+  if (buffer)
+    buffer = decodedInput(path, std::move(*buffer));
   StringRef saved = buffer ? (*buffer)->getBuffer() : "";
   if (saved.count('\r') == saved.count("\r\n"))
     return buffer;

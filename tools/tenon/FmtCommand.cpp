@@ -3,7 +3,6 @@
 #include "Session.h"
 
 #include "tenon/Support/Input.h"
-#include "tenon/Support/Output.h"
 #include "tenon/Syntax/Printer.h"
 
 #include "llvm/Support/MemoryBuffer.h"
@@ -50,7 +49,7 @@ ExitCode runFmt(Session &session) {
     }
     if (options.inPlace && !changed)
       continue;
-    if (Error problem = writeNewVersion(options.inPlace ? file : options.output, file, *text)) {
+    if (Error problem = writeInSavedEncoding(options.inPlace ? file : options.output, file, *text)) {
       session.fail(std::move(problem));
       good = false;
     }

@@ -266,9 +266,13 @@ ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Erro
   return isReportLast ? code : session.finish(files(), code);
 }
 
+Error writeInSavedEncoding(StringRef path, StringRef source, StringRef text) {
+  return writeNewVersion(path, source, encodedText(text, path == "-" ? FileEncoding::Bytes : savedEncodingOf(source)));
+}
+
 Error writeSource(const Options &options, StringRef path, StringRef text) {
   StringRef source = options.arguments.front();
-  return path.empty() ? Error::success() : writeNewVersion(path, source, withSavedLineEnds(source, text));
+  return path.empty() ? Error::success() : writeInSavedEncoding(path, source, withSavedLineEnds(source, text));
 }
 
 } // namespace tenon::driver

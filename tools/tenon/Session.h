@@ -106,6 +106,8 @@ ExitCode conclude(const Session &session, const FileReport &report, bool asSourc
 /// Writes a report and the files that options ask for beside it. The result is `code`, unless one of the two fails.
 ExitCode writeWithFiles(const Session &session, ExitCode code, llvm::function_ref<llvm::Error()> report,
                         llvm::function_ref<llvm::Error()> files);
+/// Writes a new version of the file `source`. A file gets the encoding of the source, and standard output no UTF-16.
+llvm::Error writeInSavedEncoding(llvm::StringRef path, llvm::StringRef source, llvm::StringRef text);
 /// Writes a repaired version of the first file of the call, with its line ends, unless `path` is empty.
 llvm::Error writeSource(const Options &options, llvm::StringRef path, llvm::StringRef text);
 

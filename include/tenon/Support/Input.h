@@ -3,6 +3,8 @@
 #ifndef TENON_SUPPORT_INPUT_H
 #define TENON_SUPPORT_INPUT_H
 
+#include "tenon/Support/FileEncoding.h"
+
 #include "llvm/Support/FileSystem/UniqueID.h"
 #include "llvm/Support/MemoryBuffer.h"
 
@@ -12,9 +14,11 @@
 
 namespace tenon {
 
-/// Reads a text file, or standard input for `-`, and notes it as an input. Its line ends are as withLineFeeds() makes
-/// them, so no parser has to know about others.
+/// Reads a text file, or standard input for `-`, and notes it as an input. UTF-16 is decoded, and the line ends are
+/// as withLineFeeds() makes them, so no parser has to know about others.
 llvm::ErrorOr<std::unique_ptr<llvm::MemoryBuffer>> readInput(llvm::StringRef path);
+/// Returns the encoding in which readInput() has last found a file.
+FileEncoding savedEncodingOf(llvm::StringRef path);
 
 /// Notes that this process reads a file, so that no output replaces it (Output.h). Any thread may call this.
 void noteInput(llvm::StringRef path);

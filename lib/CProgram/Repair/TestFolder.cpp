@@ -77,7 +77,8 @@ Expected<std::vector<ProgramTest>> readTests(StringRef folder) {
       return problem("the input '" + inputName + "' in '" + folder + "' has no expected output");
     auto input = readInput((folder + "/" + inputName).str()), output = readInput((folder + "/" + outputName).str());
     if (!input || !output)
-      return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) + "'");
+      return problem("cannot read '" + folder + "/" + (input ? outputName : inputName) +
+                     "': " + (input ? output : input).getError().message());
     std::string written = plainTestText((*output)->getBuffer());
     tests.push_back({inputName, plainTestText((*input)->getBuffer()), trimmedOutput(written), written});
   }
