@@ -131,7 +131,10 @@ struct Report {
 
 /// The names and meanings are those of the command's options, which messages may therefore mention.
 struct Options {
-  std::string system;    ///< Only the goals about this system count.
+  /// check() leaves out all goals of the model, and runs the default checks on this system instead. So its success
+  /// says nothing about the goals; Model::checkGoalsAbout() answers those. For repair(), only the goals about this
+  /// system count.
+  std::string system;
   std::string property;  ///< For repair(): only the goals about this property count.
   std::string component; ///< For repair(): only this component may change.
   bool certify = false;  ///< Independent code checks each verdict again.
@@ -145,7 +148,8 @@ struct Options {
 };
 
 /// The text of a model in any format that `tenon check` reads, except C. It never changes, and is cheap to copy. Files
-/// that it includes or imports are read again by each call.
+/// that it includes or imports are read again by each call. A text may be in UTF-16 with a byte order mark, but all
+/// that a Report has is in UTF-8.
 class Model {
 public:
   /// `constants` replace the values of the model's own, as `-D` does.
@@ -153,13 +157,17 @@ public:
   /// The text is read as if a file of this name had it, which need not exist. So `include` starts in its folder.
   static Model fromText(std::string_view text, std::string_view name = "model.fsp", const Values &constants = {});
 
-  /// Says whether loading has succeeded. If not, check() and repair() report the same diagnostics.
+  /// Says whether loading has succeeded. If not, each call reports the same diagnostics.
   explicit operator bool() const;
   /// The errors and warnings of loading. Some mistakes show only when a goal is checked.
   std::vector<Diagnostic> diagnostics() const;
 
-  /// Answers the goals of the model, or the default checks if it has none.
+  /// Answers the goals of the model. It runs the default checks instead if there are none, or if Options::system is
+  /// set.
   Report check(const Options &options = {}) const;
+  /// Answers only the goals whose Result::system is this one. It is bad input if the model has no such goal, or if
+  /// Options::system is set.
+  Report checkGoalsAbout(std::string_view system, const Options &options = {}) const;
   /// Repairs the model for its `repair` goals and its violated checks. Included files stay as they are.
   Report repair(const Options &options = {}) const;
 

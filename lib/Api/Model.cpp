@@ -39,10 +39,12 @@ public:
 
   api::Report load() { return open() ? conclude().report() : reporter.report(); }
   api::Report check();
+  api::Report checkGoalsAbout(StringRef system);
   api::Report repair();
 
 private:
   Error setLimits();
+  Error checkScopeOfCheck() const;
   bool open();
   Reporter &conclude(Error error = Error::success());
   api::Report mutate(ArrayRef<RepairTask> tasks);
@@ -104,14 +106,40 @@ Reporter &ApiCall::conclude(Error error) {
   return reporter;
 }
 
+Error ApiCall::checkScopeOfCheck() const {
+  if (!scope.property.empty() || !scope.component.empty())
+    return problem("the options property and component are for repair()");
+  return scope.system.empty() ? Error::success() : checkSystemName(workspace->model(), scope.system);
+}
+
 api::Report ApiCall::check() {
   if (!open())
     return reporter.report();
-  if (!scope.property.empty() || !scope.component.empty())
-    return conclude(problem("the options property and component are for repair()")).report();
-  if (Error unknown = scope.system.empty() ? Error::success() : checkSystemName(workspace->model(), scope.system))
-    return conclude(std::move(unknown)).report();
+  if (Error wrong = checkScopeOfCheck())
+    return conclude(std::move(wrong)).report();
   std::vector<Answer> answers = workspace->check(scope.system);
+  return conclude().report(std::move(answers));
+}
+
+api::Report ApiCall::checkGoalsAbout(StringRef system) {
+  if (!open())
+    return reporter.report();
+  if (!scope.system.empty())
+    return conclude(problem("the option system is for check() and repair()")).report();
+  if (Error wrong = checkScopeOfCheck())
+    return conclude(std::move(wrong)).report();
+  std::vector<Question> questions;
+  for (const Goal &goal : workspace->model().goals)
+    if (Question question = workspace->question(goal); question.system == system)
+      questions.push_back(std::move(question));
+  if (questions.empty()) {
+    Error unknown = checkSystemName(workspace->model(), system);
+    return conclude(unknown ? std::move(unknown) : problem("the model has no goal about '" + system + "'")).report();
+  }
+  std::vector<Answer> answers;
+  for (const Question &question : questions)
+    append_range(answers, workspace->ask(question));
+  workspace->lowering().warnOfDeferred();
   return conclude().report(std::move(answers));
 }
 
@@ -162,11 +190,16 @@ api::Report ApiCall::repair() {
   return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
 }
 
+using ApiWork = function_ref<api::Report(ApiCall &)>;
+
 /// Where there is not even the memory for a reason, the status alone says that the call is undecided.
-api::Report answerCall(const GivenModel &model, const api::Options &options, api::Report (ApiCall::*call)()) {
+api::Report answerCall(const GivenModel &model, const api::Options &options, ApiWork call) {
   api::Report report;
   Budget budget;
-  auto work = [&] { report = (ApiCall(model, options, budget).*call)(); };
+  auto work = [&] {
+    ApiCall one(model, options, budget);
+    report = call(one);
+  };
   if (std::optional<Shortage> shortage = runAsGuest(work, budget, options.shouldCancel))
     runGuarded([&] {
       Reporter reporter(model.path);
@@ -205,7 +238,7 @@ struct api::Model::Source {
     return model;
   }
 
-  static Report answer(const Model &model, const Options &options, Report (ApiCall::*call)()) {
+  static Report answer(const Model &model, const Options &options, ApiWork call) {
     if (model)
       return answerCall(model.source->given, options, call);
     Report report;
@@ -235,11 +268,15 @@ std::vector<api::Diagnostic> api::Model::diagnostics() const {
 }
 
 api::Report api::Model::check(const Options &options) const {
-  return Source::answer(*this, options, &ApiCall::check);
+  return Source::answer(*this, options, std::mem_fn(&ApiCall::check));
+}
+
+api::Report api::Model::checkGoalsAbout(std::string_view system, const Options &options) const {
+  return Source::answer(*this, options, [&](ApiCall &call) { return call.checkGoalsAbout(canonicalName(system)); });
 }
 
 api::Report api::Model::repair(const Options &options) const {
-  return Source::answer(*this, options, &ApiCall::repair);
+  return Source::answer(*this, options, std::mem_fn(&ApiCall::repair));
 }
 
 } // namespace tenon

@@ -44,6 +44,7 @@ namespace {
 struct Settings {
   std::string command, file, print;
   std::string name;       ///< If it is not empty, the file is given as a text of this name.
+  std::string about;      ///< If it is not empty, only the goals about this system are checked.
   size_t threads = 1;     ///< So many make the call at once, each on a small stack, and have to agree.
   size_t ballast = 0;     ///< The MiB that this program holds itself.
   size_t spare = 0;       ///< The system grants only so many MiB more than are in use after loading.
@@ -59,6 +60,7 @@ Settings readSettings(const std::vector<std::string> &words) {
   s.file = words.at(1);
   std::map<std::string, std::string *> texts{{"print", &s.print},
                                              {"name", &s.name},
+                                             {"about", &s.about},
                                              {"system", &s.options.system},
                                              {"property", &s.options.property},
                                              {"component", &s.options.component}};
@@ -152,6 +154,8 @@ Report call(const Settings &s) {
       return count == s.cancelAfter;
     };
   try {
+    if (!s.about.empty())
+      return model.checkGoalsAbout(s.about, options);
     return s.command == "repair" ? model.repair(options) : model.check(options);
   } catch (const std::runtime_error &error) {
     std::cout << "caught " << error.what() << '\n';
