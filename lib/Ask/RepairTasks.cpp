@@ -180,6 +180,9 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   Lowering &lowering = workspace.lowering();
   RepairSettings settings = workspace.repairSettings();
   const Model &model = lowering.theModel();
+  if (isAutomaton(workspace.frontend().format()))
+    return problem("repair edits source text, and does not take a transition system in the format aut, dot or hoa; "
+                   "'tenon lts FILE --emit fsp' writes it as source");
   if (Error wrong = checkNames(model, scope))
     return wrong;
   std::vector<RepairTask> tasks = goalsFor(model, scope);

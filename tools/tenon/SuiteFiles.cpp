@@ -24,6 +24,13 @@ public:
   std::vector<GlobPattern> excluded;
   std::vector<TestCase> found;
 
+  /// They come last, because a later argument may name one of them.
+  void addOtherInputs() {
+    for (const std::string &path : otherInputs)
+      add({path, TestCase::Status::Skipped,
+           ("a " + sys::path::extension(path) + " file is checked only if you name it").str()});
+  }
+
   /// What the command line names is checked whatever its name and kind are.
   void addNamed(const std::string &path) {
     if (isExcluded(path))
@@ -68,13 +75,20 @@ private:
         addEntry(path);
   }
 
+  /// Tools write files in the other formats that `check` reads, such as `.i` and `.dot`, beside those that people
+  /// write. So they are no tests, but nobody should believe that they have passed.
+  void noteOtherInput(const std::string &path) {
+    if ((isCFile(path) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
+      otherInputs.push_back(path);
+  }
+
   void addEntry(const std::string &path) {
     sys::fs::file_status status;
     std::error_code error = sys::fs::status(path, status);
     bool isTest = is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower());
     // What cannot be looked at may be a folder of models.
     if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
-      return;
+      return noteOtherInput(path);
     if (isExcluded(path))
       ++candidates;
     else if (error)
@@ -89,6 +103,7 @@ private:
       addFolder(path);
   }
 
+  std::vector<std::string> otherInputs;
   std::set<std::pair<std::string, std::string>> seen;
   size_t candidates = 0; ///< It also counts what is excluded, or was seen before.
 };
@@ -105,6 +120,7 @@ Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<
   }
   for (const std::string &path : paths)
     finder.addNamed(path);
+  finder.addOtherInputs();
   return std::move(finder.found);
 }
 
