@@ -3,6 +3,7 @@
 #include "tenon/Emit/Report.h"
 
 #include "CoverageReport.h"
+#include "RunJson.h"
 
 #include "tenon/Config/Version.h"
 #include "tenon/Support/Budget.h"
@@ -84,7 +85,13 @@ static json::Value withPlace(json::Object object, const SourcePlace &place) {
   return json::Value(std::move(object));
 }
 
-static void writeEnding(json::OStream &json, const Run &run) {
+json::Array sourcesOf(const Run::Step &step) {
+  return json::Array(map_range(step.statements, [](const Run::Statement &statement) {
+    return withPlace(json::Object{{"component", utf8(statement.component)}}, statement.source);
+  }));
+}
+
+void writeEnding(json::OStream &json, const Run &run) {
   static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
   static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
   static constexpr const char *Failures[] = {"assertion", "range", "undefined"};
@@ -142,9 +149,7 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
     texts.push_back(utf8(step.shown()));
     saysMore |= !step.text.empty();
     hasSources |= !step.statements.empty();
-    sources.push_back(json::Array(map_range(step.statements, [](const Run::Statement &statement) {
-      return withPlace(json::Object{{"component", utf8(statement.component)}}, statement.source);
-    })));
+    sources.push_back(sourcesOf(step));
   }
   if (hasSources)
     json.attribute("sources", std::move(sources));

@@ -160,6 +160,8 @@ static void lead(Options &options) {
   bool countsAllStates = options.method && options.method->name == table->direct().name;
   if (!options.method)
     options.method = &table->direct();
+  for (const char *name : {"quiet", "verbose"}) // Here they also say what the log has, whatever the format is.
+    options.givenNames.erase(name);
   Session session(options);
   if (!countsAllStates)
     options.engines.search.sharedSteps = std::bind_front(searchStepsTogether, std::ref(session));

@@ -1,7 +1,9 @@
 //===- AnimateCommand.cpp - tenon animate ---------------------------------===//
 
+#include "CommandReader.h"
 #include "Session.h"
 
+#include "tenon/Emit/AnimationReport.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
@@ -17,7 +19,6 @@
 #include "llvm/Support/Process.h"
 #include "llvm/Support/SaveAndRestore.h"
 
-#include <iostream>
 #include <random>
 
 using namespace llvm;
@@ -48,12 +49,15 @@ class Console {
 public:
   Console(Session &session, Workspace &workspace, std::string name, std::unique_ptr<Animation> steps,
           llvm::raw_fd_ostream &out)
-      : session(session), workspace(workspace), system(std::move(name)), animation(std::move(steps)), os(out) {}
+      : session(session), workspace(workspace), system(std::move(name)), animation(std::move(steps)), out(out),
+        os(session.options().json ? static_cast<raw_ostream &>(replyText) : out) {}
 
   /// False if a command failed and nobody is there to correct it, or if the last `save` failed.
   bool run();
 
 private:
+  bool answer(llvm::StringRef line);
+  void sendReply();
   /// What a command needs, or why it is refused.
   llvm::Error execute(llvm::StringRef line);
   llvm::Error executeWord(llvm::StringRef word, llvm::StringRef rest);
@@ -90,7 +94,11 @@ private:
   Lowering &lowering = workspace.lowering();
   std::string system;
   std::unique_ptr<Animation> animation;
-  llvm::raw_fd_ostream &os;
+  llvm::raw_fd_ostream &out;
+  AnimationReply reply{system}; ///< What JSON is to tell of the current command.
+  llvm::raw_string_ostream replyText{reply.text};
+  std::vector<PlacedDiagnostic> sentDiagnostics;
+  llvm::raw_ostream &os; ///< It takes what is said to a person, which with JSON becomes a part of the reply.
   const Menu *menu = nullptr;
   bool isLoading = false;
   std::vector<std::string> plan; ///< Commands of the run that was loaded, one a step.
@@ -199,6 +207,7 @@ void Console::showMoves() {
 }
 
 void Console::showStep(size_t number) {
+  reply.steps.push_back(number);
   Run::Step step = animation->trace()[number];
   locate(step, lowering);
   if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
@@ -458,50 +467,62 @@ Error Console::execute(StringRef line) {
   return executeWord(word, rest);
 }
 
-/// Reads a line of standard input, which may end in LF, CR LF or CR.
-static bool readCommand(std::string &line) {
-  line.clear();
-  char c = 0;
-  while (std::cin.get(c) && c != '\n' && c != '\r')
-    line += c;
-  bool isRead = std::cin || !line.empty();
-  if (c == '\r' && std::cin.peek() == '\n')
-    std::cin.ignore();
-  return isRead;
+void Console::sendReply() {
+  if (session.options().json) {
+    reply.moves = offered(animation->moves());
+    for (const PlacedDiagnostic &diagnostic : session.outcome().diagnostics())
+      if (!is_contained(sentDiagnostics, diagnostic))
+        reply.diagnostics.push_back(diagnostic);
+    append_range(sentDiagnostics, reply.diagnostics);
+    writeJson(reply, *animation, lowering, out);
+  }
+  reply = {system};
+}
+
+/// Returns false if the command was refused.
+bool Console::answer(StringRef line) {
+  size_t before = animation->trace().size();
+  reply.command = line.str();
+  if (Error problem = execute(line)) {
+    reply.refusal = toString(std::move(problem));
+    os << "  " << *reply.refusal << '\n';
+  }
+  bool isDone = !reply.refusal;
+  StringRef word = line.trim().split(' ').first;
+  bool isElsewhere = isDone && (line.starts_with("menu ") || is_contained({"set", "violation", "load"}, word));
+  if (!isOver && (isElsewhere || animation->trace().size() != before))
+    showMoves();
+  sendReply();
+  return isDone;
 }
 
 bool Console::run() {
   bool isTerminal = sys::Process::StandardInIsUserInput();
+  raw_ostream &prompts = session.options().json ? nulls() : out;
   os << system << ", " << countOf(animation->states().size(), "component")
      << (isTerminal ? "; 'help' lists the commands" : "") << '\n';
   showMoves();
-  std::string line;
+  sendReply();
+  CommandReader commands;
   bool isGood = true;
   while (!isOver) {
-    os << "> ";
-    os.flush();
-    if (os.has_error() || !readCommand(line))
+    prompts << "> ";
+    out.flush();
+    std::optional<std::string> line;
+    if (Error error = out.has_error() ? Error::success() : commands.next().moveInto(line)) {
+      session.fail(std::move(error));
+      isGood = false;
+    }
+    if (!line)
       break;
-    if (StringRef(line).split("//").first.trim().empty()) {
-      os << (isTerminal ? "" : "\n");
-      continue;
-    }
+    bool isBlank = StringRef(*line).split("//").first.trim().empty();
     if (!isTerminal)
-      os << line << '\n';
-    size_t before = animation->trace().size();
-    bool isDone = true;
-    if (Error problem = execute(line)) {
-      os << "  " << toString(std::move(problem)) << '\n';
-      isDone = isGood = false;
-    }
-    StringRef word = StringRef(line).trim().split(' ').first;
-    bool isElsewhere =
-        isDone && (StringRef(line).starts_with("menu ") || is_contained({"set", "violation", "load"}, word));
-    if (!isOver && (isElsewhere || animation->trace().size() != before))
-      showMoves();
+      prompts << (isBlank ? "" : *line) << '\n';
+    if (!isBlank && !answer(*line))
+      isGood = false;
   }
-  os << (isOver ? "" : "\n");
-  os.flush();
+  prompts << (isOver ? "" : "\n");
+  out.flush();
   return (isGood || isTerminal) && !isUnsaved;
 }
 
@@ -538,6 +559,7 @@ ExitCode runAnimate(Session &session) {
   if (!animation)
     return session.undecided(lowering, name);
   noteInput("-");
+  session.outcome().beginDialog();
   bool isGood = Console(session, *workspace, name, std::move(animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
 }
@@ -697,7 +719,9 @@ Error Console::load(StringRef file) {
     return problem("cannot read '" + file + "': " + buffer.getError().message());
   animation->goBack(0);
   forgetPlan();
-  for (StringRef line : split((*buffer)->getBuffer(), '\n')) {
+  StringRef steps = (*buffer)->getBuffer();
+  steps.consume_front("\xef\xbb\xbf");
+  for (StringRef line : split(steps, '\n')) {
     if (line.starts_with("set ")) {
       if (Error error = setVariable(line.split("//").first.drop_front(4).trim()))
         return problem("'" + line + "' of '" + file + "': " + toString(std::move(error)));

@@ -1,5 +1,6 @@
 //===- CompareCommand.cpp - tenon compare ---------------------------------===//
 
+#include "IgnoredOptions.h"
 #include "Session.h"
 
 #include "tenon/Behavior/Behavior.h"
@@ -185,6 +186,8 @@ ExitCode runCompare(Session &session) {
   std::deque<LoadedFile> files;
   if (!load(session, paths, files))
     return ExitCode::BadInput;
+  if (all_of(files, [](const LoadedFile &file) { return isAutomaton(file.workspace->frontend().format()); }))
+    remarkIfGiven(session, {"system"}, "each file is one transition system");
   Side left, right;
   if (Error unknown = choose(options, files, left, right))
     return session.fail(std::move(unknown));

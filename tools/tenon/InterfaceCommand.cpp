@@ -1,5 +1,6 @@
 //===- InterfaceCommand.cpp - tenon interface -----------------------------===//
 
+#include "IgnoredOptions.h"
 #include "Session.h"
 
 #include "tenon/Emit/Report.h"
@@ -35,6 +36,19 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
   return question;
 }
 
+/// The model has a say in the method, so only the result tells which options were of use.
+static void remarkOnOptionsOfMethods(const Session &session, StringRef method) {
+  if (method == "given")
+    return remarkIfGiven(session, {"method", "learner", "abstraction", "max-predicates"},
+                         "--given checks an interface, and looks for none");
+  if (method == "construct")
+    remarkIfGiven(session, {"learner"}, "it is for the methods learn and maymust");
+  if (method != "maymust")
+    remarkIfGiven(session, {"abstraction", "max-predicates"}, "it is for the method maymust");
+  else if (session.options().engines.interface.method != InterfaceOptions::Method::MayMust)
+    remarkIfGiven(session, {"method"}, "only the method maymust can answer this question");
+}
+
 //===----------------------------------------------------------------------===//
 // The command
 //===----------------------------------------------------------------------===//
@@ -66,7 +80,7 @@ ExitCode runInterface(Session &session) {
   std::optional<Answer> result = workspace->interface(*question, how, given.get());
   if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
-
+  remarkOnOptionsOfMethods(session, result->method);
   return conclude(session, {options.arguments[0], {std::move(*result)}}, /*asSource=*/options.given.empty());
 }
 

@@ -1,5 +1,6 @@
 //===- LtsCommand.cpp - tenon lts -----------------------------------------===//
 
+#include "IgnoredOptions.h"
 #include "Session.h"
 
 #include "tenon/Diagram/Saturation.h"
@@ -153,6 +154,7 @@ static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef na
 
 /// A benchmark as the source that it is read as.
 static ExitCode emitSource(Session &session, Workspace &workspace) {
+  remarkIfGiven(session, {"minimize"}, "without the name of a definition, a benchmark is printed as source");
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   return session.finish(session.outcome().print([&](raw_ostream &os) { os << workspace.text(); }));

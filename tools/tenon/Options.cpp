@@ -564,6 +564,9 @@ static void readCommonOptions(Options &options) {
     if (*row.entry.command) {
       options.command = row.command;
       options.run = row.run;
+      for (const auto &entry : row.entry.command->OptionsMap)
+        if (entry.second->getNumOccurrences())
+          options.givenNames.insert(entry.second->ArgStr.str());
     }
   options.arguments.assign(arguments.begin(), arguments.end());
   options.json = format == OutputFormat::Json;

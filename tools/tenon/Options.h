@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,7 @@ struct Options {
   Command command = Command::None;
   ExitCode (*run)(Session &) = nullptr; ///< What carries the command out.
   std::vector<std::string> arguments;   ///< Files, then names, as the command takes them.
+  std::set<std::string> givenNames;     ///< Those of the options on the command line, without dashes.
 
   bool json = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";

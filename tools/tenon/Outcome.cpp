@@ -85,6 +85,11 @@ Error Outcome::write(function_ref<Error(raw_ostream &)> content) {
   return writeOutput(path, content);
 }
 
+void Outcome::beginDialog() {
+  std::scoped_lock lock(mutex);
+  isWritten = true;
+}
+
 Error Outcome::print(function_ref<void(raw_ostream &)> content) {
   return write([&](raw_ostream &os) {
     content(os);
@@ -97,6 +102,7 @@ std::vector<FileReport> Outcome::knownReports() const {
   std::vector<FileReport> all;
   std::vector<std::string> together;
   bool hasNames = options.command == Command::Lts || options.command == Command::Synthesize ||
+                  options.command == Command::Animate ||
                   (options.command == Command::Compare && options.arguments.size() > 2);
   for (const std::string &file : ArrayRef(options.arguments).take_front(hasNames ? 1 : options.arguments.size()))
     if (options.command == Command::Check && !isCFile(file))
@@ -126,13 +132,12 @@ bool Outcome::mayReplaceOutput() const {
 Error Outcome::close(double seconds) {
   mutex.lock();
   bool hasJson =
-      options.json &&
-      !is_contained({Command::Fmt, Command::Animate, Command::Lsp, Command::Completion, Command::Man}, options.command);
+      options.json && !is_contained({Command::Fmt, Command::Lsp, Command::Completion, Command::Man}, options.command);
   bool hasText = options.command == Command::Check &&
                  any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
   if (isWritten || !(hasJson || hasText))
     return Error::success();
-  if (!mayReplaceOutput())
+  if (options.command == Command::Animate || !mayReplaceOutput()) // `animate` does not take -o.
     protectOutput();
   return print([&](raw_ostream &os) {
     if (!hasJson)

@@ -36,6 +36,8 @@ public:
   llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
   /// The same for output that can fail only in being written.
   llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
+  /// The command answers on standard output bit by bit from now on, and close() adds nothing.
+  void beginDialog();
   /// Tells what is known, if the command has not. Every other thread that comes here later waits for ever.
   llvm::Error close(double seconds);
 

@@ -1,5 +1,6 @@
 //===- RepairCommand.cpp - tenon repair -----------------------------------===//
 
+#include "IgnoredOptions.h"
 #include "Session.h"
 
 #include "tenon/Ask/RepairInTurn.h"
@@ -122,6 +123,7 @@ static ExitCode writeRepairs(const Session &session, const FileReport &report, c
 /// By mutations: each task is about the file as it is.
 static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
+  remarkIfGiven(session, {"learner"}, "mutations are proved without an assumption");
   std::vector<MutationReport> reports;
   for (const RepairTask &task : tasks) {
     session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(), "mutation");

@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "IgnoredOptions.h"
 #include "OptionChecks.h"
 
 #include "tenon/CProgram/BoundedChecker.h"
@@ -116,6 +117,7 @@ void Session::exit(ExitCode code) const {
 
 void supervise(Session &session, ExitCode (*command)(Session &)) {
   auto run = [&] {
+    remarkOnIgnoredOptions(session);
     ExitCode code = session.withWarnings(command(session));
     outs().flush();
     if (std::error_code error = outs().error())
@@ -134,9 +136,17 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
                  /*readsTerminal=*/options.command == Command::Animate});
 }
 
+void Session::tell(StringRef severity, Warning kind, const std::string &message) const {
+  messages << "tenon: " << severity << ": " << message << " [" << warningName(kind) << "]\n";
+  known.keep(PlacedDiagnostic{.severity = severity.str(), .message = message, .name = warningName(kind).str()});
+}
+
 void Session::warn(Warning kind, const std::string &message) const {
-  messages << "tenon: warning: " << message << " [" << warningName(kind) << "]\n";
-  known.keep(PlacedDiagnostic{.severity = "warning", .message = message, .name = warningName(kind).str()});
+  tell("warning", kind, message);
+}
+
+void Session::remark(Warning kind, const std::string &message) const {
+  tell("remark", kind, message);
 }
 
 ExitCode Session::withWarnings(ExitCode code) const {

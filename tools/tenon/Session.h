@@ -44,6 +44,8 @@ public:
   bool printDiagnostics(const Workspace &workspace) const;
   /// Prints and keeps a warning that is about the run, and not about an input.
   void warn(Warning kind, const std::string &message) const;
+  /// The same for a remark.
+  void remark(Warning kind, const std::string &message) const;
   /// Applies --strict to the exit code of a command.
   ExitCode withWarnings(ExitCode code) const;
   /// Prints `tenon: message` to standard error, and keeps it for the JSON.
@@ -60,6 +62,7 @@ public:
 
 private:
   void clearProgressLine() const;
+  void tell(llvm::StringRef severity, Warning kind, const std::string &message) const;
 
   const Options &settings;
   llvm::raw_ostream &messages;

@@ -1,5 +1,6 @@
 //===- TestCommand.cpp - tenon test ---------------------------------------===//
 
+#include "IgnoredOptions.h"
 #include "TestWorkers.h"
 
 #include "tenon/Support/Input.h"
@@ -197,8 +198,14 @@ ExitCode runTest(Session &session) {
   std::vector<TestCase> tests;
   if (Error error = findTests(options.arguments, options.excluded).moveInto(tests))
     return session.fail(std::move(error));
-  for (const TestCase &test : tests)
+  std::vector<std::string> files;
+  for (const TestCase &test : tests) {
     protectFromOutputs(options, test.path);
+    if (test.status == TestCase::Status::Unchecked)
+      files.push_back(test.path);
+  }
+  if (!files.empty())
+    remarkOnOptionsOfOtherInputs(session, files);
   if (!session.checkOutputs())
     return ExitCode::BadInput;
   prepareParsers(tests);
