@@ -693,13 +693,15 @@ bool Console::composeAsSaved(size_t number, StringRef wanted) {
 Error Console::save(StringRef file) {
   if (file.empty())
     return problem("save needs the name of a file");
-  Error error = writeOutput(file.str(), [&](raw_ostream &out) {
+  auto writeSteps = [&](raw_ostream &script) {
     for (const Valuation &value : animation->initialChoices())
-      out << "set " << value.variable << ' ' << value.text() << '\n';
+      script << "set " << value.variable << ' ' << value.text() << '\n';
     for (size_t i = 0; i < animation->trace().size(); ++i)
-      out << commandOf(i) << '\n';
+      script << commandOf(i) << '\n';
     return Error::success();
-  });
+  };
+  // Standard output has nothing but replies in JSON, so there the steps are the text of one.
+  Error error = file == "-" && session.options().json ? writeSteps(os) : writeOutput(file.str(), writeSteps);
   isUnsaved = static_cast<bool>(error);
   return error;
 }
