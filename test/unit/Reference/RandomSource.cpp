@@ -79,10 +79,10 @@ void SystemWriter::addConstants() {
 
 void SystemWriter::addShared() {
   for (int i = 0, count = choices.between(1, 2); i < count; ++i) {
-    // An array is of more use beside a number that can index it or bound a loop over it.
-    bool needsNumber = i == 1 && file.variables.back().type.isArray() && choices.percent(60);
+    // Loops over arrays need a number that bounds them.
+    bool isBound = i == 0 && choices.has(Feature::Arrays) && choices.uses(Feature::Loops, 22);
     auto fits = [&](const Type &type) {
-      return needsNumber ? type.kind == Type::Kind::Range : type.valueCount() <= 81;
+      return isBound ? type.kind == Type::Kind::Range && type.high > 2 && type.low == 0 : type.valueCount() <= 81;
     };
     Variable variable{concat({"s", i}), draft.palette.pick(fits), Variable::Kind::Shared, 3};
     const Type &type = variable.type;

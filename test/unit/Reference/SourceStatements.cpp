@@ -262,9 +262,13 @@ std::string StatementWriter::countingLoop(int depth) {
   if (array)
     scope.variables.push_back({concat({array->name, "[", counter, "]"}), array->type.parts.front(), array->kind, 6});
   std::string first = isFor ? "" : counter + "++;\n";
-  auto isElement = [&](const Type &other) { return other == array->type.parts.front(); };
-  if (array && expressions.canWrite(isElement) && choices.percent(40))
-    first = concat({expressions.target(isElement, 0).text, " = ", scope.variables.back().name, ";\n"});
+  auto takesElement = [&](const Type &other) {
+    const Type &element = array->type.parts.front();
+    return other == element ||
+           (isBound(other) && isBound(element) && other.low <= element.low && other.high >= element.high);
+  };
+  if (array && expressions.canWrite(takesElement) && choices.percent(40))
+    first = concat({expressions.target(takesElement, 0).text, " = ", scope.variables.back().name, ";\n"});
   std::string body = loopBody(first, depth);
   scope.variables.resize(outer);
   if (isFor)
