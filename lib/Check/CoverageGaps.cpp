@@ -126,7 +126,10 @@ std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPl
   GapFinder finder(definition.name.name, places);
   ArrayRef<ast::LocalProcess> locals;
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
-    finder.visit(component->items);
+    // The declarations of an automaton are no steps.
+    for (const ast::Statement *item : component->items)
+      if (component->locals.empty() || !isa<ast::DeclareStatement>(item))
+        finder.visit(item);
     locals = component->locals;
   } else if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition)) {
     locals = process->locals;

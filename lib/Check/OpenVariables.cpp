@@ -334,6 +334,10 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
                  std::make_shared<const Lts>(builder.build(right.name.str())));
 }
 
+bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {
+  return any_of(openVariablesOf(left, right), std::mem_fn(&OpenVariable::isChanged));
+}
+
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
                         function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
   std::vector<OpenVariable> open =

@@ -14,6 +14,7 @@
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
 
+#include "tenon/Check/OpenVariables.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Sema/Conditions.h"
 
@@ -223,7 +224,10 @@ void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemA
     return;
   std::vector<LabelId> done;
   copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
-  if (done.empty() || (result.verdict == Verdict::Holds && neverDoes(actions.system, done, &result)))
+  // An action that the system never reaches by itself may wait for a value that others store.
+  bool isClosed = result.kind != CheckKind::Refinement ||
+                  !areChangedByOthers({lowering, result.system}, {lowering, result.property});
+  if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
     result.setVacuous(actions.describeUnseen(watcher.name, watcher.allowed));
 }
 

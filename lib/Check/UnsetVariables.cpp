@@ -33,7 +33,7 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
     for (ProgramTransition &transition : component.transitions)
       if (any_of(transition.action.stores, [&](const auto &store) { return watched.contains(store.variable); })) {
         transition.to = ErrorLocation;
-        if (transition.range.isValid() && statements.insert(transition.range.Start.getPointer()))
+        if (transition.range.isValid() && !component.isBuffer && statements.insert(transition.range.Start.getPointer()))
           setters.push_back(transition.range);
       }
   Budget share;

@@ -79,6 +79,9 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
     return Datum::filled(type, Datum::Kind::Undefined);
   if (type.isCompound()) {
     bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
+    // An undefined item has no parts, and so can make its list look like one element of the array.
+    if (!isForAll && value.parts.size() != type.partCount())
+      return Datum::filled(type, Datum::Kind::Undefined);
     Datum result{Datum::Kind::Parts, &type};
     for (size_t i = 0; i < type.partCount(); ++i) {
       std::optional<Datum> part = convert(isForAll ? value : value.parts[i], type.part(i));

@@ -99,16 +99,19 @@ static bool isConstantWithin(const DataExprRef &value, const DataType &type) {
 
 /// Whether the initializer of a variable at the top needs steps. A constant may leave out all operands that have some.
 bool ComponentElaborator::takesSteps(const ast::Declaration &declaration, const ast::Declarator &item) {
-  if (!needsPrelude(item.initial))
+  bool hasPrelude = needsPrelude(item.initial);
+  if (!item.initial || (!hasPrelude && definition.isAutomaton))
     return false;
+  // The mistakes that this reading finds are reported by the next.
   size_t mark = diagnostics.all().size();
+  SaveAndRestore reported(undeclared);
   std::optional<DataType> type = declaredType(declaration, item);
   DataExprRef value;
   preludeOf(item.initial->range, item.initial, Use::Local, [&] {
     value = withoutSteps([&] { return type ? typer.initializer(*item.initial, *type, item.name.name) : nullptr; });
   });
   diagnostics.takeSince(mark);
-  return !value || !all_of(scalarsOf(value), std::mem_fn(&DataExpr::isConstant));
+  return value ? !all_of(scalarsOf(value), std::mem_fn(&DataExpr::isConstant)) : hasPrelude;
 }
 
 /// An initializer is an assignment, unless it is among the constant ones with which the component begins.

@@ -14,6 +14,9 @@
 
 namespace tenon {
 
+/// Whether the two are compared beside others that store values in their shared variables.
+bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
+
 /// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
 /// (docs/data.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
 /// variables have too many values for that, or if the budget ends. Both sides are composed.
