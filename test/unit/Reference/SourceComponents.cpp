@@ -122,7 +122,7 @@ static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
     bool sharesLine = number > 0 && types[number - 1].name == type.name && choices.percent(40);
     ++number;
     bool isUnset = draft.leavesUnset(type);
-    text = sharesLine ? continued(text) + name + type.sizes() : text + type.declaring(name);
+    text = sharesLine ? concat({continued(text), name, type.sizes()}) : concat({text, type.declaring(name)});
     text += concat({isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     scope.variables.push_back({name, type, Variable::Kind::Own, 2});
   }
