@@ -60,8 +60,8 @@ bool usesSharedVariables(const ComponentModel &component) {
       reached.insert(point);
   };
   reach(graph.initial);
-  for (size_t next = 0; next < reached.size(); ++next) {
-    for (const ControlEdge &edge : graph.points[reached[next]].edges) {
+  for (size_t next = 0; next < reached.size();) {
+    for (const ControlEdge &edge : graph.points[reached[next++]].edges) {
       const DataExpr *condition = edge.test ? edge.test->condition.get() : nullptr;
       if ((edge.action && finder.finds(*edge.action)) || finder.finds(condition))
         return true;
