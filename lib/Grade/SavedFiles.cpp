@@ -2,6 +2,7 @@
 
 #include "SavedFiles.h"
 
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/Support/ConvertUTF.h"
@@ -18,15 +19,15 @@ static std::string asUtf8(std::string bytes) {
   // A model begins with ASCII, so a zero tells the order of bytes where there is no mark.
   if (bytes.size() > 1 && (bytes[0] == 0) != (bytes[1] == 0))
     bytes.insert(0, bytes[0] == 0 ? "\xfe\xff" : "\xff\xfe");
-  std::string text;
-  if (ArrayRef<char> wide(bytes.data(), bytes.size() / 2 * 2);
-      hasUTF16ByteOrderMark(wide) && convertUTF16ToUTF8String(wide, text))
-    return text;
+  if (encodingOf(bytes) != FileEncoding::Bytes)
+    if (ErrorOr<std::string> decoded = decodedText(StringRef(bytes).take_front(bytes.size() / 2 * 2)))
+      return std::move(*decoded);
   if (bytes.starts_with("\xef\xbb\xbf"))
     bytes.erase(0, 3);
   if (json::isUTF8(bytes))
     return bytes;
   std::vector<UTF32> latin(StringRef(bytes).bytes_begin(), StringRef(bytes).bytes_end());
+  std::string text;
   convertUTF32ToUTF8String(latin, text);
   return text;
 }
@@ -35,7 +36,7 @@ Expected<std::string> readSavedText(StringRef path) {
   if (sys::fs::file_status status;
       !sys::fs::status(path, status) && (!is_regular_file(status) || status.getSize() > MaxSavedBytes))
     return problem("cannot read '" + path + "': it is not a file of at most " + Twine(MaxSavedBytes >> 20) + " MiB");
-  noteInput(path); // readInput() would take bytes of UTF-16 for line ends.
+  noteInput(path); // readInput() would take bytes of UTF-16 without a mark for line ends.
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = MemoryBuffer::getFile(path);
   if (!buffer)
     return problem("cannot read '" + path + "': " + buffer.getError().message());
