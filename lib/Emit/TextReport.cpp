@@ -16,10 +16,6 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string countOf(uint64_t count, StringRef noun, StringRef many) {
-  return std::to_string(count) + " " + (count == 1 ? noun.str() : many.empty() ? noun.str() + "s" : many.str());
-}
-
 static std::string exactCountOf(uint64_t count, StringRef digits, StringRef noun) {
   return digits.empty() ? countOf(count, noun) : (digits + " " + noun + "s").str();
 }

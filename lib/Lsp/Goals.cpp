@@ -7,6 +7,7 @@
 #include "tenon/CProgram/BoundedChecker.h"
 #include "tenon/CProgram/RepairReport.h"
 #include "tenon/Edit/SourceEdit.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Support/Host/Worker.h"
 #include "tenon/View/ModelPage.h"

@@ -5,7 +5,7 @@
 #include "PageData.h"
 #include "Runs.h"
 
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/STLExtras.h"

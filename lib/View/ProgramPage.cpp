@@ -5,6 +5,7 @@
 
 #include "tenon/CProgram/RepairReport.h"
 #include "tenon/CProgram/RepairedText.h"
+#include "tenon/Emit/MutationOutput.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -6,7 +6,7 @@
 #include "tenon/Ask/RepairInTurn.h"
 #include "tenon/Ask/RepairTasks.h"
 #include "tenon/Edit/FileDiff.h"
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Emit/Report.h"
 #include "tenon/Repair/JoinedSource.h"
 #include "tenon/Support/Output.h"

@@ -5,6 +5,7 @@
 #include "tenon/CProgram/RepairReport.h"
 #include "tenon/CProgram/RepairedText.h"
 #include "tenon/Edit/FileDiff.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"

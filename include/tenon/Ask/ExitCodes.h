@@ -3,7 +3,7 @@
 #ifndef TENON_ASK_EXITCODES_H
 #define TENON_ASK_EXITCODES_H
 
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Support/ExitCode.h"
 
 namespace tenon {

@@ -15,7 +15,7 @@
 
 #include "tenon/Ask/Engines.h"
 #include "tenon/Check/Checker.h"
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Emit/MutationOutput.h"
 #include "tenon/Explore/Animation.h"
 #include "tenon/Sema/Frontend.h"
 

@@ -4,7 +4,7 @@
 #define TENON_CPROGRAM_REPAIRREPORT_H
 
 #include "tenon/CProgram/TestRepair.h"
-#include "tenon/Emit/MutationReport.h"
+#include "tenon/Repair/MutationReport.h"
 
 namespace tenon {
 

@@ -7,6 +7,7 @@
 #include "tenon/Check/Coverage.h"
 #include "tenon/Explore/Stepping.h"
 #include "tenon/Support/PlacedDiagnostic.h"
+#include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/Support/JSON.h"
@@ -42,9 +43,6 @@ struct ReportOptions {
   bool asSource = false;
   size_t warnings = 0; ///< The closing line says how many warnings there were.
 };
-
-/// `1 change`, `2 changes`. `many` is the plural of a noun that does not just take an s.
-std::string countOf(uint64_t count, llvm::StringRef noun, llvm::StringRef many = "");
 
 /// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
 std::string warningTally(const ReportOptions &options);

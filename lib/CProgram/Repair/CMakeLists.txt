@@ -1,1 +1,1 @@
-tenon_add_library(CRepair OPTIMIZE 1 DEPENDS Support Logic Edit Repair Emit CRead CRun)
+tenon_add_library(CRepair OPTIMIZE 1 DEPENDS Support Logic Edit Repair CRead CRun)

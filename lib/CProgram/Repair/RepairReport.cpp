@@ -4,6 +4,7 @@
 
 #include "tenon/Edit/FileDiff.h"
 #include "tenon/Logic/Smt.h"
+#include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/StringExtras.h"
 

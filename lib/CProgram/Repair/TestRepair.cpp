@@ -11,7 +11,7 @@
 #include "tenon/Support/Problem.h"
 #include "tenon/Support/Stopwatch.h"
 
-#include "tenon/Emit/Report.h"
+#include "tenon/Support/Plural.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -1,9 +1,8 @@
-//===- tenon/Emit/MutationReport.h - Repairs by mutation ------------------===//
+//===- tenon/Repair/MutationReport.h - Repairs by mutation ----------------===//
 
-#ifndef TENON_EMIT_MUTATIONREPORT_H
-#define TENON_EMIT_MUTATIONREPORT_H
+#ifndef TENON_REPAIR_MUTATIONREPORT_H
+#define TENON_REPAIR_MUTATIONREPORT_H
 
-#include "tenon/Emit/Report.h"
 #include "tenon/Repair/MutationSearch.h"
 #include "tenon/Repair/RepairGoals.h"
 
@@ -51,21 +50,6 @@ llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::Strin
                                                const RepairQuestion &question, const RepairSettings &settings,
                                                const MutationSearchOptions &options, const Budget &budget);
 
-/// Writes each repair as a unified diff, in their order, then what is known of others. Statistics appear only if
-/// verbose.
-void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-/// Writes the report for when the first repair is chosen and its diff is shown elsewhere. The other repairs are only
-/// counted.
-void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
-
-/// Writes the JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds` is the
-/// duration of the run.
-void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
-               llvm::raw_ostream &os);
-
-/// Writes a single result of that object, for embedding in other JSON.
-void writeJson(const MutationReport &report, llvm::json::OStream &json);
-
 } // namespace tenon
 
-#endif // TENON_EMIT_MUTATIONREPORT_H
+#endif // TENON_REPAIR_MUTATIONREPORT_H
