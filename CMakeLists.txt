@@ -82,88 +82,23 @@ if(TENON_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 
-# Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 where states are
-# searched, 2 for other algorithms, 1 for code that mostly calls these, and g where no time is spent.
-function(tenon_optimize target level)
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
-endfunction()
-
-# Nearly every library includes these, and would spend a second or two on parsing them.
-file(CONFIGURE OUTPUT CommonHeaders.cpp CONTENT "")
-function(tenon_add_common_headers name)
-  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
-  target_link_libraries(${name} PRIVATE tenonOptions)
-  target_precompile_headers(${name} PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
-                            <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
-                            <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
-                            <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
-endfunction()
-tenon_add_common_headers(tenonCommonHeaders)
-# Since GCC 13, headers that were precompiled at level 2 or 3 do not fit the lower levels.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-  tenon_add_common_headers(tenonLowLevelHeaders)
-  tenon_optimize(tenonLowLevelHeaders 1)
+if(NOT EMSCRIPTEN)
+  find_program(MPI_C_COMPILER mpicc)
+endif()
+if(MPI_C_COMPILER)
+  find_package(MPI QUIET COMPONENTS C)
 endif()
 
-# Lets a target with that level of optimization use the precompiled headers.
-function(tenon_use_common_headers target level)
-  if(level MATCHES "[1g]" AND TARGET tenonLowLevelHeaders)
-    target_precompile_headers(${target} REUSE_FROM tenonLowLevelHeaders)
-  else()
-    target_precompile_headers(${target} REUSE_FROM tenonCommonHeaders)
-  endif()
-endfunction()
-
-# The sources of a target are compiled as one unit, so that headers are parsed and templates instantiated once. Private
-# names therefore have to differ within a folder.
-function(tenon_compile_together target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${TENON_FILES_PER_UNIT})
-endfunction()
-
-# A room of the house: lib/NAME with its public headers in include/tenon/NAME.
-function(tenon_add_library name)
-  cmake_parse_arguments(ARG "" OPTIMIZE DEPENDS ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-  add_library(tenon${name} STATIC ${sources})
-  target_link_libraries(tenon${name} PUBLIC tenonOptions)
-  tenon_compile_together(tenon${name})
-  tenon_use_common_headers(tenon${name} ${ARG_OPTIMIZE})
-  tenon_optimize(tenon${name} ${ARG_OPTIMIZE})
-  foreach(dependency ${ARG_DEPENDS})
-    target_link_libraries(tenon${name} PUBLIC tenon${dependency})
-  endforeach()
-  set_property(GLOBAL APPEND PROPERTY TENON_LIBRARIES tenon${name})
-endfunction()
-
-# What the libraries leave open, a program supplies by linking one host. This adds the sources in `folder` to
-# `host`. They are linked as objects, so they and the libraries can call each other.
-add_library(tenonFullHost INTERFACE)  # Linux and Z3
-add_library(tenonPlainHost INTERFACE) # No processes, threads, signals or SMT solver
-function(tenon_add_to_host host name folder level)
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
-  add_library(tenon${name} OBJECT EXCLUDE_FROM_ALL ${sources})
-  target_link_libraries(tenon${name} PUBLIC tenonOptions ${ARGN})
-  tenon_compile_together(tenon${name})
-  tenon_optimize(tenon${name} ${level})
-  target_link_libraries(${host} INTERFACE tenon${name} $<TARGET_OBJECTS:tenon${name}>)
-endfunction()
-
+include(cmake/Libraries.cmake)
 add_subdirectory(lib)
 if(EMSCRIPTEN)
   add_subdirectory(tools/web/module)
   return()
 endif()
 get_property(TENON_LIBRARIES GLOBAL PROPERTY TENON_LIBRARIES)
-add_subdirectory(lib/Api)
 add_subdirectory(tools/tenon)
 add_subdirectory(tools/tenon-opt)
-# Cluster is not among TENON_LIBRARIES, so that nothing else needs MPI.
-find_program(MPI_C_COMPILER mpicc)
-if(MPI_C_COMPILER)
-  find_package(MPI QUIET COMPONENTS C)
-endif()
 if(MPI_FOUND)
-  add_subdirectory(lib/Cluster)
   add_subdirectory(tools/tenon-mpi)
 endif()
 if(BUILD_TESTING)
@@ -178,7 +113,7 @@ file(GENERATE OUTPUT compile_flags.txt CONTENT "-xc++
 -I${PROJECT_SOURCE_DIR}/include
 -I${PROJECT_BINARY_DIR}/include
 -I${PROJECT_SOURCE_DIR}/test/unit
--isystem$<JOIN:${LLVM_INCLUDE_DIRS};${MPI_C_INCLUDE_DIRS};$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>;${PROJECT_BINARY_DIR}/lib/CProgram/Read/generated,\n-isystem>
+-isystem$<JOIN:${LLVM_INCLUDE_DIRS};${MPI_C_INCLUDE_DIRS};$<TARGET_PROPERTY:tenonGrammar,INTERFACE_INCLUDE_DIRECTORIES>;${PROJECT_BINARY_DIR}/lib/C/Read/generated,\n-isystem>
 ")
 
 include(cmake/Packages.cmake)

@@ -4,8 +4,8 @@
 install(FILES README.md TYPE DOC)
 install(FILES LICENSE TYPE DOC RENAME copyright)
 install(DIRECTORY docs examples licenses TYPE DOC)
-install(FILES lib/View/vendor/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME wasm-graphviz.txt)
-install(FILES lib/View/vendor/LICENSE.graphviz DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME graphviz.txt)
+install(FILES lib/Services/View/vendor/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME wasm-graphviz.txt)
+install(FILES lib/Services/View/vendor/LICENSE.graphviz DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME graphviz.txt)
 
 # This target builds all that is installed, and not the tests.
 add_custom_target(tenon-installed)

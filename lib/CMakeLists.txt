@@ -1,6 +1,4 @@
-# A room may depend on those before it, and on no other.
-foreach(room Support Syntax Sema Lts Reference Search Formats Control Program Lower Explore Certify Check Diagram Logic Symbolic Learn AssumeGuarantee Interface Behavior Edit Repair Emit Grade CProgram Ask View Lsp)
-  if(NOT (EMSCRIPTEN AND room STREQUAL Grade)) # The language server does not grade.
-    add_subdirectory(${room})
-  endif()
+# The groups of libraries. A library may use only those that are added before it, which cmake/Libraries.cmake enforces.
+foreach(group Support Front Core Lower Check Engines Repair C Services)
+  add_subdirectory(${group})
 endforeach()

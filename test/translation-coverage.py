@@ -3,7 +3,7 @@
 
 usage: test/translation-coverage.py BUILD [--lines]
 
-BUILD is the folder of the preset `coverage`, after a run of tenon-unit-Reference. A stretch of lines that never ran is
+BUILD is the folder of the preset `coverage`, after a run of tenon-unit-Check-Reference. A stretch of lines that never ran is
 left out if it writes a message, since only a wrong model gets there. --lines lists the other lines that never ran.
 """
 
@@ -17,7 +17,7 @@ from collections import Counter, defaultdict
 from pathlib import Path
 
 TRANSLATION = re.compile(
-    r"/lib/(Sema/(Component\w+|AutomatonElaborator|Data(Places|Quantifiers|Syntax|Typer))"
+    r"/lib/(Front/Sema/(Component\w+|AutomatonElaborator|Data(Places|Quantifiers|Syntax|Typer))"
     r"|Lower/(AtomicSteps|BodyLowering|ComponentBuilder|DataTerms|Shared\w+|StepPaths|StepTransitions))\.cpp$"
 )
 MESSAGE = re.compile(r"\b(error|warning|note|reject|refuse\w*|report\w+|llvm_unreachable)\(")

@@ -1,1 +1,5 @@
-tenon_add_library(Check OPTIMIZE 1 DEPENDS Support Lts Search Control Sema Program Lower Explore Certify Reference)
+# From a question to an answer that is explained and certified.
+add_subdirectory(Runs)
+add_subdirectory(Certify)
+add_subdirectory(Reference)
+add_subdirectory(Goals)

@@ -2,7 +2,7 @@
 
 #include "AtomicSteps.h"
 
-#include "tenon/Program/Clean.h"
+#include "tenon/Core/Program/Clean.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 

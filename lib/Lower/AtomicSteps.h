@@ -11,7 +11,7 @@
 #include "DataTerms.h"
 #include "StepPaths.h"
 
-#include "tenon/Sema/Model.h"
+#include "tenon/Front/Sema/Model.h"
 
 namespace tenon {
 

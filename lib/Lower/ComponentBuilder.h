@@ -3,8 +3,8 @@
 #ifndef TENON_LIB_LOWER_COMPONENTBUILDER_H
 #define TENON_LIB_LOWER_COMPONENTBUILDER_H
 
-#include "tenon/Program/Program.h"
-#include "tenon/Sema/Model.h"
+#include "tenon/Core/Program/Program.h"
+#include "tenon/Front/Sema/Model.h"
 
 namespace tenon {
 

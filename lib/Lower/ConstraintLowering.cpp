@@ -2,9 +2,9 @@
 
 #include "tenon/Lower/Lower.h"
 
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/FormulaExpander.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lower/SafetyMonitor.h"
-#include "tenon/Sema/FormulaExpander.h"
 
 using namespace llvm;
 

@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_LOWER_CONTROLGRAPH_H
 #define TENON_LIB_LOWER_CONTROLGRAPH_H
 
-#include "tenon/Sema/ComponentModel.h"
+#include "tenon/Front/Sema/ComponentModel.h"
 
 #include <deque>
 

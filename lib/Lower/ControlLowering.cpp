@@ -4,7 +4,7 @@
 
 #include "tenon/Lower/Lower.h"
 
-#include "tenon/Lts/LabelSpelling.h"
+#include "tenon/Core/Lts/LabelSpelling.h"
 #include "tenon/Support/LabelSets.h"
 #include "tenon/Support/Portable.h"
 

@@ -3,9 +3,9 @@
 #ifndef TENON_LIB_LOWER_DATATERMS_H
 #define TENON_LIB_LOWER_DATATERMS_H
 
+#include "tenon/Core/Program/Program.h"
+#include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/Lower/VariableTypes.h"
-#include "tenon/Program/Program.h"
-#include "tenon/Sema/SystemModel.h"
 
 #include "llvm/ADT/DenseMap.h"
 

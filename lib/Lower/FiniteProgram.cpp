@@ -4,7 +4,7 @@
 
 #include "OpenLabels.h"
 
-#include "tenon/Program/FiniteValues.h"
+#include "tenon/Core/Program/FiniteValues.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"

@@ -4,10 +4,10 @@
 
 #include "DataTerms.h"
 
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Search/StateGraph.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Program/CompiledSteps.h"
-#include "tenon/Program/FiniteValues.h"
-#include "tenon/Search/StateGraph.h"
 
 #include "llvm/ADT/STLExtras.h"
 

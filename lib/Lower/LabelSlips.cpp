@@ -2,8 +2,8 @@
 
 #include "NetworkRules.h"
 
+#include "tenon/Core/Lts/LabelSpelling.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Lts/LabelSpelling.h"
 
 using namespace llvm;
 

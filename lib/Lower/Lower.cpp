@@ -5,10 +5,10 @@
 #include "NetworkRules.h"
 #include "ProcessLowering.h"
 
-#include "tenon/Formats/Formats.h"
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Core/Lts/Transform.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Minimize.h"
-#include "tenon/Lts/Transform.h"
 
 #include "llvm/Support/Path.h"
 

@@ -3,8 +3,8 @@
 #ifndef TENON_LIB_LOWER_NETWORKRULES_H
 #define TENON_LIB_LOWER_NETWORKRULES_H
 
-#include "tenon/Lts/Network.h"
-#include "tenon/Sema/SyncRules.h"
+#include "tenon/Core/Lts/Network.h"
+#include "tenon/Front/Sema/SyncRules.h"
 
 namespace tenon {
 

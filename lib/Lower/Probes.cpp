@@ -2,9 +2,9 @@
 
 #include "tenon/Lower/Probes.h"
 
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Program/FiniteValues.h"
-#include "tenon/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/MapVector.h"

@@ -2,8 +2,8 @@
 
 #include "ProcessLowering.h"
 
-#include "tenon/Lts/Minimize.h"
-#include "tenon/Lts/Transform.h"
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Core/Lts/Transform.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"

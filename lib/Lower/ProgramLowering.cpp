@@ -5,12 +5,12 @@
 #include "ComponentBuilder.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Printer.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/VariableTypes.h"
-#include "tenon/Program/Clean.h"
-#include "tenon/Program/Printer.h"
-#include "tenon/Sema/Conditions.h"
 
 #include "SystemChannels.h"
 #include "llvm/ADT/STLExtras.h"

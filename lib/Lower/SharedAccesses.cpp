@@ -5,9 +5,9 @@
 #include "DataTerms.h"
 #include "SharedUses.h"
 
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Program/Clean.h"
-#include "tenon/Program/FiniteValues.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/MapVector.h"

@@ -11,8 +11,8 @@
 #ifndef TENON_LIB_LOWER_SHAREDACCESSES_H
 #define TENON_LIB_LOWER_SHAREDACCESSES_H
 
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Sema/SystemModel.h"
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Front/Sema/SystemModel.h"
 
 namespace tenon {
 

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_LOWER_SHAREDUSES_H
 #define TENON_LIB_LOWER_SHAREDUSES_H
 
-#include "tenon/Sema/ComponentModel.h"
+#include "tenon/Front/Sema/ComponentModel.h"
 
 namespace tenon {
 

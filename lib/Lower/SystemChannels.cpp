@@ -5,9 +5,9 @@
 #include "DataTerms.h"
 #include "SharedAccesses.h"
 
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Program/FiniteValues.h"
-#include "tenon/Sema/Conditions.h"
 
 using namespace llvm;
 

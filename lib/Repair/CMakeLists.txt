@@ -1,1 +1,4 @@
-tenon_add_library(Repair OPTIMIZE 1 DEPENDS Support Syntax Lts Sema Program Lower Certify Logic Check Symbolic Learn AssumeGuarantee Behavior Edit)
+# From a violated goal to an edit of the source.
+add_subdirectory(Edits)
+add_subdirectory(TraceRemoval)
+add_subdirectory(Selection)

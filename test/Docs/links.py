@@ -11,7 +11,7 @@ import documents
 
 # Folders whose files the pages name in backquotes, and where names like `Lts/Lts.h` begin.
 FOLDERS = ("docs", "examples", "grammar", "include", "lib", "test", "tools", ".ci")
-STARTS = ("", "include/tenon/", "lib/")
+STARTS = ("", "include/tenon/", "lib/", "include/tenon/*/", "lib/*/")
 # What every page about an engine says first, each in a row of a table.
 QUESTIONS = ("Proves", "Use it", "Costs", "Can go wrong")
 

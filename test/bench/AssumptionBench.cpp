@@ -3,8 +3,8 @@
 #include "Bench.h"
 #include "Methods.h"
 
-#include "tenon/Check/Checker.h"
-#include "tenon/Sema/Frontend.h"
+#include "tenon/Check/Goals/Checker.h"
+#include "tenon/Front/Sema/Frontend.h"
 
 #include "llvm/Support/FileSystem.h"
 

@@ -6,7 +6,7 @@
 
 #include "Bench.h"
 
-#include "tenon/Search/Compose.h"
+#include "tenon/Core/Search/Compose.h"
 
 #include <cstdio>
 

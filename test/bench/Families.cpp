@@ -2,8 +2,8 @@
 
 #include "Families.h"
 
+#include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Sema/Frontend.h"
 
 #include "llvm/Support/ErrorHandling.h"
 

@@ -3,7 +3,7 @@
 #ifndef TENON_BENCH_FAMILIES_H
 #define TENON_BENCH_FAMILIES_H
 
-#include "tenon/Search/Compose.h"
+#include "tenon/Core/Search/Compose.h"
 
 #include <string>
 #include <vector>

@@ -8,7 +8,7 @@
 #include "Bench.h"
 #include "Families.h"
 
-#include "tenon/Formats/Formats.h"
+#include "tenon/Core/Formats/Formats.h"
 
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"

@@ -6,8 +6,8 @@
 
 #include "Bench.h"
 
-#include "tenon/Formats/Formats.h"
-#include "tenon/Interface/Interface.h"
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Engines/Interface/Interface.h"
 
 #include <cstdio>
 #include <random>

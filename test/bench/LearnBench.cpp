@@ -2,7 +2,7 @@
 
 #include "Bench.h"
 
-#include "tenon/Learn/Learner.h"
+#include "tenon/Engines/Learn/Learner.h"
 
 #include <chrono>
 #include <cstdio>

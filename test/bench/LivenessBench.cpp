@@ -4,8 +4,8 @@
 #include "Families.h"
 #include "Methods.h"
 
-#include "tenon/Check/Checker.h"
-#include "tenon/Sema/Frontend.h"
+#include "tenon/Check/Goals/Checker.h"
+#include "tenon/Front/Sema/Frontend.h"
 
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -6,8 +6,8 @@
 
 #include "Bench.h"
 
-#include "tenon/CProgram/CFrontend.h"
-#include "tenon/CProgram/MutationRepair.h"
+#include "tenon/C/Read/CFrontend.h"
+#include "tenon/C/Repair/MutationRepair.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

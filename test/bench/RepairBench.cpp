@@ -8,10 +8,10 @@
 #include "Bench.h"
 #include "MinimalAutomata.h"
 
+#include "tenon/Core/Program/Power.h"
+#include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Program/Power.h"
-#include "tenon/Repair/AssumeGuaranteeRepair.h"
-#include "tenon/Sema/Frontend.h"
+#include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

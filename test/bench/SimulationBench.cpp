@@ -2,8 +2,8 @@
 
 #include "Bench.h"
 
-#include "tenon/AssumeGuarantee/Verifier.h"
-#include "tenon/Search/SimulationSearch.h"
+#include "tenon/Core/Search/SimulationSearch.h"
+#include "tenon/Engines/AssumeGuarantee/Verifier.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"

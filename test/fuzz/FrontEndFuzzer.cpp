@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "../unit/Lower/LoweredText.h"
-#include "../unit/Syntax/RoundTrip.h"
+#include "Front/Syntax/RoundTrip.h"
+#include "Lower/LoweredText.h"
 
 #include "llvm/Support/thread.h"
 

@@ -6,10 +6,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "../unit/Lts/ReadText.h"
+#include "Core/Formats/ReadText.h"
 
-#include "tenon/Sema/Frontend.h"
-#include "tenon/Syntax/Benchmark.h"
+#include "tenon/Front/Sema/Frontend.h"
+#include "tenon/Front/Syntax/Benchmark.h"
 
 #include "llvm/Support/thread.h"
 

@@ -1,6 +1,6 @@
 //===- main.cpp - Checks a model without a solver -------------------------===//
 
-#include "tenon/Ask/Workspace.h"
+#include "tenon/Services/Workspace/Workspace.h"
 
 int main(int argc, char **argv) {
   tenon::Budget budget;

@@ -1,4 +1,5 @@
-# test/unit/AREA holds the tests of an area and becomes the program tenon-unit-AREA; `tenon-unit-tests` builds them all.
+# The folders here are those of lib. The tests of Core/Lts become the program tenon-unit-Core-Lts, and their names in ctest
+# begin with unit.Core.Lts. `tenon-unit-tests` builds all programs.
 # Sources without a test in them are helpers (generators, naive references), which every area can use.
 add_custom_target(tenon-unit-tests)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
@@ -11,7 +12,7 @@ foreach(source ${sources})
   if(NOT tests)
     list(APPEND helpers ${source})
   elseif(area STREQUAL "")
-    message(SEND_ERROR "test/unit/${path}: a test belongs into a folder named after its area")
+    message(SEND_ERROR "test/unit/${path}: a test belongs into the folder of its library")
   else()
     string(REPLACE "/" "-" area ${area})
     list(APPEND areas ${area})
@@ -38,7 +39,8 @@ foreach(area ${areas})
   target_link_libraries(${program} PRIVATE tenonTesting GTest::gtest_main)
   target_precompile_headers(${program} REUSE_FROM tenonTesting)
   tenon_optimize(${program} g)
-  gtest_discover_tests(${program} TEST_PREFIX "unit.${area}." TEST_LIST tests_${area} DISCOVERY_TIMEOUT 60)
+  string(REPLACE "-" "." prefix unit.${area}.)
+  gtest_discover_tests(${program} TEST_PREFIX ${prefix} TEST_LIST tests_${area} DISCOVERY_TIMEOUT 60)
   add_dependencies(tenon-unit-tests ${program})
   string(APPEND environment "if(tests_${area})\n")
   string(APPEND environment "  set_tests_properties(\${tests_${area}} PROPERTIES ENVIRONMENT \"${TENON_TEST_ENVIRONMENT}\")\n")

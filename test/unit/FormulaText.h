@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_UNIT_FORMULATEXT_H
 #define TENON_TEST_UNIT_FORMULATEXT_H
 
-#include "tenon/Lower/Ltl.h"
+#include "tenon/Core/Ltl/Ltl.h"
 
 namespace tenon {
 

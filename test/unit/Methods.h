@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_UNIT_METHODS_H
 #define TENON_TEST_UNIT_METHODS_H
 
-#include "tenon/Ask/Engines.h"
+#include "tenon/Services/Workspace/Engines.h"
 
 namespace tenon::test {
 

@@ -3,8 +3,8 @@
 #ifndef TENON_TEST_UNIT_MINIMALAUTOMATA_H
 #define TENON_TEST_UNIT_MINIMALAUTOMATA_H
 
-#include "tenon/AssumeGuarantee/TraceLanguage.h"
-#include "tenon/Lts/TreeAutomaton.h"
+#include "tenon/Core/Lts/TreeAutomaton.h"
+#include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
 
 namespace tenon {
 

@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_UNIT_NAIVEMOVES_H
 #define TENON_TEST_UNIT_NAIVEMOVES_H
 
-#include "tenon/Program/Replay.h"
+#include "tenon/Core/Program/Replay.h"
 
 namespace tenon {
 

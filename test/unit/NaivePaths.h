@@ -8,7 +8,7 @@
 #ifndef TENON_TEST_NAIVEPATHS_H
 #define TENON_TEST_NAIVEPATHS_H
 
-#include "tenon/Search/Compose.h"
+#include "tenon/Core/Search/Compose.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_PROGRAMSKETCH_H
 #define TENON_TEST_PROGRAMSKETCH_H
 
-#include "tenon/Program/ProgramSystem.h"
+#include "tenon/Core/Program/ProgramSystem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringMap.h"

@@ -4,7 +4,7 @@
 #define TENON_TEST_RANDOMFORMULAS_H
 
 #include "RandomSystems.h"
-#include "tenon/Sema/Model.h"
+#include "tenon/Front/Sema/Model.h"
 
 namespace tenon::test {
 

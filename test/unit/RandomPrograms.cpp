@@ -2,7 +2,7 @@
 
 #include "RandomPrograms.h"
 
-#include "tenon/Program/Printer.h"
+#include "tenon/Core/Program/Printer.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"

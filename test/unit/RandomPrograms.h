@@ -9,8 +9,8 @@
 
 #include "NaiveMoves.h"
 #include "RandomSystems.h"
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Program/Replay.h"
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Core/Program/Replay.h"
 
 namespace tenon::test {
 

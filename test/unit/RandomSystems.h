@@ -8,9 +8,9 @@
 #ifndef TENON_TEST_RANDOMSYSTEMS_H
 #define TENON_TEST_RANDOMSYSTEMS_H
 
-#include "tenon/Lts/Lts.h"
-#include "tenon/Lts/Transform.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Core/Lts/Lts.h"
+#include "tenon/Core/Lts/Transform.h"
+#include "tenon/Core/Search/Compose.h"
 
 #include <rapidcheck.h>
 

@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_SEQUENTIALSKETCH_H
 #define TENON_TEST_SEQUENTIALSKETCH_H
 
-#include "tenon/CProgram/SequentialProgram.h"
+#include "tenon/C/Read/SequentialProgram.h"
 
 #include <utility>
 

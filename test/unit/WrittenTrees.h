@@ -3,7 +3,7 @@
 #ifndef TENON_TEST_UNIT_WRITTENTREES_H
 #define TENON_TEST_UNIT_WRITTENTREES_H
 
-#include "tenon/Lts/Tree.h"
+#include "tenon/Core/Lts/Tree.h"
 
 namespace tenon {
 

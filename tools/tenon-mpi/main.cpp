@@ -6,7 +6,7 @@
 
 #include "../tenon/Session.h"
 
-#include "tenon/Cluster/Cluster.h"
+#include "tenon/Engines/Cluster/Cluster.h"
 #include "tenon/Support/Host/Files.h"
 #include "tenon/Support/Host/SystemLimits.h"
 

@@ -3,10 +3,10 @@
 #include "CommandReader.h"
 #include "Session.h"
 
-#include "tenon/Emit/AnimationReport.h"
-#include "tenon/Emit/Report.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Services/Report/AnimationReport.h"
+#include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/LabelSets.h"

@@ -2,8 +2,8 @@
 
 #include "Session.h"
 
-#include "tenon/CProgram/BoundedChecker.h"
-#include "tenon/Emit/Report.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Services/Report/Report.h"
 
 #include "llvm/ADT/StringExtras.h"
 

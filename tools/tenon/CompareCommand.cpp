@@ -3,12 +3,12 @@
 #include "IgnoredOptions.h"
 #include "Session.h"
 
-#include "tenon/Behavior/Behavior.h"
-#include "tenon/Check/OpenVariables.h"
-#include "tenon/Check/SimulationCheck.h"
-#include "tenon/Emit/Report.h"
+#include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/SimulationCheck.h"
+#include "tenon/Core/Lts/Failures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lts/Failures.h"
+#include "tenon/Repair/Selection/Behavior.h"
+#include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 

@@ -2,8 +2,8 @@
 
 #include "Session.h"
 
+#include "tenon/Front/Syntax/Printer.h"
 #include "tenon/Support/Input.h"
-#include "tenon/Syntax/Printer.h"
 
 #include "llvm/Support/MemoryBuffer.h"
 

@@ -3,7 +3,7 @@
 #include "OptionChecks.h"
 #include "Session.h"
 
-#include "tenon/Grade/Grade.h"
+#include "tenon/Services/Grade/Grade.h"
 #include "tenon/Support/Output.h"
 
 using namespace llvm;

@@ -3,9 +3,9 @@
 #include "IgnoredOptions.h"
 #include "Session.h"
 
-#include "tenon/Emit/Report.h"
-#include "tenon/Interface/InterfaceGoals.h"
-#include "tenon/Sema/Conditions.h"
+#include "tenon/Engines/Interface/InterfaceGoals.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

@@ -2,7 +2,7 @@
 
 #include "Session.h"
 
-#include "tenon/Lsp/Server.h"
+#include "tenon/Services/Lsp/Server.h"
 
 #include "llvm/Support/FileSystem.h"
 

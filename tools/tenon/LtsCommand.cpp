@@ -3,11 +3,11 @@
 #include "IgnoredOptions.h"
 #include "Session.h"
 
-#include "tenon/Diagram/Saturation.h"
-#include "tenon/Emit/Drawing.h"
-#include "tenon/Emit/Report.h"
-#include "tenon/Formats/Formats.h"
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Services/Report/Drawing.h"
+#include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"

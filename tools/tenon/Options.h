@@ -3,11 +3,11 @@
 #ifndef TENON_TOOLS_TENON_OPTIONS_H
 #define TENON_TOOLS_TENON_OPTIONS_H
 
-#include "tenon/Ask/Workspace.h"
-#include "tenon/CProgram/MutationRepair.h"
-#include "tenon/Formats/LabelNames.h"
-#include "tenon/Lts/Minimize.h"
-#include "tenon/Lts/Simulation.h"
+#include "tenon/C/Repair/MutationRepair.h"
+#include "tenon/Core/Formats/LabelNames.h"
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Core/Lts/Simulation.h"
+#include "tenon/Services/Workspace/Workspace.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/InputFormat.h"
 

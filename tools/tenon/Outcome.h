@@ -5,7 +5,7 @@
 
 #include "Options.h"
 
-#include "tenon/Emit/Report.h"
+#include "tenon/Services/Report/Report.h"
 
 #include <mutex>
 

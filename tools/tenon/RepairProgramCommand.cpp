@@ -2,10 +2,10 @@
 
 #include "Session.h"
 
-#include "tenon/CProgram/RepairReport.h"
-#include "tenon/CProgram/RepairedText.h"
-#include "tenon/Edit/FileDiff.h"
-#include "tenon/Emit/MutationOutput.h"
+#include "tenon/C/Repair/RepairReport.h"
+#include "tenon/C/Repair/RepairedText.h"
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"

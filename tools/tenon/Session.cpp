@@ -5,7 +5,7 @@
 #include "IgnoredOptions.h"
 #include "OptionChecks.h"
 
-#include "tenon/CProgram/BoundedChecker.h"
+#include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Host/Supervisor.h"

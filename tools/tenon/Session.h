@@ -6,9 +6,9 @@
 #include "Options.h"
 #include "Outcome.h"
 
-#include "tenon/Ask/ExitCodes.h"
-#include "tenon/Ask/GivenNames.h"
-#include "tenon/CProgram/CFrontend.h"
+#include "tenon/C/Read/CFrontend.h"
+#include "tenon/Services/Workspace/ExitCodes.h"
+#include "tenon/Services/Workspace/GivenNames.h"
 
 namespace tenon::driver {
 

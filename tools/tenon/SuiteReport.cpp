@@ -2,7 +2,7 @@
 
 #include "Suite.h"
 
-#include "tenon/Emit/Report.h"
+#include "tenon/Services/Report/Report.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

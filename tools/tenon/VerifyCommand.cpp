@@ -2,9 +2,9 @@
 
 #include "Session.h"
 
-#include "tenon/AssumeGuarantee/RuleGoals.h"
-#include "tenon/Emit/Report.h"
-#include "tenon/Sema/Conditions.h"
+#include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"

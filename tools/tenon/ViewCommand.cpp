@@ -2,7 +2,7 @@
 
 #include "Session.h"
 
-#include "tenon/View/ModelPage.h"
+#include "tenon/Services/View/ModelPage.h"
 
 using namespace llvm;
 

@@ -3,9 +3,9 @@
 import typescript from 'typescript-eslint';
 
 export default [
-  { ignores: ['lib/View/page/*.js'] },
+  { ignores: ['lib/Services/View/page/*.js'] },
   ...typescript.configs.recommended,
   // What a file of the page defines is used by the others.
-  { files: ['lib/View/page/*.ts', 'tools/web/src/page/*.ts'], languageOptions: { sourceType: 'script' },
+  { files: ['lib/Services/View/page/*.ts', 'tools/web/src/page/*.ts'], languageOptions: { sourceType: 'script' },
     rules: { '@typescript-eslint/no-unused-vars': ['error', { vars: 'local' }] } },
 ];

@@ -3,7 +3,7 @@
 #ifndef TENON_LOWER_CONTROLTASK_H
 #define TENON_LOWER_CONTROLTASK_H
 
-#include "tenon/Control/Synthesis.h"
+#include "tenon/Core/Control/Synthesis.h"
 #include "tenon/Lower/Lower.h"
 
 namespace tenon {

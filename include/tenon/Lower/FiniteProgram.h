@@ -12,8 +12,8 @@
 #ifndef TENON_LOWER_FINITEPROGRAM_H
 #define TENON_LOWER_FINITEPROGRAM_H
 
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Search/Compose.h"
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Core/Search/Compose.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/MapVector.h"

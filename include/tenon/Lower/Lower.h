@@ -9,11 +9,11 @@
 #ifndef TENON_LOWER_LOWER_H
 #define TENON_LOWER_LOWER_H
 
+#include "tenon/Core/Lts/Lts.h"
+#include "tenon/Core/Search/Compose.h"
+#include "tenon/Front/Sema/Evaluator.h"
+#include "tenon/Front/Sema/Model.h"
 #include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Lts/Lts.h"
-#include "tenon/Search/Compose.h"
-#include "tenon/Sema/Evaluator.h"
-#include "tenon/Sema/Model.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/Diagnostics.h"
 

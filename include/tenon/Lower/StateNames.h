@@ -8,9 +8,9 @@
 #ifndef TENON_LOWER_STATENAMES_H
 #define TENON_LOWER_STATENAMES_H
 
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Program/ProgramSystem.h"
-#include "tenon/Sema/SystemModel.h"
 
 namespace tenon {
 

@@ -9,10 +9,10 @@
 #ifndef TENON_LOWER_SYSTEMGRAPH_H
 #define TENON_LOWER_SYSTEMGRAPH_H
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Search/ThreadSearch.h"
+#include "tenon/Front/Sema/Model.h"
 #include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Program/StepPlan.h"
-#include "tenon/Search/ThreadSearch.h"
-#include "tenon/Sema/Model.h"
 
 namespace tenon {
 

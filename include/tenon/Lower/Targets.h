@@ -8,8 +8,8 @@
 #ifndef TENON_LOWER_TARGETS_H
 #define TENON_LOWER_TARGETS_H
 
+#include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Program/ProgramSystem.h"
 
 namespace tenon {
 

@@ -3,7 +3,7 @@
 #ifndef TENON_LOWER_VARIABLETYPES_H
 #define TENON_LOWER_VARIABLETYPES_H
 
-#include "tenon/Program/Program.h"
+#include "tenon/Core/Program/Program.h"
 
 namespace tenon {
 

@@ -4,8 +4,8 @@
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 
+#include "tenon/Core/Lts/Relations.h"
 #include "tenon/Lower/FiniteProgram.h"
-#include "tenon/Lts/Relations.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -2,12 +2,12 @@
 
 #include "LoweredText.h"
 
-#include "../RandomSystems.h"
+#include "RandomSystems.h"
 
-#include "tenon/Certify/Certify.h"
-#include "tenon/Formats/Formats.h"
-#include "tenon/Lts/Relations.h"
-#include "tenon/Syntax/Printer.h"
+#include "tenon/Check/Certify/Certify.h"
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Core/Lts/Relations.h"
+#include "tenon/Front/Syntax/Printer.h"
 
 #include "gtest/gtest.h"
 

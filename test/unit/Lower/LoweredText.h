@@ -3,8 +3,8 @@
 #ifndef TENON_TEST_UNIT_LOWER_LOWEREDTEXT_H
 #define TENON_TEST_UNIT_LOWER_LOWEREDTEXT_H
 
+#include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Lower/Lower.h"
-#include "tenon/Sema/Frontend.h"
 
 #include <memory>
 #include <string>

@@ -5,8 +5,8 @@
 #include "RandomPrograms.h"
 #include "RandomSystems.h"
 
+#include "tenon/Core/Program/Printer.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Program/Printer.h"
 
 #include "llvm/ADT/STLExtras.h"
 

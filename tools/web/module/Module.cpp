@@ -8,7 +8,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "tenon/Lsp/Server.h"
+#include "tenon/Services/Lsp/Server.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Worker.h"
 

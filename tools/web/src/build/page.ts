@@ -21,8 +21,8 @@ function rank({ name, text }: { name: string; text: string }): number {
 export function pageAssets(root: string): PageAssets {
   const filesOf = (folder: string) => readdirSync(join(root, folder)).sort()
     .map((name) => ({ name, text: readFileSync(join(root, folder, name), 'utf8') })).sort((a, b) => rank(a) - rank(b));
-  const files = ['lib/View/page', 'tools/web/src/page'].flatMap(filesOf);
+  const files = ['lib/Services/View/page', 'tools/web/src/page'].flatMap(filesOf);
   const all = (pattern: RegExp) => files.filter(({ name }) => pattern.test(name))
     .map(({ name, text }) => (name.endsWith('.ts') ? transformSync(text, { loader: 'ts' }).code : text)).join('\n');
-  return { script: all(/\.[jt]s$/), style: all(/\.css$/), layout: readFileSync(join(root, 'lib/View/vendor/graphviz.js'), 'utf8') };
+  return { script: all(/\.[jt]s$/), style: all(/\.css$/), layout: readFileSync(join(root, 'lib/Services/View/vendor/graphviz.js'), 'utf8') };
 }

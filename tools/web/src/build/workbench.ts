@@ -29,8 +29,8 @@ function licenses(packages: string[]): Assets['licenses'] {
   const notCarried = ['z3.txt', 'gcc-runtime.txt', 'zlib.txt'];
   return [{ name: 'Tenon', text: read('LICENSE') },
     ...filesIn('licenses').filter(({ name }) => !notCarried.includes(name)),
-    { name: 'graphviz.txt', text: read('lib/View/vendor/LICENSE.graphviz') },
-    { name: 'wasm-graphviz.txt', text: read('lib/View/vendor/LICENSE') },
+    { name: 'graphviz.txt', text: read('lib/Services/View/vendor/LICENSE.graphviz') },
+    { name: 'wasm-graphviz.txt', text: read('lib/Services/View/vendor/LICENSE') },
     ...[...new Set(packages)].sort().map((name) => ({ name, text: read(`tools/web/node_modules/${name}/LICENSE`) }))];
 }
 

@@ -1,0 +1,21 @@
+# Fails if a file of the library in ROOT/lib/FOLDER, or one of its public headers, includes a header of a library that
+# is not among the folders USABLE. All public headers lie on one include path, so the compiler would not notice.
+cmake_minimum_required(VERSION 3.25)
+
+list(JOIN USABLE "|" usable)
+file(GLOB_RECURSE files RELATIVE ${ROOT} ${ROOT}/lib/${FOLDER}/*.cpp ${ROOT}/lib/${FOLDER}/*.h ${ROOT}/include/tenon/${FOLDER}/*.h)
+foreach(file IN LISTS files)
+  file(STRINGS ${ROOT}/${file} lines REGEX "^ *# *include *[\"<](tenon|[.][.])/")
+  cmake_path(GET file PARENT_PATH parent)
+  foreach(line IN LISTS lines)
+    string(REGEX REPLACE "^[^\"<]*[\"<]([^\">]*).*" "\\1" header "${line}")
+    if(header MATCHES "^tenon/")
+      cmake_path(SET path NORMALIZE include/${header})
+    else()
+      cmake_path(SET path NORMALIZE ${parent}/${header})
+    endif()
+    if(NOT path MATCHES "^(lib|include/tenon)/(${usable})/|^include/tenon/(Config/|Tenon[.]h$)")
+      message(SEND_ERROR "${file} includes ${header}, but ${FOLDER} does not depend on that library")
+    endif()
+  endforeach()
+endforeach()

@@ -1,0 +1,93 @@
+# The functions with which the folders of lib and tools add their targets.
+
+# Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 where states are
+# searched, 2 for other algorithms, 1 for code that mostly calls these, and g where no time is spent.
+function(tenon_optimize target level)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
+endfunction()
+
+# Nearly every library includes these, and would spend a second or two on parsing them.
+file(CONFIGURE OUTPUT CommonHeaders.cpp CONTENT "")
+function(tenon_add_common_headers name)
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
+  target_link_libraries(${name} PRIVATE tenonOptions)
+  target_precompile_headers(${name} PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
+                            <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
+                            <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
+                            <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
+endfunction()
+tenon_add_common_headers(tenonCommonHeaders)
+# Since GCC 13, headers that were precompiled at level 2 or 3 do not fit the lower levels.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  tenon_add_common_headers(tenonLowLevelHeaders)
+  tenon_optimize(tenonLowLevelHeaders 1)
+endif()
+
+# Lets a target with that level of optimization use the precompiled headers.
+function(tenon_use_common_headers target level)
+  if(level MATCHES "[1g]" AND TARGET tenonLowLevelHeaders)
+    target_precompile_headers(${target} REUSE_FROM tenonLowLevelHeaders)
+  else()
+    target_precompile_headers(${target} REUSE_FROM tenonCommonHeaders)
+  endif()
+endfunction()
+
+# The sources of a target are compiled as one unit, so that headers are parsed and templates instantiated once. Private
+# names therefore have to differ within a folder.
+function(tenon_compile_together target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${TENON_FILES_PER_UNIT})
+endfunction()
+
+# Says which libraries the one in the current folder uses. They have to be added before it, so the order of the groups
+# holds. The build fails if a file includes a header of a library that is not among them or their dependencies.
+function(tenon_use_libraries target scope)
+  cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/lib OUTPUT_VARIABLE folder)
+  set(usable ${folder})
+  foreach(dependency ${ARGN})
+    if(NOT TARGET tenon${dependency})
+      message(FATAL_ERROR "${folder} cannot use ${dependency}: no such library comes before it in lib/CMakeLists.txt")
+    endif()
+    target_link_libraries(${target} ${scope} tenon${dependency})
+    get_target_property(inherited tenon${dependency} TENON_USABLE_FOLDERS)
+    list(APPEND usable ${inherited})
+  endforeach()
+  list(REMOVE_DUPLICATES usable)
+  set_target_properties(${target} PROPERTIES TENON_USABLE_FOLDERS "${usable}")
+
+  set(headers ${PROJECT_SOURCE_DIR}/include/tenon/${folder})
+  file(GLOB_RECURSE files CONFIGURE_DEPENDS *.cpp *.h ${headers}/*.h)
+  set(script ${PROJECT_SOURCE_DIR}/cmake/CheckIncludes.cmake)
+  add_custom_command(OUTPUT includes.checked DEPENDS ${files} ${script} COMMENT "Checking what ${folder} includes" VERBATIM
+                     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DFOLDER=${folder} "-DUSABLE=${usable}" -P ${script}
+                     COMMAND ${CMAKE_COMMAND} -E touch includes.checked)
+  target_sources(${target} PRIVATE includes.checked)
+endfunction()
+
+# Adds the library tenonNAME of the current folder, whose public headers are in the same folder under include/tenon.
+# Programs get all libraries as TENON_LIBRARIES, except those that stand APART.
+function(tenon_add_library name)
+  cmake_parse_arguments(ARG APART OPTIMIZE DEPENDS ${ARGN})
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
+  add_library(tenon${name} STATIC ${sources})
+  target_link_libraries(tenon${name} PUBLIC tenonOptions)
+  tenon_use_libraries(tenon${name} PUBLIC ${ARG_DEPENDS})
+  tenon_compile_together(tenon${name})
+  tenon_use_common_headers(tenon${name} ${ARG_OPTIMIZE})
+  tenon_optimize(tenon${name} ${ARG_OPTIMIZE})
+  if(NOT ARG_APART)
+    set_property(GLOBAL APPEND PROPERTY TENON_LIBRARIES tenon${name})
+  endif()
+endfunction()
+
+# What the libraries leave open, a program supplies by linking one host. This adds the sources in `folder` to
+# `host`. They are linked as objects, so they and the libraries can call each other.
+add_library(tenonFullHost INTERFACE)  # Linux and Z3
+add_library(tenonPlainHost INTERFACE) # No processes, threads, signals or SMT solver
+function(tenon_add_to_host host name folder level)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  add_library(tenon${name} OBJECT EXCLUDE_FROM_ALL ${sources})
+  target_link_libraries(tenon${name} PUBLIC tenonOptions ${ARGN})
+  tenon_compile_together(tenon${name})
+  tenon_optimize(tenon${name} ${level})
+  target_link_libraries(${host} INTERFACE tenon${name} $<TARGET_OBJECTS:tenon${name}>)
+endfunction()

@@ -1,0 +1,35 @@
+//===- tenon/C/Read/CLibraryFaults.h - Undefined behavior in the library --===//
+//
+// The library finds some undefined behavior by itself. It reports that to the interpreter and the formula by nodes of
+// Op::Primitive whose numbers follow those of seq::Primitive.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_READ_CLIBRARYFAULTS_H
+#define TENON_C_READ_CLIBRARYFAULTS_H
+
+#include "tenon/C/Read/SequentialProgram.h"
+
+namespace tenon::seq {
+
+/// This primitive gives 1 if undefined behavior is an error, and 0 if it is ignored.
+constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
+/// From here on there is one primitive for each of the LibraryFaults.
+constexpr int64_t FirstFaultPrimitive = IsStrictPrimitive + 1;
+
+/// The library calls `name`, and its arguments take the places of the `#` in `detail`.
+struct LibraryFault {
+  const char *name, *what, *detail;
+};
+inline constexpr LibraryFault LibraryFaults[] = {
+    {"__no_character", "invalid character", "# is neither a character nor EOF"},
+    {"__overlap", "overlapping copy", "source and destination overlap, which only `memmove` allows"},
+    {"__too_large", "number out of range", "the number that is read does not fit into # bits"},
+    {"__wrong_width", "wrong format", "argument # after the format has # bits, but its conversion is for #"},
+    {"__no_integer", "wrong format", "argument # after the format is floating, but its conversion is not"},
+    {"__no_real", "wrong format", "argument # after the format is an integer, but its conversion is floating"},
+    {"__no_pointer", "missing `&`", "argument # after the format is no pointer"}};
+
+} // namespace tenon::seq
+
+#endif // TENON_C_READ_CLIBRARYFAULTS_H

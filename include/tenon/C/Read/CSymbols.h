@@ -1,0 +1,16 @@
+//===- tenon/C/Read/CSymbols.h - What the names of C stand for ------------===//
+
+#ifndef TENON_C_READ_CSYMBOLS_H
+#define TENON_C_READ_CSYMBOLS_H
+
+#include "tenon/C/Read/AstC.h"
+#include "tenon/Repair/Edits/Symbols.h"
+
+namespace tenon::lsp {
+
+/// Collects the symbols of a C program from its syntax alone.
+SymbolTable collectSymbols(const std::deque<ast::CFile> &files);
+
+} // namespace tenon::lsp
+
+#endif // TENON_C_READ_CSYMBOLS_H

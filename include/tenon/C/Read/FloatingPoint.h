@@ -1,0 +1,47 @@
+//===- tenon/C/Read/FloatingPoint.h - Floating point numbers of C ---------===//
+//
+// The arithmetic of IEEE 754, as x86-64 has it, for constant expressions and for the interpreter. A value of any
+// floating type is kept as the bits of the `double` that equals it, so `long double` has no more precision than that.
+// The functions of math.h are those of the C library that Tenon runs with.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_READ_FLOATINGPOINT_H
+#define TENON_C_READ_FLOATINGPOINT_H
+
+#include "tenon/C/Read/SequentialProgram.h"
+
+#include <bit>
+
+namespace tenon::seq {
+
+inline double realOf(int64_t bits) {
+  return std::bit_cast<double>(bits);
+}
+inline int64_t bitsOf(double real) {
+  return std::bit_cast<int64_t>(real);
+}
+
+struct MathFunction {
+  llvm::StringRef name; ///< Of the version for `double`.
+  unsigned arity;
+  double (*forDouble)(double, double);
+  float (*forFloat)(float, float);
+};
+/// The `constant` of an Op::Math is a position in this list.
+llvm::ArrayRef<MathFunction> mathFunctions();
+
+struct FloatingResult {
+  int64_t value;
+  bool isDefined = true; ///< False for a number that does not fit into the integer type to which it is converted.
+};
+/// Computes a node that has floating operands of the type `from`, or converts an integer of that type to a floating
+/// one. A node with one operand ignores `b`.
+FloatingResult computeFloating(const Expr &node, ScalarType from, int64_t a, int64_t b);
+
+/// The shortest text that stands for the value in its type.
+std::string printFloating(ScalarType type, int64_t value);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_READ_FLOATINGPOINT_H

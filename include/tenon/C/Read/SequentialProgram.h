@@ -1,0 +1,321 @@
+//===- tenon/C/Read/SequentialProgram.h - A C program, checked ------------===//
+//
+// This is a program of the C subset (docs/c-subset.md), with names resolved and conversions made explicit: functions
+// over a flat table of variables, statements, and expressions in one table. It is what the interpreter runs, what the
+// bounded checker unwinds, and what mutation repair changes.
+//
+// Sites. An expression is a tree of nodes; the number of a node (ExprId) is stable and is a *site* of mutation: an
+// operator, a constant, a variable, an index, a call. A mutant is a Substitution: site -> node that stands in its
+// place. Nodes for this are added at the end of the table (`addExpr`, `cloneExpr`) and may share operands with the
+// original ones; what is added never changes what is there.
+//
+// Units. A unit is what one repair changes as a whole: one assignment, one argument, one returned value or one
+// condition. Every node belongs to one. An operand of `&&`, `||` or `?:` is a unit of its own if there is a call in its
+// right side (the branches): these operands are evaluated one by one.
+//
+// Memory. Arrays, structs, variables whose address is taken and what `malloc` gives are *objects*: rows of *cells*,
+// each of which holds one number or pointer. A pointer is the number of an object times 2^32 plus the position of a
+// cell; NULL is 0, and the object of the global variable v has the number v + 1. Locals and parameters are in the flat
+// table too; a recursive call puts those of its function aside until it returns.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_READ_SEQUENTIALPROGRAM_H
+#define TENON_C_READ_SEQUENTIALPROGRAM_H
+
+#include "tenon/C/Read/SourceSpan.h"
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/StringRef.h"
+#include "llvm/Support/SMLoc.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tenon::seq {
+
+using ExprId = uint32_t;
+using StmtId = uint32_t;
+using UnitId = uint32_t;
+using VarId = uint32_t;
+using FunctionId = uint32_t;
+using InputId = uint32_t;
+using TypeId = uint32_t;
+constexpr uint32_t None = ~0U; ///< Stands for a missing id of any of the kinds above.
+
+/// No object has more cells, and no pointer moves further in one step.
+constexpr int64_t MostCells = int64_t(1) << 28;
+/// No larger object takes arbitrary values, since each of them is an input.
+constexpr int64_t MostArbitraryCells = 65536;
+constexpr int64_t pointerTo(int64_t object) {
+  return object << 32;
+}
+constexpr int64_t objectOf(int64_t pointer) {
+  return ((pointer >> 31) + 1) >> 1;
+}
+constexpr int64_t cellOf(int64_t pointer) {
+  return static_cast<int32_t>(pointer);
+}
+
+/// A type with one value. Under `--int=math` integers are mathematical, and widths matter for `nondet_…()` only.
+struct ScalarType {
+  uint8_t width = 32; ///< 8 to 128; 1: `_Bool`; 0: a truth value, that no variable has.
+  bool isSigned = true;
+  bool isStruct = false; ///< The value of a struct is handed around as a pointer to it.
+  bool isFloat = false;  ///< Its values are those of C/Read/FloatingPoint.h.
+  TypeId pointee = None; ///< What a pointer points to.
+
+  static constexpr ScalarType truth() { return {0, false}; }
+  static constexpr ScalarType boolean() { return {1, false}; }
+  static constexpr ScalarType integer() { return {32, true}; }
+  static constexpr ScalarType character() { return {8, true}; }
+  static constexpr ScalarType wide() { return {64, true}; }
+  static constexpr ScalarType pointer(TypeId pointee) { return {64, true, false, false, pointee}; }
+  static constexpr ScalarType floating(uint8_t width = 64) { return {width, true, false, true}; }
+  bool isPointer() const { return pointee != None; }
+  /// Whether a cell of this type may be read and written as one of the other.
+  bool isLike(ScalarType other) const {
+    return width == other.width && isFloat == other.isFloat && isPointer() == other.isPointer();
+  }
+  bool isTruth() const { return width == 0; }
+  friend bool operator==(const ScalarType &, const ScalarType &) = default;
+};
+
+/// Any type of C.
+struct ObjectType {
+  enum class Kind : uint8_t { Void, Scalar, Array, Struct };
+  struct Member {
+    std::string name;
+    TypeId type = None;
+    int64_t cell = 0; ///< An array is followed by a cell that belongs to no member, so that running over it is seen.
+  };
+  Kind kind = Kind::Void;
+  ScalarType scalar;
+  TypeId element = None;
+  int64_t length = 0;          ///< It is 0 if the length is not declared, or not constant.
+  VarId lengthVariable = None; ///< Holds a length that is not constant.
+  std::string tag;
+  std::vector<Member> members;
+  int64_t cells = 0, bytes = 0, alignment = 1; ///< The sizes are 0 unless they are known and constant.
+};
+
+/// The library and the operations on structs are built from these primitives. Counts are in cells, of the type `wide`.
+enum class Primitive : uint8_t {
+  Allocate, ///< (count) gives a new object without values, or NULL if that would be too large.
+  Free,     ///< (pointer)
+  Extent,   ///< (pointer) gives the count of its object.
+  Fill,     ///< (pointer, byte, count) gives the pointer.
+  Copy,     ///< (to, from, count) gives `to`. Cells without a value may be copied; the two may overlap.
+  Text,     ///< () gives the standard input of a test as a string, or NULL.
+  Digits,   ///< (real, letter, precision, has `#`) gives what `printf` writes, as a string that the next call replaces.
+  Span,     ///< (string, most) gives how many characters `strtod` takes for a number.
+  Real,     ///< (string, most, is for a `float`) gives that number.
+  Put,      ///< (character) writes to the standard output of a test.
+};
+
+enum class Op : uint8_t {
+  Constant, ///< `constant`
+  Unknown,  ///< A constant still to be found, number `constant`: only in mutants.
+  Variable, ///< A scalar's value.
+  Element,  ///< Of an array: operand 0 is the index. Outside the array: 0.
+  Input,    ///< An arbitrary value of the type, a new one at each evaluation.
+  Not,      ///< of a truth value
+  Negate,
+  Complement,
+  Convert, ///< To `type`; a truth value becomes 0 or 1.
+  Add,     ///< Operands have the type of the result, except those of shifts and comparisons.
+  Subtract,
+  Multiply,
+  Divide, ///< Truncates; by zero: 0.
+  Remainder,
+  BitAnd,
+  BitOr,
+  BitXor,
+  ShiftLeft, ///< The type is that of operand 0. If a wide count has widened it, `constant` is its width in C.
+  ShiftRight,
+  Less, ///< Both operands have one type; the result is a truth value.
+  LessEqual,
+  Greater,
+  GreaterEqual,
+  Equal,
+  NotEqual,
+  And, ///< Of truth values; the right operand only if the left is true.
+  Or,
+  Conditional, ///< Condition (a truth value), then, else.
+  Call,        ///< Operands are the arguments.
+  Assign,      ///< Operand 0 is the value; an element's index is operand 1. The result is the value, see `isPostfix`.
+  Comma,       ///< The value of operand 1, after operand 0.
+  Address,     ///< Points to the first cell of `variable`.
+  Offset,      ///< The pointer operand 0, moved by operand 1 times `constant` cells.
+  Distance,    ///< Of two pointers, in steps of `constant` cells.
+  Index,       ///< The value of operand 0, which has to be at least 0 and less than operand 1.
+  Load,        ///< The cell that operand 0 points to.
+  Store,       ///< As Assign, to the cell that operand 1 points to.
+  Primitive,   ///< `constant` says which.
+  Math,        ///< A function of math.h; `constant` says which.
+};
+
+struct Expr {
+  Op op = Op::Constant;
+  ScalarType type; ///< Of the result.
+  /// Not in the text: a conversion, or the `!= 0` of an integer that is used as a condition (then also its 0).
+  bool isImplicit = false;
+  bool isPostfix = false; ///< Assign: the result is the value before (`i++`).
+  /// Whether the operator is written as part of its assignment, as in `+=` or `++`, to which `mark` then points. The 1
+  /// of `++` is implicit. Operand 0 is the target of the assignment, possibly below a conversion.
+  bool isCompound = false;
+  bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
+  UnitId unit = None;
+  /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
+  int64_t constant = 0;
+  VarId variable = None;    ///< Variable, Element, Assign, Address: which.
+  FunctionId callee = None; ///< Call
+  InputId input = None;     ///< Input
+  SourceSpan source;        ///< All of it, with the parentheses around it.
+  SourceSpan mark;          ///< The operator, the constant, the name.
+  llvm::SmallVector<ExprId, 2> operands;
+};
+
+enum class StmtKind : uint8_t {
+  Evaluate,        ///< `expr`, for what it does
+  If,              ///< `expr`, then `first`, else `second` (None)
+  Loop,            ///< while `expr` (None: for ever) do `first`, then `second` (None); see isDoWhile
+  Block,           ///< `items`
+  Break,           ///
+  Continue,        ///< To `second` of the loop.
+  Return,          ///< `expr` (None), which `variable` of the function takes
+  Assume,          ///< Executions in which `expr` is false end here, without an error.
+  Assert,          ///< `expr`
+  Arbitrary,       ///< `variable` takes arbitrary values (`input`).
+  ArbitraryString, ///< The array that `expr` points into takes arbitrary values from there on, its last element 0.
+  /// `variable` lives from here to the end of the block, and has no value; `expr` (None) counts its cells. Where
+  /// undefined behavior is ignored, it takes those of `input` (None).
+  Declare,
+  Goto, ///< To `label`, which is a later item of a block around it.
+  Label,
+  Exit,        ///< The program ends.
+  Unsupported, ///< The library cannot say what happens next, so the execution is cut off.
+};
+
+struct Stmt {
+  StmtKind kind = StmtKind::Block;
+  bool isDoWhile = false;   ///< The body comes before the first test.
+  bool isUnbounded = false; ///< Loop: of a library function, which ends by itself.
+  ExprId expr = None;
+  StmtId first = None, second = None;
+  StmtId label = None;
+  std::vector<StmtId> items;
+  VarId variable = None;
+  InputId input = None;
+  llvm::SMRange range;
+};
+
+struct Variable {
+  std::string name;
+  ScalarType type;              ///< Of the elements, for an array.
+  uint64_t length = 0;          ///< The cells of an array or a struct, if their number is constant.
+  TypeId layout = None;         ///< The whole type of an array or a struct.
+  bool isArray = false;         ///< It has one dimension and scalar elements, which Element and Assign reach.
+  bool isAggregate = false;     ///< It is another array or a struct, which only Address reaches.
+  bool isAddressed = false;     ///< Address may be applied to it.
+  bool isLiteral = false;       ///< It must not be written to.
+  bool isHidden = false;        ///< Made by Tenon: a literal's text, a function's result.
+  FunctionId function = None;   ///< None: global, and 0 unless `initial` says another value.
+  FunctionId owner = None;      ///< If a global's name is visible in only one function, this is that function.
+  std::vector<int64_t> initial; ///< Globals, one for each element; empty: all 0.
+  llvm::SMRange range;          ///< Of the name where it is declared.
+  /// For a global, these are the places of its name in each declaration outside of functions.
+  llvm::SmallVector<llvm::SMRange, 1> declared;
+
+  bool isScalar() const { return !isArray && !isAggregate; }
+  bool isObject() const { return !isScalar() || isAddressed; }
+  int64_t cells() const { return isScalar() ? 1 : static_cast<int64_t>(length); }
+};
+
+struct Function {
+  std::string name;
+  std::vector<VarId> parameters;    ///< In order.
+  std::optional<ScalarType> result; ///< None: void.
+  VarId resultVariable = None;      ///< Holds what is returned.
+  StmtId body = None;
+  bool isLibrary = false;                       ///< Provided by Tenon: no sites, loops without a bound of unwinding.
+  llvm::SMRange range;                          ///< Of the name.
+  llvm::SmallVector<llvm::SMRange, 1> declared; ///< The name, in each declaration.
+};
+
+enum class UnitKind : uint8_t { Assignment, Argument, Returned, Condition, Operand, Effect };
+
+struct Unit {
+  UnitKind kind = UnitKind::Assignment;
+  FunctionId function = None; ///< None: an initializer of a global.
+  bool isFixed = false;       ///< Units of assume, assert and library functions are never mutated.
+  llvm::SMRange range;
+};
+
+/// Something that the program takes from outside.
+struct Input {
+  std::string name; ///< Of the variable that takes it, or `nondet_int`.
+  ScalarType type;
+  /// The array that takes arbitrary values, if any. Its elements are consecutive values of the input.
+  VarId array = None;
+  llvm::SMRange range; ///< The call, or the variable's name.
+};
+
+/// Mutants: for each mutated site the node that stands there instead. It is looked up once for a node: the replacement
+/// itself is not replaced, its operands are. So a replacement with the original inside needs a clone of that.
+using Substitution = llvm::DenseMap<ExprId, ExprId>;
+
+/// How often loops may be entered whatever the bound is, because that number does not depend on inputs.
+using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
+
+struct Program {
+  bool isMath = false; ///< `--int=math`
+  std::vector<Expr> exprs;
+  std::vector<Stmt> stmts;
+  std::vector<Variable> variables;
+  std::vector<Function> functions;
+  std::vector<ObjectType> types;
+  std::vector<Unit> units;
+  std::vector<Input> inputs;
+  FunctionId entry = None;
+  StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
+  std::vector<llvm::SMRange> files; ///< The texts; empty if it is not one of C files.
+  llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
+
+  const Expr &expr(ExprId id) const { return exprs[id]; }
+  const Stmt &stmt(StmtId id) const { return stmts[id]; }
+  /// Adds a node. This invalidates references to other nodes.
+  ExprId addExpr(Expr expr);
+  /// A copy of one node, with the same operands.
+  ExprId cloneExpr(ExprId id) { return addExpr(Expr(exprs[id])); }
+  std::optional<FunctionId> findFunction(llvm::StringRef name) const;
+  /// Whether a place comes after one of the declarations, in the same file.
+  bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
+  /// What remains of a type without the dimensions of arrays.
+  TypeId innermost(TypeId type) const;
+  /// The type of a cell in a row of objects of a type; a truth value if the cell belongs to no member.
+  ScalarType cellType(TypeId type, int64_t cell) const;
+  ScalarType cellType(const Variable &variable, int64_t cell) const {
+    return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
+  }
+  /// Returns the name of a cell, such as `grid[1][2].x`.
+  std::string cellName(const Variable &variable, int64_t cell) const;
+  /// `value` as a variable of that type holds it.
+  static int64_t normalize(ScalarType type, int64_t value) {
+    if (type.width <= 1)
+      return value != 0;
+    if (type.isFloat)
+      return value;
+    unsigned unused = 64U - type.width;
+    uint64_t high = static_cast<uint64_t>(value) << unused;
+    return type.isSigned ? static_cast<int64_t>(high) >> unused : static_cast<int64_t>(high >> unused);
+  }
+};
+
+} // namespace tenon::seq
+
+#endif // TENON_C_READ_SEQUENTIALPROGRAM_H

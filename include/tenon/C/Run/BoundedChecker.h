@@ -1,0 +1,65 @@
+//===- tenon/C/Run/BoundedChecker.h - Bounded checks of C programs --------===//
+//
+// Bounded model checking (Clarke, Kroening and Lerda, "A tool for checking ANSI-C programs", 2004): the program formula
+// of C/Run/UnwoundFormula.h is satisfiable exactly if an execution within the bound fails.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_RUN_BOUNDEDCHECKER_H
+#define TENON_C_RUN_BOUNDEDCHECKER_H
+
+#include "tenon/C/Run/SequentialInterpreter.h"
+#include "tenon/C/Run/UnwoundFormula.h"
+#include "tenon/Check/Goals/Answer.h"
+#include "tenon/Support/Budget.h"
+#include "tenon/Support/Diagnostics.h"
+
+#include "llvm/Support/SourceMgr.h"
+
+namespace tenon {
+class SmtSolver;
+} // namespace tenon
+
+namespace tenon::seq {
+
+struct BoundedOptions {
+  unsigned bound = 5;
+  bool checkBounds = false;
+  bool certify = false;
+  bool checkUndefined = true;
+};
+
+/// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
+/// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
+/// interpreter replays every counterexample. Unknown means that no execution within the bound fails but there are
+/// longer ones, or that the budget ran out. Smaller bounds are tried first, so a failure that one of them shows is not
+/// lost in a formula that is too large. A program with floating point numbers is only run, which decides if it takes no
+/// input.
+Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
+                    const Budget &budget);
+
+/// Reports an error, and returns true, if the program has floating point numbers and would need a formula: to be
+/// repaired, or because its run takes an arbitrary input.
+bool refuseFloating(const Program &program, bool isForRepair, bool checkUndefined, DiagnosticEngine &diagnostics);
+
+/// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
+/// their values.
+Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, const seq::InputValues &inputs,
+                const seq::RunOptions &options, const seq::Substitution &mutants, std::vector<Valuation> named,
+                seq::Outcome &outcome);
+
+/// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
+std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
+
+/// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
+seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
+
+/// Formats a position as `prog.c:12:3`. The result is empty for a place in the library.
+std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
+
+/// Returns the source text of the range, on one line.
+std::string textOf(llvm::SMRange range);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_RUN_BOUNDEDCHECKER_H

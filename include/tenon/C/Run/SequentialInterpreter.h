@@ -1,0 +1,105 @@
+//===- tenon/C/Run/SequentialInterpreter.h - Running a C program ----------===//
+//
+// Runs a sequential program, or a mutant of it, on given inputs: to replay counterexamples, to print what happens in
+// them, and to refute candidates of a repair before a solver sees them. It shares nothing with the program formula
+// except the program.
+//
+// The body of a loop is entered at most `bound` times, and a function calls itself at most so deep; an execution
+// that would go on is no evidence of anything.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_RUN_SEQUENTIALINTERPRETER_H
+#define TENON_C_RUN_SEQUENTIALINTERPRETER_H
+
+#include "tenon/C/Read/SequentialProgram.h"
+
+#include "llvm/ADT/DynamicAPInt.h"
+
+#include <functional>
+#include <memory>
+
+namespace tenon::seq {
+
+using Number = llvm::DynamicAPInt;
+
+/// The values for each input of the program, in the order in which the execution takes them. Missing values are 0. An
+/// arbitrary array takes one for each element. Values need not be normal for their type.
+using InputValues = std::vector<std::vector<Number>>;
+
+constexpr unsigned NoBound = ~0U;
+
+struct RunOptions {
+  unsigned bound = 5;
+  bool checkBounds = false;       ///< An access outside an array ends the run. Otherwise it reads 0, or writes nothing.
+  uint64_t maxSteps = 10'000'000; ///< Evaluations of nodes.
+  bool checkUndefined = false;    ///< All undefined behavior ends the run, that of `checkBounds` too.
+  LoopRounds rounds = LoopRounds();
+  /// The standard input of a test. Without it, what the program reads is among its InputValues.
+  std::optional<llvm::StringRef> input = std::nullopt;
+  /// With `input`, this is given each character of the standard output; false ends the run.
+  std::function<bool(char)> output = nullptr;
+  bool checkUnset = false; ///< An uninitialized read ends the run even without `checkUndefined`.
+};
+
+struct Outcome {
+  enum class Kind : uint8_t {
+    Finished,
+    AssertionFailed, ///< `statement`; if that is in the library, `expr` is the call.
+    OutOfBounds,     ///< `expr` reaches no cell of a living object.
+    Undefined,       ///< `expr` has some other undefined behavior.
+    WrongOutput,
+    AssumptionFailed,
+    BoundReached,   ///< `statement` is the loop, or else `expr` the recursive call.
+    StepsExhausted, ///< The run has used up its steps, or the room for calls or objects.
+  };
+  Kind kind = Kind::Finished;
+  StmtId statement = None;
+  ExprId expr = None;
+  /// What is undefined, as in "division by 0", and with which values, as in "7 / 0".
+  std::string what, detail;
+  uint64_t steps = 0;
+  bool isUndefined() const { return kind == Kind::OutOfBounds || kind == Kind::Undefined; }
+  bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
+};
+
+/// Receives the events of a run, in order. Numbers of elements are 0 for scalars; the variable of the heap is None.
+class RunObserver {
+public:
+  virtual ~RunObserver() = default;
+  virtual void assigned(ExprId, VarId, uint64_t /*element*/, const Number & /*value*/) {}
+  /// An argument's value, for a scalar parameter.
+  virtual void passed(ExprId /*call*/, VarId, const Number & /*value*/) {}
+  virtual void returned(StmtId, const Number & /*value*/) {}
+  virtual void decided(StmtId, bool /*value*/) {} ///< Conditions of If and Loop; of Assume and Assert.
+  virtual void took(InputId, uint64_t /*element*/, const Number & /*value*/) {}
+  virtual void entered(ExprId /*call*/, FunctionId) {} ///< The entry function has no call: None.
+  virtual void left(FunctionId) {}
+};
+
+/// An interpreter must not be used by several threads at once. The program may grow between runs, but its variables and
+/// functions may not.
+class Interpreter {
+public:
+  explicit Interpreter(const Program &program);
+  ~Interpreter();
+  Interpreter(const Interpreter &) = delete;
+  Interpreter &operator=(const Interpreter &) = delete;
+
+  /// Runs the entry function. `mutants`: sites that are replaced; `unknowns`: the values of Op::Unknown, by number.
+  /// Linear in the steps made and, once for a run, in the number of variables and initial values.
+  Outcome run(const InputValues &inputs, const RunOptions &options, const Substitution &mutants = Substitution(),
+              llvm::ArrayRef<Number> unknowns = {}, RunObserver *observer = nullptr);
+
+  /// The value of a global variable's cell after the last run.
+  Number valueOf(VarId variable, uint64_t element = 0) const;
+
+private:
+  class Machine;
+  template <typename Arithmetic> class MachineOf;
+  std::unique_ptr<Machine> machine;
+};
+
+} // namespace tenon::seq
+
+#endif // TENON_C_RUN_SEQUENTIALINTERPRETER_H

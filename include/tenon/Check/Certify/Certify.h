@@ -1,0 +1,77 @@
+//===- tenon/Check/Certify/Certify.h - The independent checker ------------===//
+//
+// These functions check verdicts again from the definitions: configurations of the network are enumerated by the
+// interpreter of Search/Interpreter.h, and formulas are read as they are written. Nothing is shared with the searches
+// and with the translation of formulas to automata. It is slow (tens of thousands of configurations a second) and
+// serves
+// `--certify`.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_CERTIFY_CERTIFY_H
+#define TENON_CHECK_CERTIFY_CERTIFY_H
+
+#include "tenon/Core/Search/ThreadSearch.h"
+#include "tenon/Front/Sema/Model.h"
+
+#include <optional>
+
+namespace tenon {
+
+/// The number of configurations up to which verdicts on progress and formulas are checked again.
+constexpr size_t MaxCertifiedConfigurations = 20000;
+
+/// Whether no reachable state of the network has the outcome (Deadlock or Error). Returns nullopt when the budget ends.
+std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget,
+                                   uint64_t maxMoves = UINT64_MAX);
+
+/// What was found for one of the requirements of a search.
+struct ProgressClaim {
+  const ProgressRequirement &requirement;
+  /// The reported sets, which for a search are some of those that violate the requirement.
+  std::vector<const TerminalSet *> sets;
+  /// How many sets violate the requirement in all; nullopt: not claimed.
+  std::optional<uint64_t> count;
+};
+
+/// Checks a claim. It is right if the following holds. The trace of each set leads into a closed, strongly connected
+/// set of configurations from which ERROR is not possible, of the size and with the actions that are claimed, which
+/// violate the requirement; its cycle is a cycle in that set; and no two are the same. The network has as many terminal
+/// sets as claimed; if there are none, ERROR cannot be reached. Returns nullopt if the network is too large or the
+/// budget ended. The count of a network that is too large is not checked if there is one at all.
+std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget);
+
+/// A formula, and when it holds.
+struct FormulaQuestion {
+  const Model &model;
+  const TemporalFormula &formula;
+  Choice choice = Choice::Fair;
+  /// Only finite prefixes are asked about, whether or not they go on.
+  bool byPrefix = false;
+  const ThreadRoles *threads = nullptr; ///< Choice::Weak needs them.
+};
+
+/// Checks whether the formula holds. With fair choice it must hold with probability 1, where runs that end go on
+/// silently. With weak fairness it must hold for each run that is fair to all threads, where runs that end go on
+/// silently, too. Otherwise it must hold for every infinite run or, with `byPrefix`, every finite run must have a
+/// continuation that satisfies it. A run into ERROR must satisfy the formula whatever comes after. Returns nullopt if
+/// the network is too large or the budget ended.
+std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
+
+/// Checks whether a run belongs to the network and shows that the formula does not hold. Without a cycle: no
+/// continuation whatsoever, with labels that the network has after hiding, satisfies the formula. With a cycle: it
+/// leads back to the configuration where it begins, or nothing is possible there (not with arbitrary choice); with weak
+/// fairness no thread waits throughout it; the run does not satisfy the formula; and with fair choice the formula is
+/// satisfied with probability 0 after the prefix. Returns nullopt if too many configurations can follow, or the budget
+/// ended.
+std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
+                                     const Budget &budget);
+
+/// Checks what searchStuck() has found: that no thread is stuck in any reachable configuration, or that the run leads
+/// to one in which the named threads are. Returns nullopt if the network is too large or the budget ended.
+std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
+                                 const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_CERTIFY_CERTIFY_H

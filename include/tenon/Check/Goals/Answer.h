@@ -1,0 +1,233 @@
+//===- tenon/Check/Goals/Answer.h - The answer to a goal ------------------===//
+//
+// One type for every check: holds, violated with a counterexample, or unknown with the reason.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_ANSWER_H
+#define TENON_CHECK_GOALS_ANSWER_H
+
+#include "tenon/Check/Runs/Run.h"
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace tenon {
+
+class Engine;
+
+enum class Verdict { Holds, Violated, Unknown };
+
+/// What was asked; the names are those of the JSON output.
+enum class CheckKind {
+  Deadlock,
+  Safety,
+  Progress,
+  Ltl,
+  Refinement,
+  Simulation,
+  Interface,
+  Repair,
+  Equivalence,
+  Controller,
+  Compatibility,
+  Reachability,
+  Stuck,
+  Invariant
+};
+
+/// What a goal in the model expects; without an expectation a goal should hold.
+enum class Expectation { None, Holds, Violated, Vacuous };
+
+/// A terminal set of states that lacks the actions that a progress test requires.
+struct TerminalSetReport {
+  Run run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
+  std::vector<std::string> actions; ///< All actions that occur in the set, in label order.
+  std::vector<std::string> missing; ///< One of these actions should occur; for the default test, all should.
+  uint64_t states = 0;
+};
+
+/// An automaton that comes with an answer: an assumption, an interface.
+struct AutomatonReport {
+  std::string name;
+  uint64_t states = 0;
+  uint64_t transitions = 0;
+  std::vector<std::string> alphabet; ///< In label order.
+  std::string source;                ///< FSP, a whole definition.
+};
+
+/// An assumption that a proof rests on.
+struct AssumptionReport {
+  AutomatonReport automaton;
+  std::string about; ///< The side of the system that satisfies it, or its sides, joined by ` || `.
+  LtsRef lts;
+};
+
+/// What was found out about the environments of a component (Interface/InterfaceGoals.h).
+struct InterfaceReport {
+  /// For a computed interface, this is `true` (every environment will do), `false` (none does), `assumption` or
+  /// `unknown`. For one that the user gave, it is `given`.
+  std::string verdict;
+  std::optional<AutomatonReport> automaton; ///< None if no environment will do.
+  bool safe = false;
+  std::string permissive;                            ///< `proved`, `not refuted`, `refuted` or `unknown`.
+  std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
+  std::vector<std::string> internal;                 ///< The other actions of the component and the property.
+  std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
+  std::optional<std::vector<std::string>> forbidden; ///< A shortest word that a given interface wrongly forbids.
+  /// A predicate of the may and must abstractions, with its place.
+  struct Predicate {
+    std::string place, condition;
+  };
+  std::vector<Predicate> predicates;
+  /// If the may and must method ends undecided, these are the largest interface known to be safe, and the smallest
+  /// known to be permissive.
+  std::optional<AutomatonReport> bestSafe, bestPermissive;
+  std::optional<std::vector<std::string>> difference; ///< A shortest word that only the latter allows.
+};
+
+/// A branch of a tree of actions: what is done, and what can then be done, branch by branch.
+struct ActionTree {
+  std::string action; ///< `ERROR` or `END` for the state reached; `…` where the rest is left out.
+  std::vector<ActionTree> then;
+};
+
+/// One change that repairs a component, and what led to it.
+struct RepairStepReport {
+  std::string trigger;    ///< `membership query`, `equivalence query`, or `check` where copies were repaired together.
+  std::string trace;      ///< The component's part of the error trace, as source.
+  std::string constraint; ///< What was inserted; empty where traces were removed.
+  std::string location;   ///< Where it stands, or where the trace ended.
+};
+
+/// The outcome of repairing a component (Selection/RepairGoals.h).
+struct RepairReport {
+  std::string component;
+  /// `verified` (nothing to repair), `repaired`, `trivial`, `diverges`, `unrepairable` or `unknown`.
+  std::string outcome;
+  std::string method;     ///< `exact`, `approximate`, `aggressive`: the one that was taken.
+  uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
+  std::string source;     ///< The whole file, repaired; empty if it is not.
+  std::string diff;       ///< What `diff -u` says about it.
+  std::string assumption; ///< The assumption that the proof rests on, as source; empty if there is none.
+  std::vector<RepairStepReport> steps;
+  /// Describes the side effects of the repair: goals that held before and do not any more, actions that nobody does any
+  /// more, deadlocks that were not there, constraints that stay false. It may also say that they are not known.
+  std::vector<std::string> costs;
+  std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
+  std::vector<std::string> cycle;   ///< `diverges`: the steps that error traces repeat.
+  struct Alternative {
+    std::string source, diff;
+    std::vector<std::string> changes, costs; ///< In words.
+    std::string difference = {};             ///< A sentence with a shortest run that only this or the best one has.
+  };
+  std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
+  std::vector<std::string> details;        ///< Methods and counts, for --verbose.
+  std::vector<std::string> diagnosis = {}; ///< Without a repair, these sentences say where the failure becomes certain.
+};
+
+/// A controller, or why there is none (ControlCheck.h).
+struct ControlReport {
+  std::optional<AutomatonReport> automaton;
+  bool isMostPermissive = false;
+  std::vector<std::string> abandoned; ///< Goals that it can give up, because an assumption fails then.
+
+  struct Position {
+    std::string turn;  ///< `environment`, `controller`, `blocked`, `deadlock` or `error`.
+    std::string state; ///< The local processes of the plant, if they are known.
+    std::vector<std::pair<std::string, uint32_t>> moves; ///< Each is an action and the position after it.
+  };
+  std::vector<Position> play; ///< How the environment wins: the first positions, breadth first.
+  uint64_t positionCount = 0;
+  std::vector<std::string> goalsToDrop, actionsToControl; ///< Either would give a controller.
+};
+
+/// The terminal sets that violate a progress test.
+struct TerminalSets {
+  std::vector<TerminalSetReport> listed; ///< The shortest trace comes first, and is the counterexample.
+  uint64_t count = 0;                    ///< How many there are, also those that are not listed.
+};
+
+/// For a proof with data, this says what is true at each place. It may change from run to run.
+struct InvariantReport {
+  std::vector<std::string> lines;
+};
+
+/// How far an engine got that did not decide.
+struct Attempt {
+  std::string engine;
+  std::string progress; ///< In words, such as "120000 states to depth 9".
+};
+
+/// The answer to one question.
+struct Answer {
+  CheckKind kind = CheckKind::Deadlock;
+  std::string system;
+  std::string property;               ///< Empty where the kind says it all.
+  std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
+  std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
+  const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
+  bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
+  std::string fairness;               ///< Formulas: `weak`, or what the goal has after `fair`; else empty.
+  Verdict verdict = Verdict::Unknown;
+  Expectation expectation = Expectation::None;
+  std::string reason;                          ///< The reason for Unknown, or an optional remark on Violated.
+  std::optional<Run> counterexample;           ///< Where Reachability holds, this is the run that gets there.
+  std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
+  /// What only one kind of answer has. A run, a tree and assumptions can come with several.
+  std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;
+  std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
+  std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
+  std::vector<Attempt> attempts;              ///< For Unknown.
+  std::optional<uint64_t> iterations;         ///< Rules: conjectures made.
+  std::optional<uint64_t> membershipQueries;  ///< Learning.
+  std::optional<uint64_t> equivalenceQueries; ///< Learning.
+  std::optional<uint64_t> satVariables;       ///< Rules that use SAT.
+  std::optional<uint64_t> satClauses;         ///< Likewise.
+  std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
+  SearchStatistics statistics;
+  bool searched = false;         ///< Whether `statistics` is meaningful.
+  std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
+  /// That check has started from the translation of components or of a C program, and not from their source.
+  bool isAfterTranslation = false;
+  double seconds = 0;
+  Work work = 0;                    ///< What the engines have spent on it.
+  bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
+  std::vector<std::string> without; ///< Deadlock: the properties that were taken out of the system.
+
+  /// Deadlock: whether runs end in ERROR, if the search has found that out.
+  std::optional<bool> reachesError;
+
+  /// These give the evidence if it is of their kind, and else null or nothing.
+  const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }
+  const InterfaceReport *interface() const { return std::get_if<InterfaceReport>(&evidence); }
+  const RepairReport *repair() const { return std::get_if<RepairReport>(&evidence); }
+  const ControlReport *control() const { return std::get_if<ControlReport>(&evidence); }
+  llvm::ArrayRef<TerminalSetReport> terminalSets() const {
+    const auto *sets = std::get_if<TerminalSets>(&evidence);
+    return sets ? llvm::ArrayRef(sets->listed) : llvm::ArrayRef<TerminalSetReport>();
+  }
+  /// The counterexample, and the run into each terminal set.
+  std::vector<Run *> runs();
+
+  /// `why` becomes part of the reason. A vacuous result has no certificate.
+  void setVacuous(const std::string &why);
+  /// The word that people see: the verdict, but `vacuous` for a goal that holds because nothing was checked.
+  llvm::StringRef word() const;
+  bool asWanted() const {
+    return vacuous == (expectation == Expectation::Vacuous) &&
+           verdict == (expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds);
+  }
+};
+
+/// The remark on a system that is free of deadlock and can reach ERROR.
+constexpr const char *EndsInError = "but some runs end in ERROR";
+
+llvm::StringRef verdictName(Verdict verdict);
+llvm::StringRef checkKindName(CheckKind kind);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_ANSWER_H

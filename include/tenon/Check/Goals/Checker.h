@@ -1,0 +1,155 @@
+//===- tenon/Check/Goals/Checker.h - The questions about a model ----------===//
+
+#ifndef TENON_CHECK_GOALS_CHECKER_H
+#define TENON_CHECK_GOALS_CHECKER_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/StringSet.h"
+
+namespace tenon {
+
+class FormulaOverValues;
+struct LiveSystem;
+class Review;
+
+/// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
+/// table decide, and describes, certifies and reviews what they find.
+///
+/// Errors in the model that show while it is lowered go to the lowering's diagnostics; the results are then incomplete.
+class Checker {
+public:
+  Checker(Lowering &lowering, CheckOptions options);
+  Checker(const Checker &) = delete;
+  ~Checker();
+
+  /// Hears the results of each question as soon as they are known. The verdicts on controllers that no goal asks for
+  /// are known last, and it does not hear them; they stand first among all results.
+  using Listener = llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)>;
+
+  /// Answers one question. The default checks and a family of progress tests have several results.
+  std::vector<Answer> ask(const Question &question);
+  /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
+  /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
+  /// composite. If `system` names a definition, that one gets the default checks instead.
+  std::vector<Answer> run(llvm::StringRef system = "", Listener listener = {});
+  /// Reports the errors and warnings of run() without answering the goals.
+  void diagnose();
+  Review &reviewer() { return *review; }
+
+private:
+  static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
+  /// The definitions that get the default checks. Nullopt stands for DEFAULT.
+  std::vector<std::optional<DefinitionRef>> targets() const;
+  bool compileEverything();
+  /// The verdicts on the controllers that other checks have needed, and on all or on the wanted one.
+  std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
+
+  /// `definition` is that of the question's system. A name alone may stand for two.
+  std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
+  void dispatch(const Question &question, std::optional<DefinitionRef> definition);
+  /// Leaves a question to `auto`, and tells why.
+  void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
+  void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
+  void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
+  void checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition);
+  void checkRefines(const Question &question);
+  CheckKind kindOf(const Question &question) const;
+
+  /// The network to explore; its `property` modifier takes effect.
+  std::optional<Network> networkOf(std::optional<DefinitionRef> definition);
+  std::optional<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  /// The same, if the system has several components that are not too large as transition systems.
+  std::optional<Network> divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
+  Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
+  /// Describes and certifies what was found about deadlock, or else about ERROR.
+  Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
+  /// Says in a result who has found it and at what cost, or how far each engine got.
+  void credit(Answer &result, const Finding &finding) const;
+  /// Why a search ended without an answer, and what to try.
+  std::string limitReason(const Task &task, const Finding &finding) const;
+
+  /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
+  /// because the budget ended. In the latter case, Holds becomes Unknown.
+  void setCertified(Answer &result, std::optional<bool> certified) const;
+  /// Has the reference interpreter check a certified result about components, or else notes that it has not.
+  void certifyInSource(Answer &result, const Question &question) const;
+  /// Gives a result the names and the expectation of its question, and the time since the result before.
+  void add(const Question &question, Answer result);
+  void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);
+  /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
+  void addLimit(const Question &question);
+
+  // StateGoals.cpp
+  /// dispatch(), with what invariants, targets and `errorfree` need before and after it.
+  void translate(const Question &question, std::optional<DefinitionRef> definition);
+  /// Answers a question about an invariant or a target, with a run of the system alone. Returns null after an error.
+  Answer *askWatched(const Question &question, std::optional<DefinitionRef> definition);
+  /// Makes the run of a result one of the system alone, without the property that stood for the question.
+  void unwatch(Answer &result, std::optional<DefinitionRef> definition);
+  void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
+  void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
+  void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
+  void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
+
+  // JointGoals.cpp
+  /// decide() for programs. What a search has shown about other goals is kept for them.
+  Finding decidePrograms(Task task, std::optional<DefinitionRef> definition);
+  /// Lets the properties of later goals watch, too, unless the system is small. Those that hold go to `watching`. There
+  /// is no result if the task is still open.
+  std::optional<Finding> decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried);
+  /// The monitors of later goals that can watch the search for this one, with the names of their properties.
+  std::vector<Monitor> laterMonitors(const Question &question, const ProgramSystem &system,
+                                     std::vector<std::string> &names);
+
+  // LivenessChecks.cpp
+  void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
+  /// The default checks of liveness. `known` is the result of the search for deadlock and ERROR. If there is no system,
+  /// `obstacle` says why.
+  void checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+                     const std::string &obstacle);
+  /// The same for a system with data, whose deadlock and safety stand first among the results. `known` is given if they
+  /// were searched on its network.
+  void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
+                         const Finding *known = nullptr);
+  /// Checks all `tests` in one search. If there are none, it checks the default test.
+  void checkProgress(const Question &question, const LiveSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
+                     const Finding *known = nullptr);
+  /// `parts` gives the network of the components. It is not asked where a graph is needed or better.
+  void checkFormula(const Question &question, const AssertionModel &assertion,
+                    llvm::function_ref<std::optional<Network>()> parts);
+  void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
+  /// The task for a search of this system.
+  Task taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
+  void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
+                     const FormulaQuestion *formula = nullptr);
+  /// For a formula that holds, says why nothing was checked; empty if something was. `over` may be null.
+  std::string whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
+                       const FormulaOverValues *over, const Finding &finding, llvm::StringRef name);
+  void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,
+                          const Alphabet &occurring);
+  void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring);
+  Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
+                        size_t number) const;
+
+  // StuckChecks.cpp
+  void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
+  void warnOfStuckThreads(const SystemModel &data, const LiveSystem &system);
+
+  Lowering &lowering;
+  const CheckOptions options;
+  std::unique_ptr<Review> review;
+  std::optional<bool> compiles;  ///< What compileEverything() has found.
+  bool isOnlyTarget = false;     ///< The default checks of the file are about one system.
+  std::vector<Answer> results;   ///< Of the question at hand.
+  llvm::ArrayRef<Goal> upcoming; ///< The goals that run() has yet to answer.
+  Stopwatch watch;
+  llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_CHECKER_H

@@ -1,0 +1,233 @@
+//===- tenon/Check/Goals/Engine.h - Who answers ---------------------------===//
+//
+// An engine is a name, the reason why it cannot take a task, and a run under a budget. All engines stand in one table,
+// from which the options, `using`, the help and the completions take their methods.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_ENGINE_H
+#define TENON_CHECK_GOALS_ENGINE_H
+
+#include "tenon/Check/Certify/Certify.h"
+#include "tenon/Check/Goals/Question.h"
+#include "tenon/Core/Ltl/Buchi.h"
+
+#include <variant>
+
+namespace tenon {
+
+class DiagnosticEngine;
+class Lowering;
+
+/// A limit on states gives an engine that does not visit them one by one so much work for each.
+constexpr Work WorkOfLimitedState = 200;
+
+/// Can the system reach ERROR, or a deadlock? The members mean what those of SafetyOptions do. Programs are asked for
+/// one of the two. With both, the question is that of deadlock, and only the search of states minds the monitor: it
+/// also ends at a violation.
+struct SafetyAim {
+  bool wantError = true, wantDeadlock = false, stopAtFirst = false;
+};
+
+/// Does every terminal set meet the requirements?
+using ProgressAim = llvm::ArrayRef<ProgressRequirement>;
+
+/// Does a run violate the formula? It has a monitor if the formula is about prefixes, and else an automaton.
+struct FormulaAim {
+  FormulaQuestion question;
+  LtsRef monitor = nullptr;
+  std::shared_ptr<const BuchiAutomaton> violations = nullptr;
+};
+
+/// A question as an engine gets it: what to look for, and the system in at most one lowered form. Nothing is owned.
+struct Task {
+  std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
+  const Network *network = nullptr;        ///< With the property as its first component, if there is one.
+  const ProgramSystem *programs = nullptr; ///< With the property as its monitor.
+  /// Where the task comes from. Both are null for a system that no model has, such as a premise.
+  const Question *question = nullptr;
+  Lowering *lowering = nullptr;
+  Method method = {};
+  unsigned jobs = 1;
+  bool certify = false;
+  /// A proof without Finding::certificate would be checked state by state, however many there are.
+  bool needsCertificate = false;
+  /// Give up with Budget::Limit::States at about so many states, or sets of states. If both are 0, never.
+  uint64_t maxStates = 0, maxSets = 0;
+  /// decide() sets it, for an engine that has questions of its own.
+  const EngineTable *engines = nullptr;
+  /// Only a proof is of use, so a violation of programs may come without its run.
+  bool wantsOnlyProof = false;
+  /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
+  /// parts then have their turns on it. No engine is running during the call.
+  std::function<std::optional<Network>(Work)> lowerParts = {};
+};
+
+/// What an engine has found. A search gives the result that fits the aim, which the checker describes and certifies.
+/// An engine with evidence of its own gives a whole answer. There is neither if the system could not be lowered.
+struct Finding {
+  std::variant<std::monostate, SafetySearch, ProgressSearch, AcceptanceSearch, Answer> found;
+  Budget::Limit limit = Budget::Limit::None; ///< Why it has stopped early, if it has.
+  std::vector<std::string> notes = {};       ///< For the user: what was made use of, or why a method does not apply.
+  /// The search was shared, and this process alone has no room for a search of the same states for liveness.
+  bool exceedsOneProcess = false;
+  const Engine *engine = nullptr; ///< The schedule sets it.
+  bool isRough = false;           ///< Its traces may be needlessly long, so decide() shortens them.
+  /// Checks all that the search says holds, against evidence that it has kept and with code that the search does not
+  /// use. It gives nullopt if the budget ends. Without it, the checker has the interpreter visit all states.
+  std::function<std::optional<bool>(const Budget &)> certificate = {};
+  /// These become those of the Answer.
+  std::vector<std::string> components = {};
+  std::vector<AssumptionReport> assumptions = {};
+  std::vector<Attempt> attempts = {};
+  /// Why it has given up by itself, with Budget::Limit::States. It is said in place of that limit.
+  std::string reason = {};
+  Work work = 0; ///< Of all engines together. decide() sets it.
+  /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
+  /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
+  std::shared_ptr<const Finding> earlier = {};
+  bool isDeadlockEarlier = false;
+  /// It has also shown that the programs without their monitor reach neither ERROR nor a deadlock.
+  bool isFaultless = false;
+  /// What the engine was given, if the schedule has made that of the programs of the task.
+  std::shared_ptr<const Network> network = {};
+  std::shared_ptr<const ProgramSystem> programs = {};
+
+  /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
+  const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
+
+  /// Violated if any fault was found, and Holds if nothing is left to look at.
+  Verdict verdict() const;
+};
+
+/// An engine has caught Tenon in a mistake. Unlike an obstacle, this is not left to the other engines, whose answer
+/// would cover it up.
+class InternalError : public llvm::ErrorInfo<InternalError> {
+public:
+  explicit InternalError(std::string sentence) : text(std::move(sentence)) {}
+  void log(llvm::raw_ostream &os) const override { os << text; }
+  std::error_code convertToErrorCode() const override { return llvm::inconvertibleErrorCode(); }
+
+  static char ID;
+
+private:
+  std::string text;
+};
+
+/// One way to answer questions. It keeps no state between runs.
+class Engine {
+public:
+  /// The form of the system that an engine reads. With Source, it lowers what it needs by itself.
+  enum class Input { Network, Programs, Source };
+
+  Engine(llvm::StringRef name, llvm::StringRef summary, Input input) : name(name), summary(summary), input(input) {}
+  virtual ~Engine() = default;
+
+  /// Why it cannot take the task, as a clause such as "the system has action priority"; empty if it can.
+  virtual std::string obstacle(const Task &task) const = 0;
+  /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run, or with an
+  /// InternalError.
+  virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
+  /// run(), which also fails if there is an obstacle.
+  llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
+  /// Whether an engine for networks also reads programs, where the default would lower a system to them.
+  virtual bool alsoReadsPrograms() const { return false; }
+  /// Whether it is of use only where each component is a transition system of its own.
+  virtual bool needsParts() const { return false; }
+  /// Whether its course depends on a clock. No other engine runs beside such a one.
+  virtual bool isTimed() const { return false; }
+  /// What reports call it.
+  virtual llvm::StringRef title() const { return name; }
+  /// The sentence for the user about an obstacle.
+  std::string refusal(llvm::Error obstacle) const;
+  /// The InternalError for a trace of this engine that does not replay.
+  llvm::Error wrongTrace() const;
+
+  const llvm::StringRef name;    ///< What `--method` and `using` call it; empty if users do not choose it.
+  const llvm::StringRef summary; ///< Its line in the help.
+  const Input input;
+};
+
+/// Whether a run of programs has replayed, and ends in a violation unless it is to show a deadlock.
+bool replays(const ProgramRun &run, bool isDeadlock);
+
+/// The part that an engine has in `auto`, beside the direct search. All get the same share of a round, but the one that
+/// has covered the most states gets twice as much.
+struct Turn {
+  /// It cannot prove anything, and finds most of what it finds at once. So its share falls from round to round.
+  bool onlyRefutes = false;
+  /// If this is set, the engine is a last resort. Unless it suits the task, it waits until the search looks hopeless.
+  bool (*suits)(const Task &) = nullptr;
+  const Engine *engine = nullptr;
+};
+
+/// What `auto` does. The direct search goes first, and whenever it has done enough, the other engines get a round, each
+/// larger than the one before. If ERROR and deadlock are both wanted, all begin again when one of the two is settled,
+/// and once when the system turns out to be large.
+struct Schedule {
+  /// A system with no more states is answered by the direct search.
+  uint64_t openingStates = uint64_t(1) << 17;
+  /// The first round comes when there are more states, or else after this much work.
+  Work openingWork = 150 * WorkPerMillisecond;
+  Work firstRound = 10 * WorkPerMillisecond;
+  /// If the direct search is known to need this much work, the others get as much together. Their work grows with the
+  /// power 3/4 of that need, so that they cost less and less in proportion: a half at 5 seconds, a quarter at 80.
+  Work evenWork = 300 * WorkPerMillisecond;
+  /// However hopeless the direct search is, the others get no more than so many times its work.
+  unsigned greatestLead = 12;
+  /// The search of programs looks hopeless when it is known to need this much work.
+  Work hopelessWork = 3000 * WorkPerMillisecond;
+  /// The passes make the search of programs hard to beat. So the others get only this share of its work at first. The
+  /// share grows with the need, to a half where the search looks hopeless.
+  double modestShare = 0.1;
+  /// The states that others have found may be so many times as many as those that the passes leave.
+  double savedByPasses = 1000;
+  std::vector<Turn> turns = {}; ///< Of two engines that decide in the same round, the earlier one wins.
+};
+
+/// All engines, and the schedule. The table of the product is in Workspace/Engines.h.
+class EngineTable {
+public:
+  explicit EngineTable(Schedule given = {}) : plan(std::move(given)) {}
+  void add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn = std::nullopt);
+
+  /// All engines, in the order in which they were added.
+  auto engines() const { return llvm::make_pointee_range(rows); }
+  /// The search of the states of programs, which is the first engine for these. There may be none.
+  const Engine *searchOfPrograms() const;
+  /// The first engine. It takes every task about a network, and finds shortest runs.
+  const Engine &direct() const { return *rows.front(); }
+  const Schedule &schedule() const { return plan; }
+  /// Answer::method for an answer of this engine.
+  llvm::StringRef labelOf(const Engine &engine) const { return &engine == &direct() ? "" : engine.name; }
+  /// The method of that name, for a question that names it. `auto` is one, too.
+  std::optional<Method> findMethod(llvm::StringRef name) const;
+  /// The names that findMethod() knows.
+  std::vector<llvm::StringRef> methodNames() const;
+
+  /// Says whether the constraints of a system's monitor are well formed, and reports those that are not. That needs a
+  /// solver, so it comes from above; see checkMonitorConstraints().
+  bool (*checkConstraints)(const ProgramSystem &, DiagnosticEngine &, const Budget &) = nullptr;
+
+private:
+  std::vector<std::unique_ptr<const Engine>> rows;
+  Schedule plan;
+};
+
+/// Answers a task by its method. If that is `auto`, or has an obstacle, it follows the schedule. The place of the
+/// direct search goes to the first engine without a turn that can take the task. For programs with finite data, that is
+/// the search of their states. The name of an engine for programs stands for this schedule, too.
+///
+/// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
+/// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
+/// again whenever its share has doubled, so another one may win there. The winner's trace is shortened and replayed.
+/// Each engine gets programs with a TermContext of its own.
+///
+/// After an InternalError the verdict is unknown, and Finding::reason has its message.
+///
+/// With several jobs, the budget must not have a Budget::onWork.
+Finding decide(const Task &task, const EngineTable &table, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_ENGINE_H

@@ -1,0 +1,28 @@
+//===- tenon/Check/Goals/OpenVariables.h - Comparing parts that share variables -===//
+//
+// By itself a component has its shared variables for its own, and its accesses are hidden. So two components may look
+// alike although one cannot take the place of the other. They are therefore compared once more, beside an environment
+// that may look at these variables and change them between any two steps. Each such look is a visible action that says
+// the values.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_OPENVARIABLES_H
+#define TENON_CHECK_GOALS_OPENVARIABLES_H
+
+#include "tenon/Check/Goals/SimulationCheck.h"
+
+namespace tenon {
+
+/// Whether the two are compared beside others that store values in their shared variables.
+bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
+
+/// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
+/// (docs/data.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
+/// variables have too many values for that, or if the budget ends. Both sides are composed.
+void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
+                        llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_OPENVARIABLES_H

@@ -1,0 +1,36 @@
+//===- tenon/Check/Goals/ProgramWalks.h - Random walks with finite data ---===//
+
+#ifndef TENON_CHECK_GOALS_PROGRAMWALKS_H
+#define TENON_CHECK_GOALS_PROGRAMWALKS_H
+
+#include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Core/Search/Walk.h"
+
+namespace tenon {
+
+/// Takes the walks of Search/Walkable.h through the concrete states of programs, so no component is ever enumerated.
+/// Inputs and arbitrary initial values are drawn at random. A step is not taken if a value would need more than 32
+/// bits.
+class ProgramWalks {
+public:
+  /// They look for a deadlock, or else for a violation. FiniteStates::canEnumerate() must hold.
+  ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget);
+  ~ProgramWalks();
+
+  /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one. If there is a
+  /// budget for `shortening`, that takes the place of the first one from then on.
+  std::optional<ProgramRun> run(Work until, bool mayTire = false, const Budget *shortening = nullptr);
+  const WalkCounts &counts() const;
+
+private:
+  struct Walks;
+  std::unique_ptr<Walks> walks;
+};
+
+/// Shortens a run to a deadlock, or else to a violation, as that of a walk is. It takes some tenths of a second at
+/// most.
+ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_PROGRAMWALKS_H

@@ -1,0 +1,88 @@
+//===- tenon/Check/Goals/Question.h - What is asked -----------------------===//
+
+#ifndef TENON_CHECK_GOALS_QUESTION_H
+#define TENON_CHECK_GOALS_QUESTION_H
+
+#include "tenon/Check/Goals/Answer.h"
+#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Core/Search/Liveness.h"
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+class Engine;
+class EngineTable;
+
+/// Everything beside the model that changes what a question means.
+struct Meaning {
+  /// The runs for which temporal formulas must hold: almost all, where every enabled transition has positive
+  /// probability; or all infinite ones; or those of them that are weakly fair to each thread.
+  Choice fair = Choice::Fair;
+  /// Systems with data: when a property's constraints are taken.
+  ConstraintReading reading = ConstraintReading::Urgent;
+};
+
+/// Who is to answer. The default is `auto`, which follows the schedule of the table.
+struct Method {
+  const Engine *engine = nullptr;
+  /// `auto` was asked for by `verify` or by name. Reports then call the method so, and components with finite data
+  /// become transition systems if they are small, so that the system can be divided.
+  bool mayDivide = false;
+  /// The engine was named for this very question. A rule is then asked for its proof, so nothing answers in its place.
+  bool isBinding = false;
+};
+
+/// What holds for all questions of a call.
+struct CheckOptions {
+  std::shared_ptr<const EngineTable> engines;
+  Method method = {}; ///< For the questions that name none.
+  Meaning meaning = {};
+  unsigned jobs = 1;
+  /// Re-check every verdict with the independent interpreter.
+  bool certify = false;
+  uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
+  /// The results are for a person, and are reviewed (Review.h).
+  bool review = true;
+  /// Every definition gets the default checks, in place of the model's goals.
+  bool each = false;
+};
+
+/// A question about one system of a model. All names are the source's.
+struct Question {
+  /// A question with the method and the meaning that the options give.
+  Question(const CheckOptions &options, llvm::StringRef system, std::optional<Goal::Kind> aim = std::nullopt,
+           llvm::StringRef property = "")
+      : system(system), aim(aim), property(property), method(options.method), meaning(options.meaning) {}
+  /// What a goal asks, by the method that it names if the table has it. The goal has to outlive the question.
+  Question(const CheckOptions &options, const Goal &source);
+
+  /// Interfaces and simulations are about open components.
+  bool isAboutClosedSystem() const { return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates; }
+  llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
+  /// The observer that the property names, bound to the system, if Sema has done that already.
+  std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }
+
+  std::string system;
+  std::optional<Goal::Kind> aim; ///< Without one, the default checks are asked.
+  std::string property;          ///< What the system satisfies, refines or simulates.
+  Method method;
+  Meaning meaning;
+  Expectation expectation = Expectation::None;
+  LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
+  const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
+  /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
+  std::vector<std::vector<std::string>> sides;
+};
+
+/// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.
+llvm::StringRef systemOf(const Goal &goal);
+
+/// The kind of goal that `deadlockfree`, `errorfree` or `stuckfree` stands for, where a property could be named.
+std::optional<Goal::Kind> goalKindNamed(llvm::StringRef word);
+
+/// Whether a goal of the model about this system and property says `expect vacuous`.
+bool expectsVacuous(const Model &model, llvm::StringRef system, llvm::StringRef property);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_QUESTION_H

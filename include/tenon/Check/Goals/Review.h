@@ -1,0 +1,61 @@
+//===- tenon/Check/Goals/Review.h - What a verdict alone would hide -------===//
+//
+// A verdict can be right and still mislead, because the model does not say what its author meant (docs/verdicts.md).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_REVIEW_H
+#define TENON_CHECK_GOALS_REVIEW_H
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include <map>
+
+namespace tenon {
+
+class SystemActions;
+
+/// Looks at the results of any method once more, for the person who will read them. Warnings go to the diagnostics of
+/// the lowering. The time is linear in the processes of a system, plus the searches that are named below.
+class Review {
+public:
+  Review(Lowering &lowering, const CheckOptions &options);
+  ~Review();
+
+  /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
+  void warnAbout(llvm::StringRef system) { subjectOf(system); }
+  /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
+  /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
+  /// `result` is the first answer to the question, or null.
+  void warnOfUnasked(const Question &question, Answer *result);
+
+  /// Reviews the results of one question:
+  /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
+  ///   the alphabets leave that open, a search looks for the first such action.
+  /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
+  /// - An invariant gets a remark if its variables are never set, which takes a short search.
+  /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
+  void run(std::vector<Answer> &results, const Question &question);
+
+  /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
+  /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
+  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
+
+private:
+  struct Subject;
+  struct Watcher;
+  Subject &subjectOf(llvm::StringRef system);
+  std::optional<Watcher> watcherOf(const Question &question);
+  void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
+  void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
+  std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
+  void annotate(Answer &result, Subject &subject);
+
+  Lowering &lowering;
+  const CheckOptions &options;
+  std::map<std::string, std::unique_ptr<Subject>> subjects;
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_REVIEW_H

@@ -1,0 +1,53 @@
+//===- tenon/Check/Goals/SearchEngines.h - The searches of a network, as engines -===//
+//
+// All three give the same verdicts, and runs of the network itself. Where a reduction would be unsound, that is its
+// obstacle; docs/liveness.md lists the cases. The reductions find one terminal set for each violated requirement.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_SEARCHENGINES_H
+#define TENON_CHECK_GOALS_SEARCHENGINES_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/CompiledSteps/SharedSteps.h"
+#include "tenon/Core/Search/Reduce.h"
+
+namespace tenon {
+
+struct SearchOptions {
+  Reductions reductions;
+  bool compress = true; ///< See SafetyOptions.
+  /// If set, it takes the place of searchSafety(): a search whose states are shared among several processes.
+  std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
+  /// The same for compiled steps. If it is set, the direct engine leaves programs to the search of their states.
+  SharedStepsSearch sharedSteps = {};
+};
+
+/// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
+std::unique_ptr<Engine> directEngine(SearchOptions options = {});
+/// Searches by searchReduced(), and by stubborn sets for liveness. As the named method, it has the states of programs
+/// searched with all passes.
+std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
+/// Searches by searchCompositional(), and in projections for liveness.
+std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
+
+/// The obstacle of an engine for networks at a task that has none.
+std::string whyNoNetwork(const Task &task);
+
+/// Has `searchError` look for ERROR in the network with the monitor of a formula as its last component. It fails if the
+/// monitor notices steps that it does not name. The result decides nothing if the system itself reaches ERROR.
+llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
+                                                 llvm::function_ref<SafetySearch(const Network &)> searchError);
+
+/// Whether steps that a formula does not name can change its value. It is nullopt when the budget ends.
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget);
+
+/// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
+/// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
+/// limit.
+Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                      llvm::function_ref<Finding(FormulaAim)> search);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_SEARCHENGINES_H

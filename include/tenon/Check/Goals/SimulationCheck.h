@@ -1,0 +1,34 @@
+//===- tenon/Check/Goals/SimulationCheck.h - Simulation between definitions -===//
+
+#ifndef TENON_CHECK_GOALS_SIMULATIONCHECK_H
+#define TENON_CHECK_GOALS_SIMULATIONCHECK_H
+
+#include "tenon/Check/Goals/Answer.h"
+#include "tenon/Core/Search/SimulationSearch.h"
+#include "tenon/Lower/Lower.h"
+
+#include <optional>
+#include <string>
+
+namespace tenon {
+
+/// A definition, or DEFAULT, with the lowering of its model.
+struct SimulationSide {
+  Lowering &lowering;
+  llvm::StringRef name;
+  std::string title = name.str(); ///< What it is called in the report.
+};
+
+/// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
+/// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
+/// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
+/// why. Variables that the two share with others count, as compareAmongOthers() says.
+std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
+                                      const SimulationOptions &options, bool certify);
+
+/// Puts a tree into a result, written out.
+void reportTree(const SpelledTree &tree, Answer &result);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_SIMULATIONCHECK_H

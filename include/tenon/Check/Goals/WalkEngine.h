@@ -1,0 +1,18 @@
+//===- tenon/Check/Goals/WalkEngine.h - Random walks, as an engine --------===//
+
+#ifndef TENON_CHECK_GOALS_WALKENGINE_H
+#define TENON_CHECK_GOALS_WALKENGINE_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/Search/Walk.h"
+
+namespace tenon {
+
+/// Looks for deadlock, ERROR and bad prefixes of formulas by random walks, which can only refute. In a schedule it goes
+/// on until its budget ends. As the named method it gives up after some seconds of work, or as soon as a small system
+/// shows nothing new. It also takes programs with finite data, and by name those with integers.
+std::unique_ptr<Engine> walkEngine(uint64_t seed = DefaultSeed);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_WALKENGINE_H

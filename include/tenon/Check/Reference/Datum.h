@@ -1,0 +1,82 @@
+//===- tenon/Check/Reference/Datum.h - Plain values and their types -------===//
+//
+// These are the values of the reference interpreter (docs/data.md, Types and values). A record or an array is a tree of
+// its parts, and numbers have any length.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_REFERENCE_DATUM_H
+#define TENON_CHECK_REFERENCE_DATUM_H
+
+#include "tenon/Front/Syntax/AstExpr.h"
+#include "tenon/Support/Numbers.h"
+
+#include <string>
+#include <vector>
+
+namespace tenon::reference {
+
+struct Type {
+  enum class Kind { Int, Real, Bool, Bits, Enum, Record, Array };
+  Kind kind = Kind::Int;
+  /// The least and the greatest value. An Int that has them is a range.
+  std::optional<std::pair<Integer, Integer>> bounds = {};
+  uint32_t size = 0;                         ///< The width of Bits, or the length of an Array.
+  std::vector<llvm::StringRef> members = {}; ///< The names in an Enum or a Record.
+  std::vector<const Type *> parts = {};      ///< The types of the members of a Record, or the one of an Array.
+
+  bool isCompound() const { return kind == Kind::Record || kind == Kind::Array; }
+  size_t partCount() const { return kind == Kind::Array ? size : parts.size(); }
+  const Type &part(size_t position) const { return *parts[kind == Kind::Array ? 0 : position]; }
+};
+
+const Type &intType();
+const Type &realType();
+const Type &boolType();
+
+struct Datum {
+  enum class Kind : uint8_t {
+    Number,    ///< A bool is 0 or 1, and a member of an enumeration is its position.
+    Label,     ///< A name that has not met a type yet, or the name of an action.
+    Parts,     ///< A record, an array, or the arguments of a call.
+    Unset,     ///< A variable without an initializer, of which no run has needed the value yet.
+    Undefined, ///< What a failed computation gives.
+  };
+  Kind kind = Kind::Undefined;
+  const Type *type = nullptr; ///< It is null for a label, and for a list that has not been stored yet.
+  Rational number = {};
+  llvm::StringRef label = {};
+  std::vector<Datum> parts = {};
+
+  static Datum ofNumber(Rational number, const Type &type) { return {Kind::Number, &type, std::move(number)}; }
+  static Datum ofInt(int64_t number) { return ofNumber(Integer(number), intType()); }
+  static Datum ofBool(bool value) { return ofNumber(truth(value), boolType()); }
+  static Datum ofLabel(llvm::StringRef label) { return {Kind::Label, nullptr, {}, label}; }
+  static Datum ofParts(std::vector<Datum> parts) { return {Kind::Parts, nullptr, {}, {}, std::move(parts)}; }
+  /// A value of the type whose single values are all of this kind. Numbers are those nearest to zero.
+  static Datum filled(const Type &type, Kind kind);
+
+  /// Whether it, or a part of it, is of this kind.
+  bool has(Kind sought) const;
+  /// What it is called in a label: `3`, `true`, `ack`, or `3.ack` for a record.
+  std::string text() const;
+  /// Its single values, in the order in which they are written.
+  void appendScalars(std::vector<Datum *> &scalars);
+};
+
+/// The value as one of this type. One value stands for all elements of an array. There is none if it does not fit.
+std::optional<Datum> convert(const Datum &value, const Type &type);
+
+/// The number as one of this type, whatever its bounds are. Bits wrap around.
+Datum wrap(const Rational &number, const Type &type);
+
+/// The type in which two operands are combined, either of which may be null. A literal adapts to bits and reals.
+const Type *commonType(const Type *left, const Type *right);
+
+/// These compute an operator. The result is Undefined if an operand is. There is none after a division by zero.
+Datum apply(ast::UnaryOperator op, const Datum &operand);
+std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right);
+
+} // namespace tenon::reference
+
+#endif // TENON_CHECK_REFERENCE_DATUM_H

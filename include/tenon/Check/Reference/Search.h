@@ -1,0 +1,47 @@
+//===- tenon/Check/Reference/Search.h - Exploring and replaying in the source -===//
+
+#ifndef TENON_CHECK_REFERENCE_SEARCH_H
+#define TENON_CHECK_REFERENCE_SEARCH_H
+
+#include "tenon/Check/Reference/System.h"
+#include "tenon/Support/Budget.h"
+
+namespace tenon::reference {
+
+enum class Explored {
+  All,     ///< Every reachable state was visited.
+  Stopped, ///< The visitor has asked for no more.
+  Some,    ///< There are more states than allowed, or a value has too many possibilities, or the budget has ended.
+};
+
+/// Visits the states of a new system breadth first, in the order of their numbers, until `visit` returns false. It
+/// also visits those that only choose a value. It gives up when it has found more than `maxStates`.
+Explored explore(System &system, size_t maxStates, const Budget &budget,
+                 llvm::function_ref<bool(State, const Expansion &)> visit);
+
+/// What can be seen of one step of a run.
+struct SeenStep {
+  llvm::SmallVector<uint32_t, 2> leaves; ///< As in Step.
+  std::string label;                     ///< As in Step, but it is empty for a hidden one.
+  std::vector<Rational> inputs;          ///< What the environment sends.
+  bool fails = false;                    ///< It goes to ERROR. Then its leaves and its label are not compared.
+  /// Whether a variable has this value afterwards.
+  std::function<bool(const Slot &, const Rational &)> hasValue;
+};
+
+struct Replay {
+  enum class Outcome { Followed, Refused, GivenUp };
+  Outcome outcome = Outcome::Followed;
+  size_t steps = 0;            ///< So many could be followed.
+  std::vector<Expansion> ends; ///< The states that the run can end in. There are none if it ends in ERROR.
+  bool breaksWatcher = false;  ///< As in Step, for a run that ends in ERROR.
+};
+
+/// Follows the steps that `next` gives, until it gives none. The watcher moves as it can. A run may leave open what the
+/// local variables do, so it keeps all states that fit, and gives up if these get too many. The time is linear in the
+/// length of the run.
+Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget);
+
+} // namespace tenon::reference
+
+#endif // TENON_CHECK_REFERENCE_SEARCH_H

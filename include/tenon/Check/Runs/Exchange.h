@@ -1,0 +1,54 @@
+//===- tenon/Check/Runs/Exchange.h - Who does what to whom in a step ------===//
+//
+// An Exchange is one row of a sequence chart. It has a direction only where the system has one: between a writer and a
+// reader, a caller and a provider, a thread and its shared variables. Components are numbered as in programAt().
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_RUNS_EXCHANGE_H
+#define TENON_CHECK_RUNS_EXCHANGE_H
+
+#include "tenon/Check/Runs/Run.h"
+
+#include "llvm/Support/JSON.h"
+
+namespace tenon {
+
+struct Exchange {
+  enum class Kind : uint8_t {
+    Local,   ///< An assignment, a test or a silent step.
+    Action,  ///< A plain action, which has no direction. A buffer that takes part is emptied.
+    Message, ///< A value on a channel, or into or out of a buffer.
+    Call,
+    Read,  ///< Of shared variables only.
+    Write, ///< Of shared variables, which the step may also read.
+    Crash
+  };
+  Kind kind = Kind::Local;
+  std::string text;                 ///< `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
+  std::string result;               ///< What a call returns, or what is read of shared variables: `turn = 1`.
+  std::optional<uint32_t> from, to; ///< A missing end of a message or a call is the environment.
+  std::vector<uint32_t> lanes;      ///< All who take part.
+  /// The transition that each of them takes. A monitor that falls into ERROR, which is the last, has none.
+  std::vector<uint32_t> transitions;
+  std::string fate;      ///< `lost` or `duplicated`, of a message into a buffer.
+  uint32_t position = 0; ///< Of a message out of a buffer, how many older ones stay behind.
+  bool isHidden = false;
+
+  friend bool operator==(const Exchange &, const Exchange &) = default;
+};
+
+/// Describes a step that is possible in the state `before`, with the values of its message.
+Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
+                    llvm::ArrayRef<DataValue> message);
+
+/// Describes each step of the trace and the cycle of a run that has programs. There is nothing for a step in which no
+/// program moves. It takes as long as listing the steps of each place on the way.
+std::vector<std::optional<Exchange>> exchangesOf(const Run &run);
+
+/// docs/view.md describes the members.
+llvm::json::Value toJSON(const Exchange &exchange);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_EXCHANGE_H

@@ -1,0 +1,178 @@
+//===- tenon/Check/Runs/Run.h - What a system did, step by step -----------===//
+//
+// A Run is the evidence against a property, from the engine to the report. It has the exact transitions that the engine
+// took, and what people are told about them: labels, values, statements and how the run ends. Whoever shows or repeats
+// a run reads it here, and never searches for it by its labels.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_RUNS_RUN_H
+#define TENON_CHECK_RUNS_RUN_H
+
+#include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Core/Search/Liveness.h"
+
+#include <map>
+
+namespace tenon {
+
+class Lowering;
+
+/// The text of the silent step in which the transition system of a component chooses its initial values.
+constexpr llvm::StringLiteral InitialChoiceText = "(initial values)";
+
+/// A variable of a system with data, and its value.
+struct Valuation {
+  std::string variable; ///< `Client.pw`
+  DataValue value;
+  std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
+  bool isInner = false;                              ///< It belongs to a component of the library.
+  std::optional<size_t> filled = {};                 ///< In a buffer, only so many of its elements are in use.
+  bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
+
+  std::string text() const { return printValue(value, enumeration.get()); }
+};
+
+/// Returns `x = 1` for each value that people want to see. Unused places of a buffer are left out, an empty buffer
+/// altogether, and so are the variables of the library unless `withInner` is set.
+std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool withInner);
+
+/// A place in the source. It has only its range until locate() fills in the rest, which outlives the source.
+struct SourcePlace {
+  llvm::SMRange range;
+  std::string file = {};
+  size_t line = 0; ///< It counts from 1, and is 0 if the place is not known.
+  bool isIncluded = false;
+
+  /// `line 4`, or `<mutex>:4` in an included file. It is empty if the place is not known.
+  std::string text() const;
+};
+
+struct Run {
+  /// The statement by which a component takes part in a step.
+  struct Statement {
+    std::string component;
+    SourcePlace source;
+    bool isInner = false; ///< The component is a buffer, a monitor or one of the library.
+  };
+
+  struct Step {
+    std::string action;               ///< `tau` if hidden.
+    std::string hiddenAction;         ///< What a `tau` was before the system hid it; else empty.
+    std::vector<std::string> movers;  ///< The components that took part; none where the system rests for ever.
+    std::vector<std::string> fluents; ///< Temporal formulas: those of its fluents that are true after the step.
+    std::vector<Valuation> values;    ///< Systems with data: the variables that the step sets.
+    bool isAlone = false;             ///< A warning says that this action lacks its partner.
+    std::string text = {}; ///< What people are shown for `action`, where that says more: `swap(0, 3) = true`.
+    std::vector<Statement> statements = {}; ///< Processes of FSP have none.
+
+    tenon::Step inNetwork = {};   ///< The step in Run::network, with the states that its movers go to.
+    ConcreteMove inPrograms = {}; ///< The transitions in Run::programs, and what the environment sends.
+    llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {}; ///< The programs that go elsewhere, and where.
+
+    const std::string &shown() const { return text.empty() ? action : text; }
+    /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
+    std::string lines() const;
+  };
+
+  enum class Ending {
+    Open,     ///< The system could go on.
+    Error,    ///< The culprit is in ERROR.
+    Deadlock, ///< Nothing can happen, and `leaves` says why.
+    Ended     ///< Nothing can happen, and that is no deadlock.
+  };
+
+  /// How a leaf stands in a deadlock, or where it is stuck. One that waits at several statements, as in a `select`, has
+  /// an entry for each.
+  struct Leaf {
+    enum class Standing { Waits, Stopped, Ended, Idle, Spins };
+    std::string name;
+    Standing standing = Standing::Stopped;
+    std::string state = {};               ///< Its location, or the local process that it is in.
+    std::string statement = {};           ///< A component waits at this statement,
+    std::string obstacle = {};            ///< and for this: `y`, `room in c, which is full`.
+    std::vector<std::string> offers = {}; ///< A process waits for one of these actions, which are in label order.
+    SourcePlace source = {};
+    /// For a process, these are the name and size of its LTS and the number of its state, by which locate() names it.
+    std::string process = {};
+    size_t stateCount = 0, number = 0;
+  };
+
+  /// The statement at which a component went to ERROR.
+  struct Failure {
+    std::optional<FailureCauses::Kind> kind; ///< There is none if the source names ERROR as the next state.
+    std::string statement;
+    std::string detail; ///< `4 is not in 0..3`
+    SourcePlace source;
+  };
+
+  /// The condition on variables that a run was looked for by, in its last state.
+  struct Condition {
+    enum class Outcome { Holds, Fails, Undefined };
+    Outcome outcome = Outcome::Holds; ///< A target holds, and an invariant does not.
+    std::string text;
+    std::vector<Valuation> values; ///< Those of the variables that it reads.
+    SourcePlace source;
+
+    /// As in: `x < 2` at line 4 is false, with x = 2.
+    std::string describe() const;
+  };
+
+  std::vector<Step> trace;
+  std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
+  std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
+  bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
+  Ending ending = Ending::Open;
+  std::string culprit; ///< Safety: the first component in ERROR.
+  std::optional<Failure> failure;
+  std::optional<Condition> condition = {};
+  std::vector<Leaf> leaves;
+  std::vector<std::string> starving; ///< Temporal formulas: the actions and fluents that are waited for in vain.
+  std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
+
+  /// What the run is a run of, with the property that watched. A run that was found on the transition systems of
+  /// components with data has both. A mere word of labels, or a run of a C program, has neither.
+  std::shared_ptr<const Network> network;
+  std::shared_ptr<const ProgramSystem> programs;
+
+  const std::string &shown(const std::string &name) const {
+    auto found = shortNames.find(name);
+    return found == shortNames.end() ? name : found->second;
+  }
+  /// Whether the cycle only stands for a system that does nothing for ever.
+  bool rests() const { return cycle.size() == 1 && cycle.front().movers.empty(); }
+  /// The components of `network` that make up `system`, without what watches it. If the system was composed before it
+  /// was searched, this is that one component.
+  llvm::ArrayRef<Component> partOf(const Network &system) const;
+  /// Says in whole lines how the run ends: what has failed, who waits for what, or that all is over. Unless it is
+  /// `complete`, it lists only the first few of many leaves. It is empty if there is nothing to add to the steps.
+  std::vector<std::string> describeEnding(bool complete) const;
+};
+
+/// The run of a network along steps that a search has found. Movers that the network lacks are left out. Where the
+/// components have origins, each step is the first step of the programs that has its label and leads to the states
+/// that its targets stand for. That takes as long as listing the steps of each state on the way.
+Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
+Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
+
+/// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
+Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck);
+
+/// The run that an engine for data has found, which ends in a violation or else in a deadlock.
+Run runOf(const ProgramSystem &system, const ProgramRun &run);
+
+/// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
+/// ends where the monitor has taken a constraint, which becomes Run::condition.
+Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
+/// The same for a run of a network whose first component is a property. `system` has the other components.
+Run unwatchedRun(const Run &run, Network system);
+
+/// Gives runs of a model their lines, and the names of the local processes in which they are stuck. For these names,
+/// each process is expanded once more, unless it is very large.
+void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
+void locate(Run::Step &step, Lowering &lowering);
+void locate(SourcePlace &place, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_RUN_H

@@ -1,0 +1,101 @@
+//===- tenon/Check/Runs/StateSpace.h - The states of any system, on demand -===//
+//
+// Processes, components with finite data and components with unbounded data look alike here, so that versions of a
+// system are compared, and counterexamples replayed, by one piece of code. Nothing is proved on these spaces.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_RUNS_STATESPACE_H
+#define TENON_CHECK_RUNS_STATESPACE_H
+
+#include "tenon/Lower/Lower.h"
+
+#include "llvm/Support/Allocator.h"
+
+namespace tenon {
+
+/// A graph that is built on demand. State 0 is the initial one, and ErrorState stands for a violation.
+class StateSpace {
+public:
+  virtual ~StateSpace() = default;
+
+  struct Edge {
+    LabelId label = LabelTable::Tau;  ///< With the values of a message.
+    LabelId action = LabelTable::Tau; ///< Without them.
+    StateId target = 0;
+    bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
+    uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
+  };
+  /// Returns the edges that leave a state. They stay valid as long as the space lives.
+  llvm::ArrayRef<Edge> edges(StateId state);
+  bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
+
+  /// The threads that have ended or are idle in a state, a bit for each.
+  virtual uint64_t resting(StateId) const { return 0; }
+  /// Whether no thread is in the middle of its work: each rests, or stands where it began.
+  virtual bool isQuiescent(StateId) const { return false; }
+  /// Counts the places in the components' source that no state has reached so far.
+  virtual size_t unvisited() const { return 0; }
+  /// The `providers` whose values differ in two states, a bit for each. This is known only where all values are tried.
+  virtual uint64_t changedProviders(StateId, StateId) const { return UINT64_MAX; }
+  /// Whether a provider is back in its first state: it takes every call that it took at first, with the same result.
+  virtual bool isBack(size_t, StateId) { return true; }
+
+  /// The variables that have had several values so far, where all values are tried.
+  virtual std::vector<std::string> varying() const { return {}; }
+
+  std::shared_ptr<LabelTable> labels;
+  llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
+  llvm::DenseSet<LabelId> calls, hidden;      ///< These actions are means, and nothing that a user sees.
+  std::vector<std::string> threads;           ///< These are the first 64 components that move by themselves.
+  std::vector<std::string> providers;         ///< These are the first 64 that provide operations or shared variables.
+  uint64_t quietThreads = 0;                  ///< These have no end and no action, so that their calls are their work.
+  llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
+  bool isSampled = false;          ///< Only some values of unbounded data were tried.
+  uint64_t work = 0; ///< The work done so far. One unit takes about as long as one edge between processes.
+
+private:
+  virtual void expand(StateId state, std::vector<Edge> &found) = 0;
+  virtual bool mayRest(StateId state) = 0;
+
+  std::vector<std::optional<llvm::ArrayRef<Edge>>> known;
+  std::vector<Edge> scratch;
+  llvm::BumpPtrAllocator arena;
+};
+
+struct SpaceOptions {
+  llvm::StringRef property; ///< A property or observer that watches; may be empty.
+  bool showsHidden = false; ///< Actions that the system itself hides keep their names.
+  ConstraintReading reading = ConstraintReading::Urgent;
+  /// These numbers and their neighbors are tried where there are too many possible values.
+  llvm::ArrayRef<Rational> numbers = {};
+  LtsRef formula = {};      ///< This is the property process of `property`, if that is a formula.
+  bool showsStores = false; ///< A step that changes shared variables is named after that, and is not silent.
+};
+
+/// The space of a definition, or of DEFAULT. Returns null after an error or at a limit, which `lowering` tells.
+std::unique_ptr<StateSpace> spaceOf(llvm::StringRef system, Lowering &lowering, const SpaceOptions &options);
+
+/// The numbers that a system with data and its property compute with, for SpaceOptions.
+std::vector<Rational> numbersOf(llvm::StringRef system, Lowering &lowering, llvm::StringRef property = {});
+
+/// A run to a violation or a deadlock, without its silent steps. Each step is the label or the action of an edge.
+struct BadRun {
+  bool isDeadlock = false;
+  std::vector<LabelId> steps;
+};
+
+/// Searches for a bad run with at most `maxWork` further work. It returns a shortest one among the nearest states, or
+/// else one of a few long runs.
+std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
+
+/// Whether the space can follow a run of another space to the same kind of failure. Returns false if that takes much
+/// work.
+bool goesAsBadly(StateSpace &space, const BadRun &run);
+
+/// Adds the states that silent steps lead to, up to a thousand, and sorts them.
+void closeSilently(StateSpace &space, std::vector<StateId> &states);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_STATESPACE_H

@@ -1,0 +1,76 @@
+//===- tenon/Core/CompiledSteps/CompiledSteps.h - Finite data for the searches -===//
+//
+// A system with finite data as a source of states for the searches of processes. A step of stepsFrom() is compiled when
+// a search first needs it. Each thread then remembers what the steps of a location do to the few bits that they read
+// and write, so that most successors cost one look-up in a small table.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CORE_COMPILEDSTEPS_COMPILEDSTEPS_H
+#define TENON_CORE_COMPILEDSTEPS_COMPILEDSTEPS_H
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Core/Search/NextState.h"
+
+#include <deque>
+
+namespace tenon {
+
+class StepTable;
+struct StepReducers;
+
+/// What the transitions with one action have in common, where the plan has StepPlan::namesSteps.
+struct NamedStep {
+  const SystemStep *step = nullptr; ///< It has no movers if it leads to an initial state.
+  std::vector<DataValue> message;
+  bool isEager = false;       ///< The steps of the other components were left out.
+  bool changesReader = false; ///< It gives a new value to a variable of its second mover.
+};
+
+/// The zero vector is no state of the system. Its successors are the initial states.
+///
+/// Unless it reduces(), an action is the position of a step in stepsFrom(). Otherwise a transition is a step
+/// together with the eager steps that follow it without a choice, and where a component is eager, only its steps are
+/// taken. With persistent sets, more successors are left out. With symmetry, a successor stands for its images.
+///
+/// While a search runs, nobody else may make terms of the system.
+class CompiledSteps final : public NextState {
+public:
+  /// Every variable has a FiniteStates::domainOf(), and no initializer mentions a variable. A step leads to ERROR if a
+  /// component goes there or, with `stopsAtViolation`, if isViolation() says so. The system must outlive this.
+  CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation);
+  ~CompiledSteps() override;
+
+  llvm::ArrayRef<uint64_t> endsOfFields() const override;
+  std::unique_ptr<Generator> generator() const override;
+  bool mayRest(const uint64_t *state) const override;
+  Work workOfState() const override;
+
+  /// Whether a pass other than resetDead has an effect. If not, the search has the runs of the system.
+  bool reduces() const;
+  /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
+  /// search says can be trusted then.
+  bool isIncomplete() const;
+  /// The number of initial valuations that differ where it matters; at most 2^64 - 1.
+  uint64_t initialCount() const;
+  /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
+  /// fault, it has the least, in the order 0, 1, 2, ..., -1, -2, .... There is none if the budget ends.
+  std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
+
+  /// The actions count from 0, in an order that depends on the threads. No search may run meanwhile.
+  const std::deque<NamedStep> &namedSteps() const;
+  Location locationIn(const uint64_t *state, uint32_t component) const;
+  /// There is no value if the plan has forgotten the variable there.
+  std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
+  /// Compiles a condition on variables that are never forgotten. The function is for one thread.
+  std::function<bool(const uint64_t *)> testOf(Term condition) const;
+
+private:
+  std::unique_ptr<StepTable> table;
+  std::unique_ptr<StepReducers> reducers;
+};
+
+} // namespace tenon
+
+#endif // TENON_CORE_COMPILEDSTEPS_COMPILEDSTEPS_H

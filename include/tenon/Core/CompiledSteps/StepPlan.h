@@ -1,0 +1,79 @@
+//===- tenon/Core/CompiledSteps/StepPlan.h - Passes before a search of states -===//
+//
+// These passes make a search of single states smaller without changing a program, so that a run still has every
+// statement. Each preserves whether a violation, ERROR and a deadlock can be reached.
+//
+// A step is safe if nothing that others do can disable it or change its effect, and the monitor cannot see it. Where
+// all steps that a component could take are safe, they are a persistent set (Godefroid, "Partial-Order Methods for the
+// Verification of Concurrent Systems", 1996), and the component is eager: it moves before anybody else. Some safe steps
+// are left out so that no cycle is eager, which would starve the others (Kurshan et al., "Static Partial Order
+// Reduction", 1998).
+//
+// The passes up to mergePrivate only let safe steps go first. So they also preserve terminal sets and stutter-invariant
+// formulas over what the monitor sees. The last two do not: a persistent set may postpone a step that the monitor sees,
+// and a cycle of representatives need not be one of the system.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CORE_COMPILEDSTEPS_STEPPLAN_H
+#define TENON_CORE_COMPILEDSTEPS_STEPPLAN_H
+
+#include "tenon/Core/Program/ProgramSystem.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+struct StepPasses {
+  bool resetDead = true;     ///< A variable is forgotten where it is written before it is read.
+  bool dropUnused = false;   ///< With resetDead, it is also forgotten if it is read only to compute forgotten ones.
+  bool mergeLocal = false;   ///< Steps without a partner are safe.
+  bool orderBuffers = false; ///< So are those of the only reader of a queue with items, and the only writer with room.
+  /// With mergeLocal, so are calls that conflict with no step of anybody else (StepAccess::conflictsWith()).
+  bool mergePrivate = false;
+  /// Where nobody is eager, only a persistent set of steps is taken, if a sample of states shows that this pays.
+  bool persistentSets = false;
+  /// States that differ by a permutation of equal threads count as one. Each permutation is proved on the steps.
+  bool symmetry = false;
+
+  /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
+  static StepPasses all(bool partialOrder = true, bool symmetry = true) {
+    return {true, true, partialOrder, partialOrder, partialOrder, partialOrder, symmetry};
+  }
+};
+
+struct StepReductions;
+
+struct StepPlan {
+  struct AtLocation {
+    llvm::BitVector live; ///< The variables of the component that are kept.
+    /// The safe transitions, by their positions. The component is eager if `condition` holds and one of them is
+    /// enabled.
+    llvm::SmallVector<uint32_t, 2> safe = {};
+    Term condition = nullptr;
+    bool isLocal = true; ///< None of them uses a buffer.
+  };
+  std::vector<std::vector<AtLocation>> components;
+  /// For each buffer, these are the components that it can make eager.
+  std::vector<llvm::SmallVector<uint32_t, 2>> ends;
+  /// What persistentSets and symmetry have found, if anything.
+  std::shared_ptr<const StepReductions> reductions;
+  /// Whether a pass other than resetDead and persistentSets has had an effect. See also CompiledSteps::reduces().
+  bool reduces = false;
+  /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
+  bool namesSteps = false;
+};
+
+/// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
+/// the transitions for each component and each level of nested loops. The last three passes list the steps, and do
+/// nothing if there are many thousands. The system must outlive the plan.
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
+
+/// A line for each location, with the variables that are kept and the condition under which the component is eager.
+/// Then come the steps that no persistent set may consist of, and the symmetries.
+
+std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
+
+} // namespace tenon
+
+#endif // TENON_CORE_COMPILEDSTEPS_STEPPLAN_H

@@ -1,0 +1,208 @@
+//===- tenon/Core/Program/Program.h - Communicating programs --------------===//
+//
+// Automata over reads, writes, assignments and constraints (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume,
+// guarantee or repair", 2022, Definition 3): finitely many locations, variables of unbounded domains. Both forms of
+// `component` lower to these; an FSP process lowers to one without variables.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CORE_PROGRAM_PROGRAM_H
+#define TENON_CORE_PROGRAM_PROGRAM_H
+
+#include "tenon/Core/Program/Term.h"
+#include "tenon/Support/LabelTable.h"
+
+#include "llvm/Support/SMLoc.h"
+
+#include "tenon/Front/Sema/DataExpr.h"
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+/// A variable of one component.
+struct ProgramVariable {
+  std::string name; ///< Qualified within a system: `Client.pw`, `c[1].pw`.
+  Sort sort;
+  std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
+  Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
+  llvm::SMRange range;               ///< Its declaration.
+  uint32_t component = 0;            ///< The index of the component that owns it within a system.
+  std::shared_ptr<const NamedType> enumeration; ///< Its values have names.
+  /// It is declared `shared`. A component by itself has these behind its own; in a system only their providers do.
+  bool isShared = false;
+  bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
+};
+
+/// The kind of a step. The last three kinds involve only one component, except for an event with a label.
+enum class ActionKind : uint8_t {
+  Read,       ///< `ch?x`, or an operation that is called
+  Write,      ///< `ch!e`, or a call
+  Assign,     ///< `x := e`, `a[i] := e`
+  Constraint, ///< `[e]`: nothing changes
+  Event,      ///< a plain label; `tau` for a step that does nothing
+};
+
+/// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
+constexpr VariableId FirstInput = VariableId(1) << 29;
+
+/// A value that a step receives.
+struct StepInput {
+  Term name = nullptr;
+  /// These bound the value that the environment sends, or each element of an array. Both are set or neither.
+  std::optional<Rational> low, high;
+
+  /// Narrows the bounds to the range of the variable, if it has one.
+  void narrowTo(const ProgramVariable &variable);
+  /// The sort and the bounds, as those of a variable without a name.
+  ProgramVariable type() const;
+  /// Returns the condition under which the environment may send `value`.
+  Term admits(TermContext &terms, Term value) const;
+  friend bool operator==(const StepInput &, const StepInput &) = default;
+};
+
+/// The ways in which a step can go to ERROR, in the order in which it meets them. They only explain a run, so two
+/// actions that differ in nothing else are equal.
+struct FailureCauses {
+  enum class Kind : uint8_t { Assertion, OutOfRange, Undefined };
+  struct Cause {
+    Kind kind = Kind::Undefined;
+    Term condition = nullptr; ///< The step fails in this way where it holds, unless an earlier cause applies.
+    llvm::SMRange range;
+    Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
+    Rational low = {}, high = {};
+  };
+  std::vector<Cause> all;
+
+  friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
+};
+
+/// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
+/// values are substituted into the later parts of the step, so every term is over the variables before the step, and
+/// from the communication on also over the inputs. A condition that is null holds.
+///
+/// On either side of the communication, the step goes to ERROR where `defined` does not hold, and otherwise waits where
+/// `guard` does not. It does neither without its partners.
+struct ProgramAction {
+  ActionKind kind = ActionKind::Event;
+  LabelId label = LabelTable::Tau; ///< Read, Write: the channel or operation. Event: the label.
+  Term guard = nullptr;            ///< Not null for a Constraint.
+  Term defined = nullptr; ///< Divisors are not zero, indices are inside, what is sent is within the channel's range.
+  std::vector<Term> sent; ///< Write: the value or the arguments. Read: the result of an operation.
+  std::vector<StepInput> inputs; ///< Read: the value or the arguments. Write: the result of an operation.
+  /// For an event that is named like a channel, the inputs are the whole message, and the guard picks some values.
+  Term guardAfter = nullptr, definedAfter = nullptr;
+  struct Store {
+    VariableId variable = 0;
+    Term index = nullptr; ///< Of the array's element; null where all of the variable is meant.
+    Term value = nullptr;
+    friend bool operator==(const Store &, const Store &) = default;
+  };
+  std::vector<Store> stores; ///< At most one for each variable. They happen at once.
+  /// Whether the action is more than one read, write, assignment, constraint or event of the paper. Then its conditions
+  /// check the ranges of the variables. Otherwise a store outside of a range goes to ERROR by itself.
+  bool isCompound = false;
+  bool takesUndefined = true; ///< Event: it also goes with a message that cannot be computed.
+  bool isChoosy = false;      ///< Read: a value beyond the bounds of the inputs has to wait, and does not fail.
+  std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
+  FailureCauses causes = {};
+
+  // The actions of the paper. `type` is the channel's.
+  static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
+                            llvm::ArrayRef<ProgramVariable> variables, VariableId target, Term index = nullptr);
+  static ProgramAction write(LabelId channel, Term value);
+  static ProgramAction assignment(VariableId target, Term value, Term index = nullptr);
+  static ProgramAction constraint(Term condition);
+
+  bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
+  bool isOperation() const { return message && message->isOperation; }
+  /// Whether it is one side of a step that uses shared variables.
+  bool isAccess() const { return message && message->isAccess; }
+  /// All terms that are not null.
+  llvm::SmallVector<Term, 4> terms() const;
+  /// The variables that these mention, without the inputs.
+  std::vector<VariableId> variablesRead() const;
+  /// Makes it speak of other variables of the same sorts.
+  void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
+
+  friend bool operator==(const ProgramAction &, const ProgramAction &) = default;
+};
+
+/// `term` with these values for the inputs; true if it is null.
+Term withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values);
+bool mentionsInputs(Term term);
+
+using Location = uint32_t;
+/// The location of a violation: a value leaves its range, an `assert` fails, or a local name is out of range.
+constexpr Location ErrorLocation = ~Location(0);
+
+struct ProgramTransition {
+  Location from = 0;
+  ProgramAction action;
+  Location to = 0;
+  llvm::SMRange range; ///< Where the action is in the source.
+  /// The source text after `ch?` or `ch!`, within `[ ]`, or of an assignment, in the component's own names. It is empty
+  /// if only the terms are known.
+  std::string text;
+  llvm::StringRef remark = {}; ///< What a trace says beside the step: `lost`.
+  bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
+};
+
+struct ProgramLocation {
+  std::string name; ///< A local process name, unique in the program; what it prints as.
+  bool accepting = true;
+  bool end = false; ///< Successful termination.
+  llvm::SMRange range;
+  bool idle = false; ///< Waiting here for ever is fine.
+};
+
+/// An automaton. Transitions are sorted by `from`, and as written within it.
+struct Program {
+  std::string name;
+  std::vector<ProgramVariable> variables;
+  std::vector<ProgramLocation> locations;
+  std::vector<ProgramTransition> transitions;
+  Location initial = 0;          ///< May be ErrorLocation.
+  std::vector<LabelId> channels; ///< Sorted. Also those that no transition uses.
+  std::vector<LabelId> events;   ///< Sorted: the alphabet of plain labels, also those that no transition uses.
+  bool isLibrary = false;        ///< It is a component of the built-in library.
+  bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
+  std::string process = {};      ///< If it was made of an LTS, this is the name of that.
+  bool isShared = false;         ///< It provides shared variables. It has one idle location, and never moves by itself.
+
+  /// Returns the transitions that leave a location, in O(log transitions) time.
+  llvm::ArrayRef<ProgramTransition> from(Location location) const;
+};
+
+/// Returns the condition that `value` lies within the variable's range. The value has the variable's sort or, with
+/// `element`, that of its elements. Variables always stay in range, so no check is needed if `value` is a variable of
+/// the same program whose range lies inside this one.
+Term withinRange(TermContext &terms, const ProgramVariable &variable, Term value, bool element = false);
+
+/// Of the values of a variable, the one nearest to zero.
+DataValue leastValue(const ProgramVariable &variable);
+
+/// A value as a term.
+Term constantOf(TermContext &terms, const DataValue &value);
+
+/// As printValue(), with the names of an enumeration unless that is null.
+std::string printValue(const DataValue &value, const NamedType *enumeration);
+
+/// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty
+/// (ProgramTransition::text).
+std::string describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
+                           llvm::function_ref<std::string(VariableId)> nameOf);
+
+/// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over
+/// the variables of the system (their ids), its other transitions are events named like channels or labels.
+struct Monitor {
+  Program program;
+  bool partial = false; ///< An observer: what it does not list is blocked. Otherwise it goes to ERROR.
+  /// The monitor of an invariant or a target has one location, which it leaves only for ERROR, and it blocks nothing.
+  enum class Role : uint8_t { Property, Invariant, Target } role = Role::Property;
+};
+
+} // namespace tenon
+
+#endif // TENON_CORE_PROGRAM_PROGRAM_H

@@ -1,0 +1,127 @@
+//===- tenon/Core/Program/ProgramSystem.h - Compositions of programs ------===//
+//
+// Parallel composition of any number of programs, and conjunctive composition with a monitor, urgent or interleaved, on
+// the fly (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definitions 6 and 9). A
+// synchronization is one step that assigns the writer's value to the reader's variable.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CORE_PROGRAM_PROGRAMSYSTEM_H
+#define TENON_CORE_PROGRAM_PROGRAMSYSTEM_H
+
+#include "tenon/Core/Lts/RestRule.h"
+#include "tenon/Core/Program/Program.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SmallVector.h"
+
+#include <memory>
+
+namespace tenon {
+
+/// How the constraints of a monitor are taken.
+enum class ConstraintReading {
+  Urgent,      ///< A monitor that enters a state with constraints takes one at once; its initial state is not urgent.
+  Interleaved, ///< Constraints interleave with other steps, exactly as in Definition 9 of the paper above.
+};
+
+/// Programs that run side by side, and what watches them.
+///
+/// A channel that several components have in their alphabets passes values between them only: one that writes and one
+/// that reads, at a time. A channel that one component has alone belongs to the environment. An event happens when all
+/// components that have it in their alphabets can do it; one named like a channel happens with every communication on
+/// that channel, and only with those. Each label thus stands for one rule of synchronization.
+struct ProgramSystem {
+  std::shared_ptr<TermContext> terms;
+  std::shared_ptr<LabelTable> labels;
+  std::vector<ProgramVariable> variables; ///< The variables of all components, indexed by the ids in their actions.
+  std::vector<Program> components;        ///< Their own `variables` are empty; their names are qualified and distinct.
+  std::vector<LabelId> hidden;            ///< Sorted. They do not synchronize with the monitor, and print as tau.
+  std::optional<Monitor> monitor;
+  ConstraintReading reading = ConstraintReading::Urgent;
+  /// The label that the world sees, for each visible rule that shares it with others.
+  llvm::DenseMap<LabelId, LabelId> seenAs{};
+  llvm::DenseSet<LabelId> buffered{}; ///< The channels into and out of buffers.
+  /// What a program does not tell of its rest: that it is part of a server, or that an action uses shared variables.
+  llvm::DenseMap<uint32_t, RestProfile> servers{};
+
+  /// The label of a rule that the monitor and the world see, which is tau if it is hidden.
+  LabelId visible(LabelId rule) const;
+  /// Adds a component that has the labels that the world sees. It takes part in all their rules.
+  void addOutsider(Program program);
+};
+
+/// A place of the whole: one location for each component, then the monitor's.
+using Place = llvm::SmallVector<Location, 4>;
+
+/// Tells whether a message was computed in full, or where that failed.
+enum class Delivery : uint8_t {
+  Whole,
+  Undefined, ///< The writer or caller fails before it has its values.
+  Failed,    ///< The operation fails before it has its result.
+};
+
+/// One symbolic step: a guarded assignment of all at once. Its terms are over the variables before it, and the inputs.
+struct SystemStep {
+  Term guard = nullptr;
+  std::vector<StepInput> inputs;      ///< What the environment sends.
+  llvm::SmallVector<Term, 1> message; ///< What is communicated: the value, or the arguments and the result.
+  Delivery delivery = Delivery::Whole;
+  struct Update {
+    VariableId variable = 0;
+    Term value = nullptr;
+  };
+  llvm::SmallVector<Update, 2> updates;
+  Place target;
+  llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2>
+      movers; ///< (component, position in its transitions); the monitor counts as the last component.
+};
+
+/// Whether an execution that is at `place` violates: a component is in ERROR; or all components accept and the monitor
+/// rejects or is in ERROR (Definition 9). A monitor in ERROR stays there while components move on; an observer then
+/// blocks its alphabet.
+bool isViolation(const ProgramSystem &system, const Place &place);
+
+Place initialPlace(const ProgramSystem &system);
+
+/// The program with this number in a place or a mover.
+inline const Program &programAt(const ProgramSystem &system, size_t number) {
+  return number < system.components.size() ? system.components[number] : system.monitor->program;
+}
+inline const ProgramTransition &transitionAt(const ProgramSystem &system, std::pair<uint32_t, uint32_t> mover) {
+  return programAt(system, mover.first).transitions[mover.second];
+}
+
+/// What the rule of rest has to know of a component.
+RestProfile restProfileOf(const ProgramSystem &system, uint32_t component);
+
+/// Applies the rule of rest to the places of a system, which must outlive it. Making it takes O(size of the system).
+class PlacesOfRest {
+public:
+  explicit PlacesOfRest(const ProgramSystem &system);
+  /// Whether the system may stop at this place without being deadlocked.
+  bool contains(const Place &place) const;
+
+private:
+  const ProgramSystem &system;
+  RestRule rule;
+};
+
+/// The steps from a place where no component is in ERROR, in a fixed order: by component, then as written; a
+/// synchronization counts as the writer's, an event as that of the first component that has it. Steps that leave a
+/// range or are undefined lead to a place with ErrorLocation in the mover's position, everybody else staying; the
+/// monitor and components that would follow do not see them, but where these block a communication, it cannot fail
+/// either. Guards that are false are left out.
+std::vector<SystemStep> stepsFrom(const ProgramSystem &system, const Place &place);
+
+/// How a step prints: `enc!pw`, `[pw > 999]`, as its source (the writer's side, for a synchronization), with the names
+/// that the component itself uses; a constraint of the monitor has qualified names. `tau` where the label is hidden.
+std::string describeStep(const ProgramSystem &system, const SystemStep &step);
+
+/// A step with the values of its message: `swap(0, 3) = true`, `c!{3, ack} (lost)`. Empty where describeStep() says as
+/// much.
+std::string describeMessage(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> message);
+
+} // namespace tenon
+
+#endif // TENON_CORE_PROGRAM_PROGRAMSYSTEM_H

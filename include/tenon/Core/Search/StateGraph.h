@@ -1,0 +1,29 @@
+//===- tenon/Core/Search/StateGraph.h - All states of a source ------------===//
+
+#ifndef TENON_CORE_SEARCH_STATEGRAPH_H
+#define TENON_CORE_SEARCH_STATEGRAPH_H
+
+#include "tenon/Core/Search/NextState.h"
+
+namespace tenon {
+
+/// The reachable states of a NextState, numbered breadth first from the zero vector.
+struct StateGraph {
+  size_t words = 1;
+  std::vector<uint64_t> vectors;
+  std::vector<size_t> rowStart{0};     ///< The transitions of state s begin here, and end where those of s + 1 begin.
+  std::vector<Transition> transitions; ///< They have the actions that the source has given them.
+  Budget::Limit limit = Budget::Limit::None; ///< After a limit, the rest must not be used.
+
+  StateId size() const { return static_cast<StateId>(rowStart.size() - 1); }
+  const uint64_t *vector(StateId s) const { return vectors.data() + s * words; }
+};
+
+/// Explores the whole source in O(transitions) time, and gives up with Budget::Limit::States beyond `maxStates`. The
+/// numbers of the states do not depend on the jobs, and the actions of a state may come in any fixed order. It keeps 8
+/// bytes for each transition, and the vector and 8 bytes for each state.
+StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_CORE_SEARCH_STATEGRAPH_H

@@ -1,0 +1,60 @@
+//===- tenon/Core/Search/ThreadSearch.h - What single threads can do for ever -===//
+//
+// Weak fairness and stuck threads are about single threads, where the searches of Liveness.h see only labels. Both
+// searches go through the strongly connected components as those do, and cost at most twice as much.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CORE_SEARCH_THREADSEARCH_H
+#define TENON_CORE_SEARCH_THREADSEARCH_H
+
+#include "tenon/Core/Search/Liveness.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+/// What the rules of a network mean for its threads. Each set has a bit for each thread.
+struct ThreadRoles {
+  struct Role {
+    llvm::BitVector moves; ///< A step is a move of these.
+    llvm::BitVector due;   ///< Where it is enabled, these are able to move.
+    llvm::BitVector acts;  ///< With it, these do more than compute and read.
+    bool isCrash = false;
+  };
+  std::vector<std::string> names;
+  llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is not here is nobody's.
+  /// Whether a thread has ended, is idle or need not get on for another reason, given the state of each component.
+  std::function<bool(uint32_t thread, llvm::ArrayRef<StateId> states)> mayRest;
+};
+
+/// Makes each component a thread, and gives its silent steps a hidden rule of their own, so that they have a role. A
+/// component that `onlyWatches` is never stuck, and moves only where it does an action alone.
+ThreadRoles separateThreads(Network &network, llvm::function_ref<bool(const Component &)> onlyWatches);
+
+/// This is searchAcceptance() for Choice::Weak. It looks for an accepting cycle on which each thread moves, or is
+/// unable to move in some state. A strongly connected component has one if its states and transitions together serve
+/// all threads, so unlike the counter of Spin, fairness does not multiply the states (Lichtenstein and Pnueli,
+/// "Checking that Finite State Concurrent Programs Satisfy Their Linear Specification", 1985). The cycle goes to the
+/// nearest place that serves another thread, again and again.
+AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool> &accepting, const ThreadRoles &threads,
+                                 const Budget &budget, const LivenessOptions &options = {});
+
+struct StuckSearch {
+  /// It leads to where the `stuck` threads are. Its cycle has a move of each of them that can still compute or read.
+  std::optional<Lasso> found;
+  llvm::BitVector stuck;
+  bool reachesError = false;
+  Budget::Limit limit = Budget::Limit::None;
+  SearchStatistics statistics;
+};
+
+/// Looks for a reachable state from which, without crashes, some thread can neither act nor come to rest, and the
+/// system cannot reach ERROR. There is one if a terminal set of the steps without crashes is like that. The run to the
+/// set is a shortest one, unless the system has more than about 100,000 states. Crashes double the states.
+StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
+                        const LivenessOptions &options = {});
+
+} // namespace tenon
+
+#endif // TENON_CORE_SEARCH_THREADSEARCH_H

@@ -1,0 +1,165 @@
+//===- tenon/Engines/Saturation/Forest.h - Multi-valued decision diagrams -===//
+//
+// A node of level k stands for a set of vectors of k numbers. Its edges say, for each first number, which node of level
+// k - 1 holds the rests. The diagrams are quasi-reduced: no edge skips a level, and no two nodes are alike, so equal
+// sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of values.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_ENGINES_SATURATION_FOREST_H
+#define TENON_ENGINES_SATURATION_FOREST_H
+
+#include "tenon/Engines/Saturation/Meter.h"
+
+#include "llvm/ADT/ArrayRef.h"
+
+#include <tuple>
+#include <vector>
+
+namespace tenon::diagram {
+
+using Node = uint32_t;
+constexpr Node Empty = 0; ///< The empty set, at any level.
+constexpr Node Unit = 1;  ///< The only other node of level 0.
+
+struct Edge {
+  uint32_t value;
+  Node child;
+  friend bool operator==(const Edge &, const Edge &) = default;
+};
+
+/// The value of level k is element k - 1.
+using Point = std::vector<uint32_t>;
+
+inline uint32_t mix(uint64_t a, uint64_t b) {
+  uint64_t mixed = (a + b * 0xD6E8FEB86659FD93) * 0x9E3779B97F4A7C15;
+  return static_cast<uint32_t>((mixed ^ mixed >> 32) * 0xD6E8FEB86659FD93 >> 32);
+}
+
+/// The operands of an operation and its result, in a cache. An entry whose `node` is Empty is free.
+struct CacheEntry {
+  Node node = Empty;
+  uint32_t operand = 0, tag = 0;
+  Node result = Empty;
+
+  bool hasKey(const CacheEntry &key) const { return node == key.node && operand == key.operand && tag == key.tag; }
+  uint32_t hash() const { return mix(uint64_t(node) << 32 | operand, tag); }
+};
+
+/// The same for an operation on up to three sets.
+struct ImageEntry {
+  Node node = Empty;
+  uint32_t relation = 0;
+  Node base = Empty, within = Empty, result = Empty;
+
+  auto key() const { return std::tuple(node, relation, base, within); }
+  uint32_t hash() const { return mix(uint64_t(node) << 32 | relation, uint64_t(within) << 32 | base); }
+};
+
+/// Memory in large pages where it is large enough, because nearly every access to a table goes to another page.
+struct TableMemory {
+  static void *allocate(size_t bytes);
+  static void release(void *start, size_t bytes);
+};
+
+template <typename T> struct TableAllocator {
+  using value_type = T;
+  T *allocate(size_t count) { return static_cast<T *>(TableMemory::allocate(count * sizeof(T))); }
+  void deallocate(T *start, size_t count) { TableMemory::release(start, count * sizeof(T)); }
+  bool operator==(const TableAllocator &) const = default;
+};
+template <typename T> using Table = std::vector<T, TableAllocator<T>>;
+
+/// Owns nodes and the caches of operations on them. All work goes to the meter, which is stopped with Limit::Memory if
+/// a table may not grow, or if there are more nodes than the budget allows states. An operation on two sets takes time
+/// proportional to the pairs of nodes that it meets, and recurses once for each level.
+class Forest {
+public:
+  static constexpr size_t UsualGarbage = size_t(128) << 20;
+
+  /// The first collection is due at so many bytes.
+  explicit Forest(Meter &meter, size_t firstCollection = UsualGarbage);
+
+  /// They are sorted by values, and stay where they are until the next collection.
+  llvm::ArrayRef<Edge> edges(Node node) const { return {records[node].edges, records[node].size}; }
+  Node child(Node node, uint32_t value) const;
+  /// The size of the set, rounded, and at most the greatest double.
+  double size(Node node) const { return sizes[node]; }
+  /// The greatest size() of any node so far.
+  double greatestSize() const { return greatest; }
+  bool contains(Node node, llvm::ArrayRef<uint32_t> point) const;
+  /// The nodes of a set that is not empty, for each level from 0 on.
+  std::vector<std::vector<Node>> layers(Node root);
+
+  /// A node is built by pushing its edges in the order of their values. Other nodes may be built in between.
+  size_t begin() const { return pending.size(); }
+  void push(uint32_t value, Node child) {
+    if (child != Empty)
+      pending.push_back({value, child});
+  }
+  Node finish(size_t start);
+
+  Node singleton(llvm::ArrayRef<uint32_t> point);
+  Node unite(Node a, Node b) {
+    return a == b || b == Empty ? a : a == Empty ? b : merge(std::min(a, b), std::max(a, b));
+  }
+  Node subtract(Node a, Node b);
+
+  /// The cache for cheap operations, which forgets at will. The tags from FirstFreeTag on are the caller's.
+  static constexpr uint32_t FirstFreeTag = 2;
+  bool recall(CacheEntry &key) const {
+    const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
+    key.result = entry.result;
+    return entry.hasKey(key);
+  }
+  Node remember(CacheEntry key, Node result);
+  /// The cache for costly operations, which forgets only results about garbage.
+  bool lookUp(ImageEntry &key) const;
+  Node store(ImageEntry key, Node result);
+
+  /// Counts the work of so many accesses to tables, which cost more in a large forest.
+  bool spend(size_t accesses) { return meter.spend(accesses * accessCost); }
+  size_t bytes() const;
+  size_t nodeCount() const { return records.size() - unused.size(); }
+
+  bool isCollectionDue() const { return bytesInUse() > nextCollection; }
+  /// Frees the nodes that the roots do not reach. The others keep their numbers. No node may be under construction.
+  void collect(llvm::ArrayRef<Node> roots);
+
+private:
+  struct Record {
+    const Edge *edges = nullptr;
+    uint32_t size = 0, hash = 0;
+  };
+  struct Slot {
+    uint32_t hash = 0;
+    Node node = Empty;
+  };
+  enum Tag : uint32_t { Union, Difference };
+
+  size_t bytesInUse() const { return edgeCount * sizeof(Edge) + nodeCount() * 40 + storedCount * 48; }
+  Node merge(Node a, Node b);
+  Node intern(llvm::ArrayRef<Edge> edges);
+  const Edge *place(llvm::ArrayRef<Edge> edges);
+  bool mayGrow(size_t more);
+  void fillUnique(size_t slots);
+  void fillStored(size_t slots);
+  void mark(Node root, std::vector<bool> &isAlive) const;
+
+  Meter &meter;
+  std::vector<Table<Edge>> arena; ///< No piece grows beyond its first capacity.
+  Table<Record> records;
+  Table<double> sizes;
+  std::vector<Node> unused;
+  Table<Slot> unique;
+  Table<CacheEntry> recent;
+  Table<ImageEntry> stored;
+  std::vector<Edge> pending;
+  size_t edgeCount = 0, recentCount = 0, storedCount = 0, nextCollection;
+  Work accessCost = 0;
+  double greatest = 1;
+};
+
+} // namespace tenon::diagram
+
+#endif // TENON_ENGINES_SATURATION_FOREST_H

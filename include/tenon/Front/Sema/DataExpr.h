@@ -1,0 +1,159 @@
+//===- tenon/Front/Sema/DataExpr.h - Types and expressions over data ------===//
+//
+// These expressions compute with the variables of components. FSP's own expressions (Model.h) are separate: they have
+// 32 bits and are evaluated during compilation. All names are resolved, all types checked, constants folded; nothing
+// here depends on parameters or index values.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_FRONT_SEMA_DATAEXPR_H
+#define TENON_FRONT_SEMA_DATAEXPR_H
+
+#include "tenon/Support/Scalars.h"
+
+#include "llvm/Support/SMLoc.h"
+
+#include "llvm/ADT/StringRef.h"
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+struct NamedType;
+
+/// The type of a variable, a channel or an expression.
+///
+/// `int` is mathematical, `real` too; `bits[N]` is unsigned and wraps around modulo 2^N; a range `lo..hi` holds the
+/// integers from `low` to `high`, and giving it another goes to ERROR. Values of a range are computed with as `int`, so
+/// the type of an expression is never Range.
+struct DataType {
+  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record };
+  Kind kind = Kind::Int;
+  unsigned width = 0;                              ///< Bits: N, at least 1.
+  llvm::DynamicAPInt low = llvm::DynamicAPInt(0);  ///< Range
+  llvm::DynamicAPInt high = llvm::DynamicAPInt(0); ///< Range, not less than `low`.
+  uint32_t size = 0;                               ///< The length of the array, or 0 if the type is not an array.
+  std::vector<uint32_t> innerSizes;                ///< The inner dimensions of an array of arrays, the outermost first.
+  std::shared_ptr<const NamedType> named;          ///< Enum, whose values are the numbers `low` to `high`; Record
+
+  bool isArray() const { return size != 0; }
+  /// Whether it takes more than one plain variable or index to hold it: records, and arrays of arrays.
+  bool isCompound() const { return kind == Kind::Record || !innerSizes.empty(); }
+  bool hasBounds() const { return kind == Kind::Range || kind == Kind::Enum; }
+  DataType arrayOf(uint32_t length) const;
+  /// The types of the single values in one of this type, in the order in which they are written.
+  std::vector<DataType> scalars() const;
+  /// A single value of an array.
+  DataType element() const;
+  /// The type that values of this type are computed with: `int` for a range.
+  DataType valueType() const;
+  /// Whether there are finitely many values: bool, bits, ranges, and arrays of these.
+  bool isFinite() const { return kind == Kind::Bool || kind == Kind::Bits || hasBounds(); }
+  friend bool operator==(const DataType &, const DataType &);
+};
+
+/// A set that is used as an enumeration, or a `struct`.
+struct NamedType {
+  std::string name;
+  std::vector<std::string> members;
+  std::vector<DataType> types; ///< Of the members of a record.
+
+  std::optional<uint32_t> find(llvm::StringRef member) const;
+};
+
+/// The parameters and result of an operation, or the type of a channel that carries more than numbers. Such a message
+/// passes as a row of single values: those of the parameters, then those of the result.
+struct MessageType {
+  bool isOperation = false;
+  bool isAccess = false; ///< The operation stands for a step that uses shared variables. Nobody has written it.
+  std::vector<DataType> parameters; ///< A channel has one.
+  std::optional<DataType> result;
+  std::vector<DataType> scalars;
+  size_t argumentScalars = 0; ///< How many of them belong to the parameters.
+
+  MessageType(bool isOperation, std::vector<DataType> parameters, std::optional<DataType> result);
+  friend bool operator==(const MessageType &, const MessageType &) = default;
+};
+
+/// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`.
+std::string toString(const DataType &type);
+
+/// The sort of the values of a type that is no record.
+Sort sortOf(const DataType &type);
+
+/// As the source writes a value of the type: `3`, `true`, `1.25`; `1.0/3` where there is no finite decimal.
+std::string toString(const Rational &value, const DataType &type);
+
+/// Which variable an expression means. In a component: `component` is 0 and `variable` an index into
+/// ComponentModel::variables. In an observer bound to a system: an index into SystemModel::leaves, and one into the
+/// variables of that leaf's component.
+struct VariableRef {
+  uint32_t component = 0;
+  uint32_t variable = 0;
+  friend bool operator==(const VariableRef &, const VariableRef &) = default;
+};
+
+enum class DataOp {
+  Constant,
+  Variable, ///< Also a whole array.
+  Element,  ///< Of an array; the operand is its index, an int. An index outside of the array goes to ERROR.
+  IntToReal,
+  IntToBits, ///< Modulo 2^N.
+  BitsToInt,
+  Negate,
+  Not,
+  Complement, ///< Bits
+  Or,
+  And,
+  BitOr,  ///< Bits, bool
+  BitXor, ///< Bits, bool
+  BitAnd, ///< Bits, bool
+  Equal,  ///< Operands of one type, arrays too.
+  NotEqual,
+  Less, ///< Int, real, bits (unsigned)
+  LessEqual,
+  Greater,
+  GreaterEqual,
+  ShiftLeft,  ///< Bits by bits of the same width; by at least the width: 0.
+  ShiftRight, ///< Likewise, unsigned.
+  Add,        ///< Int, real, bits (wrapping); so are the next three.
+  Subtract,
+  Multiply,
+  Divide,      ///< Int: truncates. Real: exact. Bits: unsigned. Dividing by zero goes to ERROR.
+  Remainder,   ///< Int: of the division that truncates, so it has the sign of the dividend. Bits: unsigned.
+  Conditional, ///< `c ? a : b`
+  Aggregate,   ///< A record or array, with an operand for each of DataType::scalars().
+};
+
+/// The operator of terms that computes the same from the same operands, if there is one. For bit operations that is so
+/// on bits only.
+std::optional<TermOp> termOpOf(DataOp op);
+
+struct DataExpr;
+using DataExprRef = std::shared_ptr<const DataExpr>;
+
+/// A node of an expression; immutable, and shared where an expression function is used twice.
+///
+/// Sema has already refused expressions that the solvers cannot decide: int and real products have a constant factor
+/// unless both factors are bounded (computed from ranges); divisors are constants other than zero, unless both operands
+/// are bounded or bits; shifts and bit operations are those of bits (and bool); a shift of an int to the left by a
+/// constant has become a product, and so has a power.
+struct DataExpr {
+  DataOp op = DataOp::Constant;
+  DataType type; ///< Never a Range; an array only for Variable, Conditional and Aggregate.
+  /// In the source. An expression from the body of an inlined function has its place there.
+  llvm::SMRange range;
+  Rational constant;                 ///< Constant
+  VariableRef variable;              ///< Variable, Element
+  std::vector<DataExprRef> operands; ///< In the order of the source.
+
+  const DataExpr &operand(size_t i) const { return *operands[i]; }
+  bool isConstant() const { return op == DataOp::Constant; }
+};
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_DATAEXPR_H

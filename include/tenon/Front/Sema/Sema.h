@@ -1,0 +1,58 @@
+//===- tenon/Front/Sema/Sema.h - AST to model -----------------------------===//
+
+#ifndef TENON_FRONT_SEMA_SEMA_H
+#define TENON_FRONT_SEMA_SEMA_H
+
+#include "tenon/Front/Sema/Evaluator.h"
+#include "tenon/Front/Sema/Model.h"
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Support/Diagnostics.h"
+
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Support/ErrorOr.h"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tenon {
+
+/// What the constants, ranges and sets of a model denote, by name; those without an error only.
+struct NamedValues {
+  llvm::StringMap<std::string> constants; ///< Numbers, and labels as dotted text.
+  llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
+  llvm::StringMap<std::vector<std::string>> sets; ///< In the order written.
+};
+
+struct SemaOptions {
+  LanguageOptions language;
+  /// -D NAME=VALUE: replaces the value of a constant or the default of every parameter of that name.
+  std::map<std::string, std::string> overrides;
+  /// Reads the contents of a file named in an `import`; an error message otherwise.
+  std::function<llvm::ErrorOr<std::string>(llvm::StringRef path)> readFile;
+  /// If set, this receives the values of constants, ranges and sets, even when the model has errors.
+  NamedValues *values = nullptr;
+  /// If set, this is the label table of another version of the model, so that both number their labels alike.
+  std::shared_ptr<LabelTable> labels;
+};
+
+/// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,
+/// ranges and named sets, progress tests, fluents and formulas. All problems that do not depend on the index values of
+/// a process are reported here, several in one run, with notes at the other place. Returns null if there were any.
+///
+/// Constants, ranges and sets must be defined before they are used; processes need not. Time is linear in the source
+/// and in the number of labels that sets, progress tests and fluents denote.
+std::unique_ptr<Model> analyze(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
+                               DiagnosticEngine &diagnostics);
+
+/// Appends the labels of a set that stands behind the files of a model without errors, and can use their constants,
+/// ranges, sets and macros. False after an error. The labels are those of `options.labels`.
+bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set, const SemaOptions &options,
+                    DiagnosticEngine &diagnostics, std::vector<LabelId> &labels);
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_SEMA_H

@@ -1,0 +1,153 @@
+//===- tenon/Front/Sema/SystemModel.h - Compositions as lists of leaves ---===//
+//
+// Every composition is taken apart into its leaves, each with what the composites around it do to its labels. Lower
+// turns that into rules of synchronization. Model::systems has the compositions that have a component anywhere in them,
+// every component by itself and, in a file without composites, DEFAULT. The others are taken apart when they are
+// needed.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_FRONT_SEMA_SYSTEMMODEL_H
+#define TENON_FRONT_SEMA_SYSTEMMODEL_H
+
+#include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/Support/Diagnostics.h"
+#include "tenon/Support/LabelMaps.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace tenon {
+
+class Evaluator;
+class Model;
+struct CompositeModel;
+struct CompositeBodyModel;
+enum class DefinitionKind;
+
+/// What one level around a leaf does to its labels, names of channels included. A name also stands for the labels that
+/// it is a dot-prefix of (isLabelPrefix), as in FSP.
+struct LabelOperation {
+  enum class Kind {
+    Enclose, ///< The border of a nested composite. Labels that differ here stay apart if they get one name later.
+    Prefix,  ///< `labels[0]:P`. A set of prefixes makes a leaf for each.
+    Share,   ///< `{labels}::P`: each label is offered under every prefix.
+    Relabel, ///< `/{new/old}`, in `oldToNew`.
+    Hide,    ///< `\ {labels}`
+    Expose,  ///< `@ {labels}`: hides all else.
+  };
+  Kind kind = Kind::Prefix;
+  std::vector<LabelId> labels = {};
+  std::vector<std::pair<LabelId, LabelId>> oldToNew = {};
+  /// For Hide and Expose, this identifies the use of the composite that hides. Only its leaves have this number.
+  uint32_t scope = 0;
+  Relabelling relabelling = {}; ///< It applies `oldToNew`.
+  LabelMatcher listed = {};     ///< For Hide and Expose, it matches `labels`.
+
+  // Where the operation is written, for names and warnings.
+  const CompositeModel *composite = nullptr;
+  std::string instance = {};                ///< For Enclose: the composite with its arguments, `P(1)`.
+  const CompositeBodyModel *body = nullptr; ///< For Relabel.
+  std::vector<Value> environment = {};
+  bool isRepeated = false; ///< It stands in a `forall`.
+};
+
+struct SystemLeaf {
+  /// The unique name that qualifies the leaf's variables in a property. It is the prefixes around it (`c[1]`), or the
+  /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
+  /// number is appended where that is not unique either (`Client#2`), which no property can write.
+  std::string name;
+  std::string prefix; ///< The prefixes around it as a label, `c.1`; empty if there are none.
+  /// A component, or a process, import, constraint or composite that is composed first, with its arguments.
+  const ComponentModel *component = nullptr; ///< Null for the others; they have no variables.
+  DefinitionKind kind{};
+  bool isProperty = false;
+  std::string definition;                         ///< The name of the process, import, constraint or composite.
+  std::vector<Value> arguments;                   ///< Empty: the defaults.
+  llvm::SMRange range;                            ///< Where the composite names it.
+  std::vector<const LabelOperation *> operations; ///< Innermost first; leaves share them.
+  std::shared_ptr<const void> store;              ///< It keeps `operations` alive.
+  uint32_t operand = 0; ///< Which operand of the system's own outermost `( … || … )` it belongs to, from 0.
+
+  /// The name that LTSA would give it, `x:S.P(2)`.
+  std::string machineName(const LabelTable &labels) const;
+  /// The name of the operand that it is in after its first `levels` operations, `x:S`.
+  std::string operandName(const LabelTable &labels, size_t levels = SIZE_MAX) const;
+};
+
+struct SystemModel {
+  std::string name;
+  llvm::SMRange range = {};            ///< Of its name in the definition.
+  std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
+
+  bool isAlone = false;   ///< It is a component by itself, whose operations the environment calls.
+  bool isPending = false; ///< It has not been taken apart yet; see Model::systems.
+  bool isFlat = false;    ///< It has operations or buffers.
+  uint32_t scopes = 0;    ///< How many uses of composites hide something.
+  uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
+
+  /// The name of a variable as a property writes it: `Client.pw`, `c[1].a`.
+  std::string variableName(const VariableRef &variable) const;
+};
+
+/// Composites may contain each other, and processes may run each other, this deep. Deeper is taken to be endless.
+constexpr size_t MaxInstanceDepth = 2000;
+
+/// `P` or `P(1,red)`.
+std::string instanceName(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const LabelTable &labels);
+
+/// Reports that an instance of a composite is nested in itself or too deeply, given the instances around it.
+void reportEndless(const CompositeModel &composite, llvm::StringRef instance, const llvm::StringSet<> &around,
+                   DiagnosticEngine &diagnostics);
+
+/// Whether a nested use of the composite is one leaf, because rules cannot express its priority or modifiers.
+bool isComposedFirst(const CompositeModel &composite);
+
+struct FlatteningOptions {
+  std::function<bool(const CompositeModel &)> staysWhole = isComposedFirst;
+  /// It is asked before each leaf, with their number so far. Without it, more than 10,000 leaves are an error.
+  std::function<bool(size_t)> goesOn = {};
+};
+
+/// The leaves of a composite with these arguments, or of DEFAULT if it is null. The composite's own priority and
+/// modifiers are left out. The time is O(leaves × depth). There is nothing after an error, which goes to the
+/// evaluator's diagnostics, or if `goesOn` has said no.
+std::optional<SystemModel> flatten(const CompositeModel *composite, llvm::ArrayRef<Value> arguments, const Model &model,
+                                   Evaluator &evaluator, const FlatteningOptions &options);
+
+/// The definition of that name, or DEFAULT, with or without components, taken apart down to its processes: only a
+/// composite that is a `property` stays whole. Priorities and modifiers are left out, so the result tells who takes
+/// part in which action, and not how the system behaves. Nothing after an error, which goes to the evaluator's
+/// diagnostics.
+std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model &model, Evaluator &evaluator);
+
+/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
+/// and LabelOperation::scope.
+std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
+
+/// Follows a label of a leaf to each of its labelsInSystem(). `way[i]` is its name before the leaf's operation i, and
+/// the last is that in the system. `hiddenAt` is the operation that hides it, or else the number of operations.
+void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
+                 llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
+
+/// A label that a relabelling or hiding lists and that is longer than an action, as `c.1` is for `c`.
+struct LongerLabel {
+  const LabelOperation *operation = nullptr;
+  LabelId label = 0;
+  llvm::StringRef rest; ///< What follows the action's name and the dot.
+};
+std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels);
+
+/// Resolves the constraints of a property or observer against a system. Problems (no such component or variable, an
+/// ambiguous name, types) are reported with their places in the property; Sema has already done so for the goals of the
+/// file. Returns null after a problem. The time is O(size of the observer with its index values expanded).
+std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer, const SystemModel &system,
+                                                  const Model &model, DiagnosticEngine &diagnostics);
+
+/// A condition on the variables of a system, before its names are resolved against one.
+struct UnboundConstraint;
+
+/// Resolves one condition as bindObserver() does. Returns null after a problem.
+DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_SYSTEMMODEL_H

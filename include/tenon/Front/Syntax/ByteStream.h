@@ -1,0 +1,136 @@
+//===- tenon/Front/Syntax/ByteStream.h - What all parsers share -----------===//
+//
+// Only code that links a generated parser can include this header.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_FRONT_SYNTAX_BYTESTREAM_H
+#define TENON_FRONT_SYNTAX_BYTESTREAM_H
+
+#include "antlr4-runtime.h"
+
+#include "llvm/ADT/StringRef.h"
+
+#include <algorithm>
+#include <deque>
+#include <vector>
+
+namespace tenon {
+
+/// The bytes of a buffer as characters, so that the lexer's positions are byte offsets.
+///
+/// ANTLR remembers its decisions for ASCII only and is thirty times slower on the rest, so all bytes beyond ASCII
+/// arrive as one character.
+class ByteStream final : public antlr4::CharStream {
+public:
+  static constexpr unsigned char BeyondAscii = 0x7f;
+  /// The lexer does not see this byte, even within a token. Sources have none of their own.
+  static constexpr char Hidden = '\0';
+
+  explicit ByteStream(llvm::StringRef bytes) : bytes(bytes) { skipHidden(); }
+
+  /// Where the last token ends, without the hidden bytes behind it.
+  size_t tokenEnd() const { return bytes.take_front(position).rtrim(Hidden).size(); }
+
+  void consume() override {
+    ++position;
+    skipHidden();
+  }
+  size_t LA(ssize_t k) override {
+    size_t at = position + static_cast<size_t>(k) - (k > 0 ? 1 : 0);
+    return at < bytes.size() ? std::min(static_cast<unsigned char>(bytes[at]), BeyondAscii) : EOF;
+  }
+  ssize_t mark() override { return 0; }
+  void release(ssize_t) override {}
+  size_t index() override { return position; }
+  void seek(size_t to) override { position = std::min(to, bytes.size()); }
+  size_t size() override { return bytes.size(); }
+  std::string getSourceName() const override { return {}; }
+  std::string getText(const antlr4::misc::Interval &) override { return {}; }
+  std::string toString() const override { return {}; }
+
+private:
+  void skipHidden() {
+    while (position < bytes.size() && bytes[position] == Hidden)
+      ++position;
+  }
+
+  llvm::StringRef bytes;
+  size_t position = 0;
+};
+
+/// Leaves it to the caller to make tokens.
+template <typename Lexer> class ByteLexer final : public Lexer {
+public:
+  using Lexer::Lexer;
+  antlr4::Token *emit() override { return nullptr; }
+};
+
+/// ANTLR's stream over tokens that have all been read before parsing starts.
+template <typename StoredToken> class TokenList : public antlr4::TokenStream {
+public:
+  const StoredToken &at(size_t i) const { return *tokens[std::min(i, last())]; }
+  /// The index of the token EOF.
+  size_t last() const { return tokens.size() - 1; }
+
+  /// Edits move tokens, so a token learns its index when it is asked for.
+  antlr4::Token *get(size_t i) const final {
+    tokens[i]->index = i;
+    return tokens[i];
+  }
+  antlr4::Token *LT(ssize_t k) final {
+    if (k < 0)
+      return position < static_cast<size_t>(-k) ? nullptr : get(position - static_cast<size_t>(-k));
+    return get(std::min(position + static_cast<size_t>(k) - 1, last()));
+  }
+  size_t LA(ssize_t k) final {
+    if (k == 1)
+      return tokens[position]->type;
+    antlr4::Token *token = LT(k);
+    return token ? token->getType() : antlr4::Token::INVALID_TYPE;
+  }
+  antlr4::TokenSource *getTokenSource() const final { return nullptr; }
+  std::string getText(const antlr4::misc::Interval &) final { return {}; }
+  std::string getText() final { return {}; }
+  std::string getText(antlr4::RuleContext *) final { return {}; }
+  std::string getText(antlr4::Token *, antlr4::Token *) final { return {}; }
+  void consume() final { seek(position + 1); }
+  ssize_t mark() final { return 0; }
+  void release(ssize_t) final {}
+  size_t index() final { return position; }
+  void seek(size_t to) final { position = std::min(to, last()); }
+  size_t size() final { return tokens.size(); }
+  std::string getSourceName() const final { return {}; }
+
+protected:
+  std::deque<StoredToken> storage;
+  std::vector<StoredToken *> tokens; ///< Ends with one of type EOF.
+  size_t position = 0;
+};
+
+/// The tokens of a lexer that are spelled with letters only, in order.
+std::vector<std::string> wordsOf(const antlr4::dfa::Vocabulary &vocabulary);
+
+/// Leaves the parser at a syntax error; caught by who runs the parser. It is no RecognitionException, so that the rules
+/// of the parser let it pass.
+struct SyntaxErrorFound {
+  size_t token;                     ///< The index of the token that does not fit.
+  std::vector<size_t> rules;        ///< The rules that were being read, innermost first.
+  antlr4::misc::IntervalSet wanted; ///< Token types that would fit; may be incomplete or empty.
+};
+
+/// Ends the parse at the first error: recovery edits the tokens and parses the definition again.
+class StopAtError final : public antlr4::ANTLRErrorStrategy {
+public:
+  void reset(antlr4::Parser *) override {}
+  antlr4::Token *recoverInline(antlr4::Parser *parser) override;
+  void recover(antlr4::Parser *, std::exception_ptr) override {}
+  void sync(antlr4::Parser *) override {}
+  bool inErrorRecoveryMode(antlr4::Parser *) override { return false; }
+  void reportMatch(antlr4::Parser *) override {}
+  void reportError(antlr4::Parser *parser, const antlr4::RecognitionException &e) override;
+};
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SYNTAX_BYTESTREAM_H

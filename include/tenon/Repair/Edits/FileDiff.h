@@ -1,0 +1,25 @@
+//===- tenon/Repair/Edits/FileDiff.h - Diffs that apply to files on disk --===//
+
+#ifndef TENON_REPAIR_EDITS_FILEDIFF_H
+#define TENON_REPAIR_EDITS_FILEDIFF_H
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/StringRef.h"
+
+#include <string>
+
+namespace tenon {
+
+/// Two versions of a file's text, with the line ends that readInput() gives them.
+struct FileChange {
+  llvm::StringRef path, before, after;
+};
+
+/// Returns the unifiedDiff() of each file in a form that `patch -p0` and `git apply -p0` take. Both refuse links, `..`
+/// and absolute paths, so a file is named by its real path from the current folder. If a changed file lies outside,
+/// the paths start in the nearest folder above that holds all of them, and the headers say which that is.
+std::string diffOfFiles(llvm::ArrayRef<FileChange> files);
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_EDITS_FILEDIFF_H

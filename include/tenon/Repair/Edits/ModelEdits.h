@@ -1,0 +1,120 @@
+//===- tenon/Repair/Edits/ModelEdits.h - What a person would do to a model -===//
+//
+// Processes, components and compositions share one set of edits. A sequence of actions and a list of statements are the
+// same thing here, and so are the alternatives of a choice and the branches of a `select`.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_REPAIR_EDITS_MODELEDITS_H
+#define TENON_REPAIR_EDITS_MODELEDITS_H
+
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace tenon {
+
+/// The kinds of edits. Those that mend the most common mistakes come first.
+enum class EditKind {
+  Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
+  Exchange, ///< Two neighboring steps change places.
+  Number,   ///< A number goes up or down by one.
+  Sibling,  ///< Another operation of the same provider, `while` for `if`, another capacity, or another relabelling.
+  Guard,    ///< A `when` where there was none.
+  LeaveOut, ///< An alternative or a branch is removed.
+
+  Insert,    ///< A step is put in.
+  Borrow,    ///< A process gets an alternative that its partner has, or a step the branch of a `select`.
+  Narrow,    ///< A guard gets one more part.
+  Remove,    ///< A step is left out.
+  Operand,   ///< A name, constant or comparison is replaced, or a part of an expression is dropped.
+  NextState, ///< A process goes on in another state, or ends where its guard fails.
+
+  Widen, ///< A guard gets another case, or a condition that chooses between two ways gets a part or a case.
+
+  Move,     ///< A statement goes further than its neighbor.
+  Enclose,  ///< A pair of steps goes around others, as `lock` and `unlock` do, or is left out.
+  Copy,     ///< A guarded block of the model is put in once more.
+  Alphabet, ///< An alphabet extension gains or loses a label.
+  Invent,   ///< A store or a step that the model has nowhere is put in, or a step is doubled.
+
+  Turns, ///< Alternatives take turns, one ends in STOP, or an event of what is given has to wait.
+
+  Reshape, ///< Alternatives that begin alike are joined, steps become atomic, or an operand of a composition changes.
+  Replace, ///< A step is replaced by another, or an action goes further than its neighbor.
+  Offer,   ///< One more alternative.
+  Recast,  ///< A composition gets another size, or loses a process for another.
+};
+
+/// The weight says how much larger an edit is than a typo. Two of the lightest edits weigh less than one of the
+/// heaviest.
+inline unsigned weightOf(EditKind kind) {
+  return kind <= EditKind::LeaveOut ? 2 : kind <= EditKind::Widen ? 3 : kind <= EditKind::Invent ? 4 : 5;
+}
+/// Edits up to this weight change one word or one step.
+constexpr unsigned SmallWeight = 3;
+
+/// Whether such an edit only takes behavior away.
+inline bool restricts(EditKind kind) {
+  return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
+}
+
+/// An action that no model has. Put at a place, it shows whether a run gets there.
+constexpr llvm::StringLiteral ProbeAction = "probe_";
+
+struct ModelEdit {
+  EditKind kind = EditKind::Operator;
+  llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
+  std::vector<SourceEdit> changes;
+  std::string description; ///< `enter is put in before exit`
+  /// This change inserts ProbeAction. If a run is still possible with it, the edit cannot affect that run.
+  std::optional<SourceEdit> probe;
+  /// How many more pairs of neighboring steps stand in the same order elsewhere in the system. It is less if a 0 or
+  /// a name in a condition gives way to something else.
+  int familiarity = 0;
+  bool changesValues = false; ///< Something else is stored or sent.
+  bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
+  /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.
+  std::string condition = {};
+
+  bool isComputed = false;                ///< A game has found its condition.
+  std::optional<unsigned> ownWeight = {}; ///< It is set where the kind does not tell the weight.
+
+  unsigned weight() const { return ownWeight.value_or(weightOf(isAbduced ? EditKind::Guard : kind)); }
+};
+
+/// The material for the edits of a system. It all comes from the system, so that the rest of the file has no influence.
+struct EditWords {
+  llvm::StringRef text;                        ///< Of the file.
+  std::vector<const ast::Definition *> system; ///< With its properties, constants, ranges and sets.
+  std::vector<const ast::Definition *> editable;
+  llvm::StringSet<> fixed; ///< The properties and `given` definitions. An edited composition has to keep them, too.
+
+  llvm::StringMap<std::vector<std::string>>
+      labels; ///< Actions of the system, dotted, as each definition would name them.
+  /// The conditions that abduction has found, for each definition.
+  llvm::StringMap<std::vector<std::string>> conditions;
+  std::vector<ModelEdit> computed = {}; ///< These edits have conditions that a game has found.
+  bool guessesConditions = true;        ///< Simple comparisons are tried as conditions, too.
+};
+
+/// All edits, by weight, by kind, by length and then in the order of the text. Some give a text that does not compile.
+/// An `assert`, and an alternative that leads straight to ERROR, are tests and stay as they are.
+std::vector<ModelEdit> editsOf(const EditWords &words);
+
+/// Removes the edits that would switch a test of a component off. `if (freed) crash;` is as much a test as an `assert`,
+/// if `crash` is among the `forbidden` words. It may change places, but its action and its condition stay as they are.
+/// So does `inside = true;`, if only the goals read the variable.
+void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
+
+/// The name of a definition, or of the first channel that it declares.
+llvm::StringRef nameOf(const ast::Definition &definition);
+
+/// The text of a node.
+inline llvm::StringRef spellingOf(llvm::SMRange range) {
+  return {range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer())};
+}
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_EDITS_MODELEDITS_H

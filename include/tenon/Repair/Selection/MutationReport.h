@@ -1,0 +1,55 @@
+//===- tenon/Repair/Selection/MutationReport.h - Repairs by mutation ------===//
+
+#ifndef TENON_REPAIR_SELECTION_MUTATIONREPORT_H
+#define TENON_REPAIR_SELECTION_MUTATIONREPORT_H
+
+#include "tenon/Repair/Selection/MutationSearch.h"
+#include "tenon/Repair/Selection/RepairGoals.h"
+
+namespace tenon {
+
+/// What was found for a program, or for a component.
+struct MutationReport {
+  struct Repair {
+    size_t size = 0, sameRuns = 0, runs = 0;
+    std::string cut;
+    std::string source; ///< Of the first file.
+    std::string diff;   ///< Of all files.
+    std::vector<std::string> places, costs;
+  };
+  struct Refuted {
+    std::string changes;
+    std::vector<std::string> places;
+  };
+  std::vector<Repair> repairs;
+  std::vector<Refuted> refuted;
+  std::vector<MutatedFile> files;
+  Verdict verdict = Verdict::Unknown; ///< Holds if the input is correct as it is, or with the repairs.
+  std::string summary;                ///< It follows the number of repairs, if there are any.
+  std::vector<std::string> notes;     ///< They stand in front of the repairs.
+  std::vector<std::string> references;
+  bool isComplete = false, isVacuous = false;
+  size_t tests = 0, failingTests = 0; ///< Where tests are the specification.
+  size_t finishedSize = 0;
+  MutationStatistics statistics;
+  std::string system;
+  std::string property, component; ///< Empty for a program.
+  size_t trivial = 0;              ///< Candidates that cost too much.
+
+  bool isComponent() const { return !component.empty(); }
+};
+
+/// Adds `file:line` unless it is among the places.
+void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
+/// Says what is known of other repairs than those that were found. `limit` describes what ended the search, if
+/// anything.
+std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit);
+
+/// Runs searchMutations on a model and builds its report, which refers to the text.
+llvm::Expected<MutationReport> reportMutations(llvm::StringRef text, llvm::StringRef file,
+                                               const RepairQuestion &question, const RepairSettings &settings,
+                                               const MutationSearchOptions &options, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_SELECTION_MUTATIONREPORT_H

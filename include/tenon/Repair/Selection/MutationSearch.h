@@ -1,0 +1,49 @@
+//===- tenon/Repair/Selection/MutationSearch.h - What searches by mutation share -===//
+
+#ifndef TENON_REPAIR_SELECTION_MUTATIONSEARCH_H
+#define TENON_REPAIR_SELECTION_MUTATIONSEARCH_H
+
+#include "llvm/ADT/StringRef.h"
+
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+struct MutationOptions {
+  unsigned level = 1;                          ///< 1, 2 or 3
+  std::vector<std::string> fixedFunctions;     ///< These functions are not mutated.
+  std::vector<std::string> freeFunctions = {}; ///< These functions are never treated as reference functions.
+};
+
+struct MutationSearchOptions {
+  MutationOptions mutations;
+  size_t maxSize = 2;    ///< The most changes in a repair; 0: no limit.
+  size_t maxRepairs = 0; ///< The search ends after so many; 0: all.
+  bool explain = false;  ///< Keep the places of which a repair must change one, for each refuted candidate.
+};
+
+struct MutationStatistics {
+  size_t units = 0;     ///< Units that can be mutated.
+  size_t mutations = 0; ///<
+  size_t definitions = 0;
+  size_t candidates = 0;    ///< Chosen by the SAT solver.
+  size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
+  size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
+  size_t constantCalls = 0; ///< Calls of Z3 that look for constants.
+  size_t undecided = 0;     ///< Candidates about which Z3 does not know.
+  size_t unwritten = 0;     ///< Repairs that cannot be written.
+  size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
+  double secondsToFirst = 0, seconds = 0;
+};
+
+/// A file of the input; positions point into `text`.
+struct MutatedFile {
+  std::string name;
+  llvm::StringRef text;
+  bool isHeader = false;
+};
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_SELECTION_MUTATIONSEARCH_H

@@ -1,0 +1,54 @@
+//===- tenon/Repair/Selection/RepairSearch.h - The search for repairs -----===//
+//
+// The search for edits (EditSearch.h), with the goals of a model as its judge. An edit is ruled out if a known
+// counterexample is still one, if a short search finds another, or if something has become worse.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_REPAIR_SELECTION_REPAIRSEARCH_H
+#define TENON_REPAIR_SELECTION_REPAIRSEARCH_H
+
+#include "tenon/Repair/Selection/EditSearch.h"
+#include "tenon/Repair/Selection/RepairGoals.h"
+
+namespace tenon {
+
+/// A question has this as its property to ask for the default progress test of a file that defines none. An empty
+/// property asks that ERROR is unreachable.
+constexpr llvm::StringLiteral DefaultProgress = "progress";
+
+struct RepairSearchOptions {
+  unsigned alternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
+  unsigned maxEdits = 3;
+  std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
+};
+
+struct RepairSearchResult : EditSearchResult {
+  Answer asWritten;                  ///< The result for the unchanged model. The search runs only if it is violated.
+  std::vector<std::string> why;      ///< Sentences about the violation.
+  std::vector<std::string> editable; ///< The definitions that were tried.
+};
+
+/// Fails if the text or the question is wrong. The limits count work, so the result is the same on every machine,
+/// unless the budget ends or a proof about unbounded data takes seconds. At the end of the budget, the repairs that are
+/// proved by then are returned without a certificate.
+llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::StringRef file,
+                                                 const RepairQuestion &question, const RepairSettings &settings,
+                                                 const RepairSearchOptions &options, const Budget &budget);
+
+/// Proves and compares a text that another method has made. Returns nullopt if the question is not proved.
+llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, llvm::StringRef after,
+                                                       llvm::StringRef file, const RepairQuestion &question,
+                                                       const RepairSettings &settings, const Budget &budget);
+
+/// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals.
+std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings);
+
+/// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated, and under
+/// `expect vacuous` every other one does. Returns nullopt after an error.
+std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
+                               bool isFinal = false);
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_SELECTION_REPAIRSEARCH_H

@@ -1,0 +1,52 @@
+//===- tenon/Repair/TraceRemoval/SourceRepair.h - Repairs as edits of the source -===//
+//
+// A repair is written into the user's own text. A constraint goes where it belongs and nothing else is touched; where
+// the text has no place for a change, the component is printed anew as an automaton.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_REPAIR_TRACEREMOVAL_SOURCEREPAIR_H
+#define TENON_REPAIR_TRACEREMOVAL_SOURCEREPAIR_H
+
+#include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/Repair/TraceRemoval/ComponentRepair.h"
+
+#include "tenon/Repair/Edits/SourceEdit.h"
+
+namespace tenon {
+
+/// The text of one component.
+class ComponentText {
+public:
+  /// `program` is the component as it was lowered into a system; its positions must be in `buffer`.
+  ComponentText(const Program &program, const ComponentModel &component, llvm::StringRef buffer);
+
+  /// Whether a constraint can be written where control is at this location. It can stand before a statement that is not
+  /// a loop or, in the automaton form, after each action that leads there.
+  bool hasPlaceFor(Location location) const;
+  /// Whether a constraint can be written so that it guards only these actions, which begin at one location. It can
+  /// stand before a statement, including the first one of a `select` branch, or before the action in the automaton
+  /// form.
+  bool hasPlaceBefore(llvm::ArrayRef<ProgramTransition> actions) const;
+
+  /// The edits that make the repair; nullopt if it needs more than constraints at such places.
+  std::optional<std::vector<SourceEdit>> edits(const ComponentRepair &repair,
+                                               llvm::ArrayRef<ProgramVariable> variables) const;
+
+private:
+  size_t offsetOf(llvm::SMLoc place) const { return static_cast<size_t>(place.getPointer() - buffer.data()); }
+  bool contains(llvm::SMRange range) const;
+  std::vector<SourceEdit> assumeAt(Location location, llvm::StringRef condition) const;
+  std::vector<SourceEdit> assumeBefore(llvm::ArrayRef<ProgramTransition> actions, llvm::StringRef condition) const;
+  llvm::StringRef codeBefore(size_t offset) const;
+  std::vector<SourceEdit> assumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
+  size_t endOf(const Statement &statement) const;
+
+  const Program &program;
+  const ComponentModel &component;
+  llvm::StringRef buffer;
+};
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_TRACEREMOVAL_SOURCEREPAIR_H

@@ -1,0 +1,124 @@
+//===- tenon/Services/Grade/Grade.h - The submissions to an exercise ------===//
+
+#ifndef TENON_SERVICES_GRADE_GRADE_H
+#define TENON_SERVICES_GRADE_GRADE_H
+
+#include "tenon/Check/Goals/Question.h"
+#include "tenon/Front/Sema/Sema.h"
+#include "tenon/Support/Budget.h"
+#include "tenon/Support/PlacedDiagnostic.h"
+
+#include "llvm/Support/Error.h"
+
+namespace tenon {
+
+/// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
+enum class HintLevel { Goals, Run, Place, Edit };
+
+/// Other ways to grade (docs/grading.md). The command line or the exercise may ask for each.
+struct GradeModes {
+  bool lenient = false, partialCredit = false, byStudent = false;
+};
+
+struct GradeOptions {
+  GradeModes modes;
+  HintLevel hints = HintLevel::Run;
+  double seconds = 10;                  ///< The processor time for each submission. Its hint gets as much again.
+  double memory = 1;                    ///< GiB for each submission.
+  uint64_t maxStates = 0;               ///< The state limit for a component with data.
+  std::optional<uint64_t> searchStates; ///< The state limit for a system.
+  unsigned jobs = 1;
+  CheckOptions check; ///< How the goals are answered.
+  SemaOptions sema;
+  /// It is called when the submissions are found and noted as inputs. If it fails, none is graded.
+  std::function<llvm::Error()> beforeMarking;
+};
+
+/// A criterion earns points. It is a goal of the exercise, or the requirement to behave like the reference.
+struct Criterion {
+  std::string name;
+  double points = 1;
+};
+
+/// How a submission does on one criterion.
+struct Mark {
+  std::string verdict; ///< `holds`, `violated`, `vacuous` or `unknown`.
+  std::vector<std::string> trace = {}, cycle = {};
+  std::string reason = {}; ///< What is wrong at the end of the run.
+
+  bool holds() const { return verdict == "holds"; }
+};
+
+/// A change of the student's text. With all of its hints, a submission passes.
+struct GradeHint {
+  int line = 0;
+  std::string edit;
+};
+
+struct Submission {
+  std::string file;
+  std::string student, id;      ///< They are known only when grading by student, and the id only from an export.
+  std::string status = "error"; ///< `passed`, `failed`, `error` or `undecided`.
+  std::string reason;           ///< Why it is undecided.
+  double points = 0;
+  std::vector<Mark> marks; ///< One for each criterion, or none.
+  std::vector<GradeHint> hints;
+  std::string diff;
+  std::vector<PlacedDiagnostic> diagnostics;
+  std::vector<std::string> assumed; ///< What lenient grading has taken for granted.
+  std::vector<std::string> remarks; ///< How partial credit came about, and what else the grade depends on.
+
+  std::string text;                              ///< In UTF-8.
+  std::map<std::string, std::vector<int>> lines; ///< Where the text names each action of the runs.
+  std::string likeness;                          ///< The key by which submissions are grouped.
+  std::vector<std::string> includes;             ///< Real paths, or those within an archive.
+  std::vector<std::string> inputs;               ///< All files that its process has read.
+  bool lacksSystem = false;
+};
+
+/// Why a file or folder is not graded.
+struct SkippedFile {
+  std::string reason;
+  bool mayBeSubmission = false; ///< Somebody's grade may be missing or wrong because of it.
+};
+
+struct Gradebook {
+  std::string exercise, system;
+  HintLevel hints = HintLevel::Run;
+  std::vector<Criterion> criteria; ///< The goals, and last the behavior.
+  /// A group holds the submissions with the same verdicts and the same runs of actions that count, or the same error.
+  /// The largest comes first.
+  std::vector<std::vector<Submission>> groups;
+  std::map<std::string, SkippedFile> skipped;
+  std::vector<std::string> notes; ///< They tell the teacher which goals and possible submissions are not graded.
+  GradeModes modes;
+  std::string stopped = {}; ///< Why the run has ended early, if it has. What had no grade by then is undecided.
+
+  /// A possible submission stays one, whatever else is said of its path.
+  void skip(llvm::StringRef path, llvm::StringRef reason, bool mayBeSubmission = false) {
+    if (SkippedFile &file = skipped[path.str()]; !file.mayBeSubmission)
+      file = {reason.str(), mayBeSubmission};
+  }
+};
+
+/// Grades files, and the models in folders and ZIP archives (docs/teaching.md). Each is a model of its own in a process
+/// of its own, whose systems take the place of the references. Fails if the exercise is wrong or if there are no
+/// submissions. If the budget ends, the book has the grades that were finished.
+llvm::Expected<Gradebook> grade(llvm::StringRef exercise, llvm::ArrayRef<std::string> paths,
+                                const GradeOptions &options, const Budget &budget);
+
+/// Writes the grades as text. `quiet` leaves out the submissions that passed.
+void writeGradeText(const Gradebook &book, bool quiet, llvm::raw_ostream &os);
+/// Writes the grades as CSV, in such a way that a spreadsheet reads no cell as a formula.
+void writeGradeCsv(const Gradebook &book, llvm::raw_ostream &os);
+/// Writes the object `grades` of docs/schema.json.
+void writeGradeJson(const Gradebook &book, llvm::raw_ostream &os);
+/// Creates the folder for pages. Fails if they could not be written there.
+llvm::Error prepareGradePages(llvm::StringRef folder);
+/// Writes `index.html` and `group-N.html`, or a page for each student, in place of those of an earlier run. Fails
+/// rather than replace other files.
+llvm::Error writeGradePages(const Gradebook &book, llvm::StringRef folder);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_GRADE_GRADE_H

@@ -1,0 +1,47 @@
+//===- tenon/Services/Report/Drawing.h - Drawings of LTSs -----------------===//
+
+#ifndef TENON_SERVICES_REPORT_DRAWING_H
+#define TENON_SERVICES_REPORT_DRAWING_H
+
+#include "tenon/Core/Lts/Lts.h"
+
+#include "llvm/Support/raw_ostream.h"
+
+#include <array>
+#include <complex>
+
+namespace tenon {
+
+/// The layout of an automaton, in pixels from the top left. Texts are in a font of fixed width.
+struct Drawing {
+  using Point = std::complex<double>;
+  static constexpr double NodeHeight = 28, NodeFont = 13, ArrowHead = 10;
+
+  struct Node {
+    std::string text;
+    double width = 0;
+    Point center;
+  };
+  /// All transitions from one node to another.
+  struct Arrow {
+    uint32_t from = 0, to = 0;
+    std::vector<std::string> lines;
+    std::array<Point, 4> curve; ///< A cubic Bézier curve, which ends where the head begins.
+    Point label;                ///< The center of the lines.
+  };
+  std::vector<Node> nodes; ///< The states, and then ERROR if something leads there.
+  std::vector<Arrow> arrows;
+  Point size;
+  double labelFont = 13; ///< Labels get smaller in a dense drawing, so that its shape shows.
+};
+
+/// A drawing in the proportions of a slide, in which states are as far apart as there are steps between them. `names`
+/// has one for each state, or is empty. Time is quadratic up to some hundred states, and about linear beyond.
+Drawing drawingOf(const Lts &lts, llvm::ArrayRef<std::string> names);
+
+/// Writes the result of drawingOf() as an SVG picture.
+void writeSvg(const Lts &lts, llvm::ArrayRef<std::string> names, llvm::raw_ostream &os);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_REPORT_DRAWING_H

@@ -1,0 +1,28 @@
+//===- tenon/Services/Report/MutationOutput.h - Repairs by mutation, written out -===//
+
+#ifndef TENON_SERVICES_REPORT_MUTATIONOUTPUT_H
+#define TENON_SERVICES_REPORT_MUTATIONOUTPUT_H
+
+#include "tenon/Repair/Selection/MutationReport.h"
+#include "tenon/Services/Report/Report.h"
+
+namespace tenon {
+
+/// Writes each repair as a unified diff, in their order, then what is known of others. Statistics appear only if
+/// verbose.
+void writeText(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
+/// Writes the report for when the first repair is chosen and its diff is shown elsewhere. The other repairs are only
+/// counted.
+void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, llvm::raw_ostream &os);
+
+/// Writes the JSON object of docs/schema.json, with one result of kind `repair` for each report. `seconds` is the
+/// duration of the run.
+void writeJson(llvm::ArrayRef<MutationReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
+               llvm::raw_ostream &os);
+
+/// Writes a single result of that object, for embedding in other JSON.
+void writeJson(const MutationReport &report, llvm::json::OStream &json);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_REPORT_MUTATIONOUTPUT_H

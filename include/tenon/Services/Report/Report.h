@@ -1,0 +1,90 @@
+//===- tenon/Services/Report/Report.h - Results for people and for programs -===//
+
+#ifndef TENON_SERVICES_REPORT_REPORT_H
+#define TENON_SERVICES_REPORT_REPORT_H
+
+#include "tenon/Check/Goals/Answer.h"
+#include "tenon/Check/Goals/Coverage.h"
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Support/PlacedDiagnostic.h"
+#include "tenon/Support/Plural.h"
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/raw_ostream.h"
+
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+/// The results for one input file.
+struct FileReport {
+  std::string file;
+  std::vector<Answer> results;
+  std::optional<Coverage> coverage = {};
+};
+
+/// One row of `tenon lts --stats`.
+struct DefinitionStatistics {
+  std::string name;
+  std::string kind;   ///< process, import, constraint, composite
+  bool known = false; ///< False: a budget ended before its LTS was built.
+  std::string reason;
+  size_t alphabet = 0;
+  std::string states, transitions, deadlockStates, errorTransitions; ///< In decimal, since they can be of any size.
+};
+
+struct ReportOptions {
+  bool quiet = false;   ///< Show only the results that are not as wanted.
+  bool verbose = false; ///< Times, memory, search depth.
+  /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
+  /// interfaces are written.
+  bool asSource = false;
+  size_t warnings = 0; ///< The closing line says how many warnings there were.
+};
+
+/// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
+std::string warningTally(const ReportOptions &options);
+
+/// Writes one line for each goal, with its system, kind, verdict and sizes. A trace follows with one line for each step
+/// and the components that moved, and a summary line comes last. The output is the same on every run, unless it is
+/// verbose.
+void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
+
+/// Writes the JSON object of docs/schema.json. Times and memory are in `run` only.
+void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
+               llvm::raw_ostream &os);
+
+/// Writes a single result of that object, for embedding in other JSON.
+void writeJson(const Answer &result, llvm::json::OStream &json);
+/// Writes variables and their values, as the results have them.
+void writeJson(llvm::ArrayRef<Valuation> values, llvm::json::OStream &json);
+
+/// Writes a whole output in JSON: an object that names the tool and its version, and then has these members.
+void writeDocument(llvm::raw_ostream &os, llvm::function_ref<void(llvm::json::OStream &)> members);
+
+/// Writes a member that is an array of texts, which may be in any encoding.
+void writeTexts(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<std::string> texts);
+
+/// Writes a member that is an array with an object for each item.
+template <typename Range, typename Write>
+void writeObjects(llvm::json::OStream &json, llvm::StringRef key, Range &&items, Write members) {
+  json.attributeArray(key, [&] {
+    for (const auto &item : items)
+      json.object([&] { members(item); });
+  });
+}
+
+/// Writes the member `diagnostics` of the object that is being written.
+void writeDiagnostics(llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::json::OStream &json);
+/// Writes a JSON object that has members already, with `diagnostics` as one more.
+void writeWithDiagnostics(llvm::StringRef object, llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::raw_ostream &os);
+
+void writeStatisticsText(llvm::ArrayRef<DefinitionStatistics> rows, llvm::raw_ostream &os);
+void writeStatisticsJson(llvm::StringRef file, llvm::ArrayRef<DefinitionStatistics> rows,
+                         llvm::ArrayRef<PlacedDiagnostic> diagnostics, llvm::raw_ostream &os);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_REPORT_REPORT_H

@@ -1,0 +1,54 @@
+//===- tenon/Services/View/ModelPage.h - What a page says about a model ---===//
+
+#ifndef TENON_SERVICES_VIEW_MODELPAGE_H
+#define TENON_SERVICES_VIEW_MODELPAGE_H
+
+#include "tenon/C/Read/CFrontend.h"
+#include "tenon/C/Repair/MutationRepair.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Services/View/Page.h"
+#include "tenon/Services/Workspace/Workspace.h"
+
+namespace tenon {
+
+struct ModelPageOptions {
+  /// A transition system with more states is left out of the page, which says so.
+  uint64_t maxStates = DefaultStates;
+  /// A larger automaton is laid out by the browser when somebody opens it. A drawing takes time quadratic in its
+  /// states.
+  uint64_t maxDrawnStates = 400;
+  /// If set, a system with data has no graph of the whole when one of its components by itself has more transitions.
+  std::optional<uint64_t> maxPartTransitions;
+  /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
+  uint64_t maxTransitions = 2'000'000;
+  std::string system;      ///< If set, the results are the default checks of this definition.
+  bool withRepairs = true; ///< Whether the repair goals are carried out.
+  RepairSettings repair;
+  seq::MutationRepairOptions mutation; ///< These apply to C programs, and to repair goals that ask for mutation.
+
+  static constexpr uint64_t DefaultStates = 100'000;
+};
+
+/// Carries out the repair goals of a model, and collects what a page shows: the `results` of Workspace::check()
+/// as `tenon check --format=json` has them; each definition as an automaton; each composite with its
+/// components; each counterexample with the states of all components after each step, replayed with
+/// Runs/Animation.h; assumptions and interfaces as automata; repairs with their diffs.
+///
+/// `file` is the model's name. Returns nullopt after errors, which are in
+/// the diagnostics. Anything that does not fit a limit is left out, and the page says why.
+std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::ArrayRef<Answer> results,
+                              const ModelPageOptions &options);
+
+struct ProgramPageOptions {
+  seq::BoundedOptions check;
+  seq::MutationRepairOptions mutation;
+};
+
+/// The same for a C program that the front end has analyzed: the verdict, the run line by line with its values, and
+/// the repairs by mutation if an execution fails.
+Page programPage(CFrontend &frontend, llvm::ArrayRef<std::string> files, const ProgramPageOptions &options,
+                 const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_VIEW_MODELPAGE_H

@@ -1,0 +1,26 @@
+//===- tenon/Services/Workspace/Engines.h - The table of engines ----------===//
+
+#ifndef TENON_SERVICES_WORKSPACE_ENGINES_H
+#define TENON_SERVICES_WORKSPACE_ENGINES_H
+
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Search/Walk.h"
+#include "tenon/Engines/AssumeGuarantee/Verifier.h"
+#include "tenon/Engines/Interface/InterfaceGoals.h"
+
+namespace tenon {
+
+/// What tunes single engines. Nothing here turns one verdict into the opposite one.
+struct EngineOptions {
+  SearchOptions search = {};
+  VerifyOptions rules = {};
+  InterfaceOptions interface = {};
+  uint64_t seed = DefaultSeed; ///< Of random walks.
+};
+
+/// All engines of Tenon, with their turns in `auto`.
+std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options = {});
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_WORKSPACE_ENGINES_H

@@ -1,1 +1,0 @@
-tenon_add_library(Behavior OPTIMIZE 2 DEPENDS Support Sema Lts Program Lower Explore)

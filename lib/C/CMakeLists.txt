@@ -1,0 +1,4 @@
+# Programs in C, which share only terms, the solver and reports with models.
+add_subdirectory(Read)
+add_subdirectory(Run)
+add_subdirectory(Repair)

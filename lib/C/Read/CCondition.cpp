@@ -1,0 +1,168 @@
+//===- CCondition.cpp - The expression of an #if --------------------------===//
+
+#include "CPreprocessor.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/APSInt.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon {
+
+namespace {
+
+/// All numbers have 64 bits, with or without a sign. `isUsed` is false in an operand that C does not evaluate.
+class CConditionReader {
+public:
+  CConditionReader(llvm::ArrayRef<CToken> tokens, llvm::SMRange directive, DiagnosticEngine &engine)
+      : rest(tokens), where(directive), diagnostics(engine) {}
+
+  bool run() {
+    Value value = expression(0, true);
+    if (!rest.empty())
+      value = unexpected();
+    return !hasFailed && !value.isZero();
+  }
+
+private:
+  using Value = llvm::APSInt;
+
+  Value fail(llvm::SMRange place, const llvm::Twine &message) {
+    if (!std::exchange(hasFailed, true))
+      diagnostics.error(place, message);
+    rest = {};
+    return Value::get(0);
+  }
+  Value unexpected() {
+    return rest.empty() ? fail(where, "the condition of this directive is not complete")
+                        : fail(rest.front().source.range, "unexpected `" + rest.front().text + "` in the condition");
+  }
+  bool take(llvm::StringRef text) {
+    bool isThere = !rest.empty() && rest.front().text == text;
+    rest = rest.drop_front(isThere);
+    return isThere;
+  }
+  static void convert(Value &a, Value &b) {
+    a.setIsUnsigned(a.isUnsigned() || b.isUnsigned());
+    b.setIsUnsigned(a.isUnsigned());
+  }
+
+  static constexpr unsigned UnaryBinding = 11;
+  static unsigned bindingOf(llvm::StringRef op) {
+    return WordSwitch<unsigned>(op)
+        .on({"||"}, 1)
+        .on({"&&"}, 2)
+        .on({"|"}, 3)
+        .on({"^"}, 4)
+        .on({"&"}, 5)
+        .on({"==", "!="}, 6)
+        .on({"<", "<=", ">", ">="}, 7)
+        .on({"<<", ">>"}, 8)
+        .on({"+", "-"}, 9)
+        .on({"*", "/", "%"}, 10)
+        .otherwise(0);
+  }
+
+  /// Reads the operators that bind more tightly than `outer`.
+  Value expression(unsigned outer, bool isUsed) {
+    llvm::SaveAndRestore nested(depth, depth + 1);
+    if (depth > MaxNesting)
+      return fail(where, "the condition of this directive is nested too deeply");
+    Value left = operand(isUsed);
+    while (!rest.empty() && bindingOf(rest.front().text) > outer) {
+      const CToken &op = rest.front();
+      rest = rest.drop_front();
+      bool isDecided = op.text == (left.isZero() ? "&&" : "||");
+      left = apply(op, left, expression(bindingOf(op.text), isUsed && !isDecided), isUsed);
+    }
+    if (outer > 0 || !take("?"))
+      return left;
+    Value yes = expression(0, isUsed && !left.isZero());
+    Value no = take(":") ? expression(0, isUsed && left.isZero()) : unexpected();
+    convert(yes, no);
+    return left.isZero() ? no : yes;
+  }
+
+  Value apply(const CToken &token, Value a, Value b, bool isUsed) {
+    llvm::StringRef op = token.text;
+    bool isShift = op == "<<" || op == ">>", isDivision = op == "/" || op == "%";
+    if (!isShift)
+      convert(a, b);
+    if ((isShift && b.uge(64)) || (isDivision && b.isZero()))
+      return isUsed ? fail(token.source.range, isShift ? "this shift is out of range" : "division by 0") : a;
+    if (auto count = static_cast<unsigned>(b.getZExtValue()); isShift)
+      return op == "<<" ? a << count : a >> count;
+    if (isDivision)
+      return op == "/" ? a / b : a % b;
+    bool truth = llvm::StringSwitch<bool>(op)
+                     .Case("||", a != 0 || b != 0)
+                     .Case("&&", a != 0 && b != 0)
+                     .Case("==", a == b)
+                     .Case("!=", a != b)
+                     .Case("<", a < b)
+                     .Case("<=", a <= b)
+                     .Case(">", a > b)
+                     .Default(a >= b);
+    return llvm::StringSwitch<Value>(op)
+        .Case("|", a | b)
+        .Case("^", a ^ b)
+        .Case("&", a & b)
+        .Case("+", a + b)
+        .Case("-", a - b)
+        .Case("*", a * b)
+        .Default(Value::get(truth));
+  }
+
+  Value operand(bool isUsed) {
+    if (take("!"))
+      return Value::get(expression(UnaryBinding, isUsed).isZero());
+    if (take("-"))
+      return -expression(UnaryBinding, isUsed);
+    if (take("~"))
+      return ~expression(UnaryBinding, isUsed);
+    if (take("+"))
+      return expression(UnaryBinding, isUsed);
+    if (take("(")) {
+      Value inner = expression(0, isUsed);
+      return take(")") ? inner : unexpected();
+    }
+    std::optional<Value> value = rest.empty() ? std::nullopt : literal(rest.front().text);
+    if (!value)
+      return unexpected();
+    rest = rest.drop_front();
+    return *value;
+  }
+
+  static std::optional<Value> literal(llvm::StringRef text) {
+    uint64_t bits = 0;
+    if (llvm::isAlpha(text.front()) || text.front() == '_')
+      return Value::get(0);
+    if (!text.rtrim("uUlL").getAsInteger(0, bits))
+      return Value(llvm::APInt(64, bits), text.contains_insensitive('u') || bits > INT64_MAX);
+    if (!text.consume_front("'") || !text.consume_back("'"))
+      return std::nullopt;
+    if (!text.consume_front("\\"))
+      return text.size() == 1 ? std::optional(Value::get(static_cast<int8_t>(text[0]))) : std::nullopt;
+    if (size_t i = llvm::StringRef("abfnrtv\\'\"?").find(text); text.size() == 1 && i != llvm::StringRef::npos)
+      return Value::get("\a\b\f\n\r\t\v\\'\"?"[i]);
+    unsigned radix = text.consume_front("x") ? 16 : 8;
+    return text.getAsInteger(radix, bits) ? std::nullopt : std::optional(Value::get(static_cast<int8_t>(bits)));
+  }
+
+  llvm::ArrayRef<CToken> rest;
+  llvm::SMRange where;
+  DiagnosticEngine &diagnostics;
+  unsigned depth = 0;
+  bool hasFailed = false;
+};
+
+} // namespace
+
+bool isTrueCondition(llvm::ArrayRef<CToken> tokens, llvm::SMRange where, DiagnosticEngine &diagnostics) {
+  return CConditionReader(tokens, where, diagnostics).run();
+}
+
+} // namespace tenon

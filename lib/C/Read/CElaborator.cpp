@@ -1,0 +1,1504 @@
+//===- CElaborator.cpp - The AST of C to a sequential program -------------===//
+
+#include "CElaborator.h"
+
+#include "CLibrary.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+#include "tenon/Support/Portable.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq {
+
+using TypeKind = ObjectType::Kind;
+
+//===----------------------------------------------------------------------===//
+// Names
+//===----------------------------------------------------------------------===//
+
+CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
+  for (Scope &scope : llvm::reverse(scopes))
+    if (auto found = scope.find(name); found != scope.end())
+      return &found->second;
+  if (isLibrary) {
+    auto found = libraryGlobals.find(name);
+    return found == libraryGlobals.end() ? nullptr : &found->second;
+  }
+  if (file < statics.size())
+    if (auto found = statics[file].find(name); found != statics[file].end())
+      return &found->second;
+  auto found = globals.find(name);
+  return found == globals.end() ? nullptr : &found->second;
+}
+
+/// An `extern` declaration or a prototype means what the file has declared `static`, if there is such a thing.
+CElaborator::Scope &CElaborator::linkedScope(llvm::StringRef name) {
+  auto own = statics[file].find(name);
+  return own != statics[file].end() && own->second.kind != Symbol::Kind::Constant ? statics[file] : globals;
+}
+
+void CElaborator::bind(Scope &scope, const ast::CName &name, const Symbol &symbol) {
+  auto [entry, isNew] = scope.insert({name.name, symbol});
+  if (isNew)
+    return;
+  if (symbol.kind != Symbol::Kind::Bad && entry->second.kind != Symbol::Kind::Bad)
+    diagnostics.error(name.source.range, "`" + name.name + "` is declared twice")
+        .note(entry->second.range, "it is declared here, too");
+  entry->second = symbol;
+}
+
+llvm::StringRef CElaborator::suggestion(llvm::StringRef name) const {
+  llvm::StringRef nearest;
+  unsigned best = static_cast<unsigned>(name.size()) / 3 + 2;
+  auto look = [&](const Scope &scope) {
+    for (const auto &entry : scope)
+      if (unsigned distance = name.edit_distance(entry.getKey(), true, best);
+          distance < best || (distance == best && !nearest.empty() && entry.getKey() < nearest)) {
+        best = distance;
+        nearest = entry.getKey();
+      }
+  };
+  for (const Scope &scope : scopes)
+    look(scope);
+  if (file < statics.size())
+    look(statics[file]);
+  look(globals);
+  return nearest;
+}
+
+//===----------------------------------------------------------------------===//
+// Variables
+//===----------------------------------------------------------------------===//
+
+void CElaborator::setType(VarId id, TypeId type) {
+  Variable &variable = program.variables[id];
+  const ObjectType &info = program.types[type];
+  variable.type = valueType(program.innermost(type));
+  if (info.kind == TypeKind::Scalar)
+    return;
+  variable.layout = type;
+  variable.length = static_cast<uint64_t>(info.cells);
+  variable.isArray = is(info.element, TypeKind::Scalar);
+  variable.isAggregate = !variable.isArray;
+}
+
+VarId CElaborator::addVariable(TypeId type, const ast::CName &name) {
+  auto id = static_cast<VarId>(program.variables.size());
+  Variable &variable = program.variables.emplace_back();
+  variable.name = name.name.empty() ? "#" + std::to_string(++hidden) : name.name.str();
+  variable.isHidden = name.name.empty() || isLibrary;
+  variable.function = function;
+  variable.range = shown(name.source).range;
+  setType(id, type);
+  noteFloating(variable.type, variable.range);
+  return id;
+}
+
+VarId CElaborator::temporary(TypeId type) {
+  VarId id = addVariable(type, {});
+  if (function != None) {
+    temporaries.push_back(add(StmtKind::Declare, {}));
+    program.stmts.back().variable = id;
+  }
+  return id;
+}
+
+StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
+  const Variable &variable = program.variables[id];
+  StmtId made = add(kind, variable.range);
+  program.stmts[made].variable = id;
+  if (variable.cells() > 0 && variable.cells() <= MostArbitraryCells) {
+    program.stmts[made].input = static_cast<InputId>(program.inputs.size());
+    program.inputs.push_back({variable.name, variable.type, variable.isScalar() ? None : id, variable.range});
+  } else if (kind == StmtKind::Arbitrary) {
+    diagnostics.error(variable.range, "`" + variable.name + "` is too large to take arbitrary values");
+  }
+  for (int64_t i = 0; kind == StmtKind::Arbitrary && i < std::min(variable.cells(), MostArbitraryCells); ++i)
+    if (program.cellType(variable, i).isPointer()) {
+      diagnostics.error(variable.range, "it is not known what `" + program.cellName(variable, i) + "` points to")
+          .note("write a `main` that says so");
+      break;
+    }
+  return made;
+}
+
+void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &item) {
+  Symbol symbol;
+  symbol.range = item.name.source.range;
+  symbol.isConst = item.type.isConst;
+  Scope &scope = isLibrary ? libraryGlobals : declaration.isStatic ? statics[file] : linkedScope(item.name.name);
+  bool mayBeIncomplete = item.type.kind == ast::CType::Kind::Struct && !item.initial;
+  TypeId type = mayBeIncomplete ? resolve(item.type) : declaredType(item);
+  if (type == None)
+    return bind(scope, item.name, symbol);
+  llvm::SaveAndRestore outer(function, None);
+  auto known = scope.find(item.name.name);
+  if (known != scope.end() && known->second.kind == Symbol::Kind::Variable) {
+    symbol.id = known->second.id;
+    TypeId before = whole(symbol.id).type;
+    int64_t cells = program.types[type].cells, cellsBefore = program.types[before].cells;
+    bool isSame = isCompatible(before, type) &&
+                  program.variables[symbol.id].type.isSigned == valueType(program.innermost(type)).isSigned;
+    llvm::StringRef clash = !isSame                                        ? "is declared with another type"
+                            : cells && cellsBefore && cells != cellsBefore ? "is declared with another size"
+                            : item.initial && !program.variables[symbol.id].initial.empty() ? "has two initial values"
+                                                                                            : "";
+    if (!clash.empty()) {
+      diagnostics.error(symbol.range, "`" + item.name.name + "` " + clash)
+          .note(known->second.range, "it is declared here, too");
+      return;
+    }
+    if (cells || (!cellsBefore && !declaration.isExtern))
+      setType(symbol.id, type);
+  } else {
+    symbol.kind = Symbol::Kind::Variable;
+    symbol.id = addVariable(type, item.name);
+    bind(scope, item.name, symbol);
+  }
+  isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
+  initializeStatic(symbol.id, item.initial);
+  if (outer.get() == None && !isLibrary)
+    program.variables[symbol.id].declared.push_back(symbol.range);
+}
+
+void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
+  defineTypes(declaration, nullptr);
+  for (const ast::CDeclarator &item : declaration.items)
+    declareGlobal(declaration, item);
+}
+
+void CElaborator::checkGlobalSizes() {
+  for (auto [id, isDefined] : isDefinedGlobal) {
+    const Variable &variable = program.variables[id];
+    if (variable.cells() != 0)
+      continue;
+    if (!is(variable.layout, TypeKind::Struct))
+      diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
+    else if (isDefined || variable.isAddressed)
+      hasSize(variable.layout, variable.range);
+    else // Nothing uses it, but every object needs a cell.
+      setType(id, arrayOf(typeFor(ScalarType::character()), 1));
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Functions
+//===----------------------------------------------------------------------===//
+
+/// The tasks of SV-COMP define these functions to say what has to hold, so a repair leaves them and their arguments
+/// alone.
+static bool isClaimHelper(llvm::StringRef name) {
+  return llvm::is_contained({"__VERIFIER_assert", "assume_abort_if_not", "reach_error"}, name);
+}
+
+static bool isSameType(const ast::CType &a, const ast::CType &b) {
+  bool isVoid = a.kind == ast::CType::Kind::Void;
+  return a.kind == b.kind &&
+         (isVoid || a.enumeration || b.enumeration || (a.width == b.width && a.isSigned == b.isSigned));
+}
+
+void CElaborator::declareFunction(const ast::CFunction &declared) {
+  Symbol symbol;
+  symbol.kind = Symbol::Kind::Function;
+  symbol.range = declared.name.source.range;
+  Scope &scope = declared.isStatic ? statics[file] : linkedScope(declared.name.name);
+  auto known = scope.find(declared.name.name);
+  if (known != scope.end() && known->second.kind == Symbol::Kind::Function) {
+    Callable &callable = callables[known->second.id];
+    callable.declared.push_back(symbol.range);
+    const ast::CFunction &before = callable.declaration;
+    if (callable.isDefined && declared.body)
+      diagnostics.error(symbol.range, "`" + declared.name.name + "` is defined twice")
+          .note(known->second.range, "it is defined here, too");
+    bool bothKnown = before.hasParameters && declared.hasParameters;
+    bool isSame = before.isBad || declared.isBad ||
+                  (isSameType(before.result, declared.result) &&
+                   (!bothKnown || before.parameters.size() == declared.parameters.size()));
+    if (!isSame)
+      diagnostics.error(symbol.range, "`" + declared.name.name + "` is declared with another type")
+          .note(known->second.range, "it is declared here, too");
+    if (declared.body && !callable.isDefined) {
+      callable.declaration = declared;
+      callable.isDefined = true;
+      callable.file = file;
+      known->second.range = symbol.range;
+    }
+    return;
+  }
+  symbol.id = static_cast<uint32_t>(callables.size());
+  Callable callable;
+  callable.declaration = declared;
+  callable.isDefined = declared.body != nullptr;
+  callable.file = file;
+  callable.declared.push_back(symbol.range);
+  callables.push_back(callable);
+  bind(scope, declared.name, symbol);
+}
+
+void CElaborator::resolveSignature(Callable &callable) {
+  callable.id = static_cast<FunctionId>(program.functions.size());
+  program.functions.emplace_back();
+  llvm::SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
+  callable.result = resolve(callable.declaration.result);
+  if (callable.result != None && !is(callable.result, TypeKind::Void) &&
+      !hasSize(callable.result, callable.declaration.result.range))
+    callable.result = None;
+  for (const ast::CDeclarator &formal : callable.declaration.parameters)
+    callable.parameters.push_back(parameterType(formal.type, nullptr));
+}
+
+/// Gives the statements that compute the lengths in their types.
+std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared) {
+  std::vector<StmtId> items;
+  for (const ast::CDeclarator &formal : declared.parameters) {
+    Symbol symbol;
+    symbol.range = formal.name.source.range;
+    if (TypeId type = parameterType(formal.type, &items); hasSize(type, symbol.range)) {
+      symbol.kind = Symbol::Kind::Variable;
+      symbol.id = addVariable(type, formal.name);
+      program.functions[function].parameters.push_back(symbol.id);
+    }
+    if (!formal.name.name.empty())
+      bind(scopes.back(), formal.name, symbol);
+  }
+  return items;
+}
+
+/// A parameter that is an object becomes a local variable, so that calls pass nothing but scalars.
+void CElaborator::copyParameters(std::vector<StmtId> &items) {
+  UnitScope scope(*this, None);
+  for (VarId &parameter : program.functions[function].parameters) {
+    if (!program.variables[parameter].isObject())
+      continue;
+    Place local = whole(parameter);
+    items.push_back(add(StmtKind::Declare, {}));
+    program.stmts.back().variable = parameter;
+    parameter = addVariable(typeFor(ScalarType::integer()), {});
+    program.variables[parameter].type = valueType(local.type);
+    program.variables[parameter].name = program.variables[local.variable].name;
+    unit = newUnit(UnitKind::Assignment, {}, true);
+    ExprId given = make(Op::Variable, valueType(local.type), {}, {});
+    program.exprs[given].variable = parameter;
+    items.push_back(evaluation(assign(local, given, &nowhere), {}));
+  }
+}
+
+/// In the tasks of SV-COMP, to call one of these is the error. Their bodies only say what a compiled task does then.
+static constexpr llvm::StringLiteral ErrorFunctions[] = {"reach_error", "__VERIFIER_error", "__assert_fail"};
+
+static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
+  return expr && (expr->name == name ||
+                  llvm::any_of(expr->operands, [&](const ast::CExpr *part) { return mentions(part, name); }));
+}
+
+static bool namesFailure(const ast::CStmt *stmt) {
+  auto isNamed = [&](llvm::StringRef name) { return mentions(stmt->expr, name); };
+  return stmt && (isNamed("assert") || llvm::any_of(ErrorFunctions, isNamed) || namesFailure(stmt->first) ||
+                  namesFailure(stmt->second) || llvm::any_of(stmt->items, namesFailure));
+}
+
+/// The assertion that a call of the function stands for, whatever its body does, or None. A `__VERIFIER_assert` that
+/// reports its failure needs none.
+StmtId CElaborator::claimOfCall(const ast::CFunction &declared) {
+  bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
+  if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
+                   declared.parameters.front().name.name.empty() || namesFailure(declared.body)))
+    return None;
+  llvm::SaveAndRestore isFixed(inClaim, true);
+  ast::CExpr claimed;
+  claimed.source = claimed.mark = declared.name.source;
+  ExprId test = None;
+  if (isError) {
+    UnitScope scope(*this, newUnit(UnitKind::Condition, claimed.source.range, true));
+    test = truth(number(0, ScalarType::integer(), &claimed, true));
+  } else {
+    claimed.kind = ast::CExpr::Kind::Name;
+    claimed.name = declared.parameters.front().name.name;
+    test = condition(&claimed, UnitKind::Condition, true);
+  }
+  if (test == None)
+    return None;
+  // It stands where the body begins, which is where most bodies fail by themselves.
+  llvm::ArrayRef<const ast::CStmt *> items = declared.body->items;
+  StmtId id = add(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
+  program.stmts[id].expr = test;
+  return id;
+}
+
+void CElaborator::defineFunction(uint32_t number) {
+  const Callable &callable = callables[number];
+  const ast::CFunction &declared = callable.declaration;
+  file = callable.file;
+  caller = number;
+  function = callable.id;
+  instance = callable.instance;
+  llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
+  llvm::SaveAndRestore isFixed(inClaim, isClaimHelper(declared.name.name));
+  undeclared.clear();
+  scopes.assign(1, Scope());
+  std::vector<StmtId> prologue = defineParameters(declared);
+  Function &result = program.functions[function];
+  result.name = declared.name.name.str();
+  result.isLibrary = isLibrary;
+  result.range = shown(declared.name.source).range;
+  result.declared = callable.declared;
+  if (callable.result != None && !is(callable.result, TypeKind::Void)) {
+    result.result = valueType(callable.result);
+    // The caller has the room for a struct, and passes its address last.
+    TypeId type = result.result->isStruct ? typeFor(ScalarType::pointer(callable.result)) : callable.result;
+    if (result.result->isStruct)
+      result.parameters.push_back(addVariable(type, {}));
+    result.resultVariable = addVariable(type, {declared.name.name, {}});
+    program.variables.back().isHidden = true;
+  }
+  if (StmtId claim = isLibrary ? None : claimOfCall(declared); claim != None)
+    prologue.push_back(claim);
+  StmtId body = block(declared.body);
+  std::vector<StmtId> first = std::exchange(temporaries, {});
+  copyParameters(first);
+  llvm::append_range(first, prologue);
+  std::vector<StmtId> &items = program.stmts[body].items;
+  items.insert(items.begin(), first.begin(), first.end());
+  program.functions[function].body = body;
+  scopes.clear();
+  function = None;
+  caller = None;
+}
+
+//===----------------------------------------------------------------------===//
+// The whole program
+//===----------------------------------------------------------------------===//
+
+void CElaborator::declareAll(const ast::CFile &source) {
+  statics.emplace_back();
+  for (const ast::CExternal &item : source.items) {
+    if (item.function)
+      declareFunction(*item.function);
+    if (item.declaration)
+      declareGlobals(*item.declaration);
+  }
+}
+
+/// Its parameters have arbitrary values, and so have the variables that no file defines.
+void CElaborator::makeEntry(Callable &callable) {
+  program.entry = callable.id;
+  file = callable.file;
+  auto isUsed = [&](VarId id) {
+    return llvm::any_of(program.exprs, [&](const Expr &use) { return use.variable == id; });
+  };
+  std::vector<StmtId> items;
+  for (auto [id, isDefined] : isDefinedGlobal)
+    if (!isDefined && isUsed(id))
+      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+  auto pointToNew = [&](VarId parameter, TypeId type, const ast::CName &name) {
+    VarId object = addVariable(type, name);
+    UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
+    ScalarType pointer = program.variables[parameter].type;
+    ExprId given = make(Op::Assign, pointer, {}, {}, address(whole(object), pointer, &nowhere));
+    program.exprs[given].variable = parameter;
+    items.push_back(evaluation(given, {}));
+    return object;
+  };
+  const std::vector<VarId> parameters = program.functions[program.entry].parameters;
+  for (auto [formal, id] : llvm::zip(callable.declaration.parameters, parameters)) {
+    ScalarType type = program.variables[id].type;
+    if (!type.isPointer()) {
+      items.push_back(arbitrary(id, StmtKind::Arbitrary));
+    } else if (type.isStruct || formal.type.size) {
+      if (TypeId object = resolve(formal.type); object != None)
+        items.push_back(arbitrary(pointToNew(id, object, formal.name), StmtKind::Arbitrary));
+    } else if (spell(type.pointee) != "char *") {
+      diagnostics.error(formal.name.source.range, "the size of `" + formal.name.name +
+                                                      "` is not known: nothing calls `" +
+                                                      callable.declaration.name.name + "`");
+    } else if (isUsed(id)) {
+      pointToNew(id, arrayOf(type.pointee, 1), {});
+      if (readsStrings.isValid())
+        diagnostics.error(readsStrings, "the arguments of a program are outside the subset of C: `" + formal.name.name +
+                                            "` can only be passed on");
+    }
+  }
+  if (is(callable.result, TypeKind::Struct))
+    pointToNew(parameters.back(), callable.result, {});
+  program.start = sequence(std::move(items));
+}
+
+void CElaborator::chooseEntry() {
+  std::vector<Callable *> candidates;
+  for (Callable &callable : callables) {
+    if (!callable.isDefined || callable.isLibrary)
+      continue;
+    if (callable.declaration.name.name == "main")
+      return makeEntry(callable);
+    if (!callable.isCalled)
+      candidates.push_back(&callable);
+  }
+  if (candidates.size() == 1)
+    return makeEntry(*candidates.front());
+  if (candidates.empty())
+    diagnostics.error(llvm::SMRange(), "there is no function to start with: `main` is missing");
+  else
+    diagnostics.error(candidates[1]->declaration.name.source.range,
+                      "it is not clear where the program starts: `main` is missing, and nothing calls `" +
+                          candidates[0]->declaration.name.name + "` or `" + candidates[1]->declaration.name.name + "`");
+}
+
+void CElaborator::run(const std::deque<ast::CFile> &files) {
+  for (const ast::CFile &source : files) {
+    file = statics.size();
+    declareAll(source);
+  }
+  // The functions of the library join the list when they are first called.
+  for (uint32_t i = 0; i < callables.size(); ++i) // NOLINT(modernize-loop-convert)
+    if (callables[i].isDefined && !callables[i].isLibrary) {
+      file = callables[i].file;
+      resolveSignature(callables[i]);
+    }
+  for (uint32_t i = 0; i < callables.size(); ++i)
+    if (callables[i].isDefined)
+      defineFunction(i);
+  checkGlobalSizes();
+  if (wideToVoid.isValid() && voidToBytes.isValid())
+    diagnostics.error(voidToBytes, "the bytes of other types are outside the subset of C")
+        .note(wideToVoid, "a `void *` may come from here");
+  if (program.isMath && program.floating.isValid())
+    diagnostics.error(program.floating, "floating point numbers are outside the subset of C with `--int=math`");
+  if (!diagnostics.hasErrors())
+    chooseEntry();
+}
+
+//===----------------------------------------------------------------------===//
+// Statements of C
+//===----------------------------------------------------------------------===//
+
+StmtId CElaborator::add(StmtKind kind, llvm::SMRange range) {
+  Stmt result;
+  result.kind = kind;
+  result.range = isLibrary ? llvm::SMRange() : range;
+  program.stmts.push_back(std::move(result));
+  return static_cast<StmtId>(program.stmts.size() - 1);
+}
+
+StmtId CElaborator::evaluation(ExprId expr, llvm::SMRange range) {
+  if (expr == None)
+    return None;
+  StmtId id = add(StmtKind::Evaluate, range);
+  program.stmts[id].expr = expr;
+  return id;
+}
+
+ExprId CElaborator::condition(const ast::CExpr *expr, UnitKind kind, bool isFixed) {
+  UnitScope scope(*this, newUnit(kind, expr->source.range, isFixed));
+  ExprId result = operand(expr, false);
+  return result;
+}
+
+StmtId CElaborator::sequence(std::vector<StmtId> items, llvm::SMRange range) {
+  llvm::erase(items, None);
+  StmtId id = add(StmtKind::Block, range);
+  program.stmts[id].items = std::move(items);
+  return id;
+}
+
+/// `items` come first.
+StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
+  scopes.emplace_back();
+  for (const ast::CStmt *item : stmt->items)
+    if (item->kind == ast::CStmt::Kind::Label)
+      labelsAhead[item->label] = labels[item] = add(StmtKind::Label, item->range);
+  for (const ast::CStmt *item : stmt->items) {
+    if (item->kind == ast::CStmt::Kind::Declare)
+      declare(item->declaration, items);
+    else if (StmtId made = item->first ? innerStatement(item) : statement(item); made != None)
+      items.push_back(made);
+  }
+  scopes.pop_back();
+  // A variable exists even if a jump passes its declaration.
+  auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
+  auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
+  std::stable_partition(items.begin(), end, [&](StmtId id) {
+    const Stmt &item = program.stmts[id];
+    if (item.kind == StmtKind::Declare && item.expr != None)
+      diagnostics.error(item.range,
+                        "an array of variable length before a label of its block is outside the subset of C");
+    return item.kind == StmtKind::Declare;
+  });
+  return sequence(std::move(items), stmt->range);
+}
+
+StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
+  StmtId id = add(StmtKind::Goto, range);
+  program.stmts[id].label = label;
+  return id;
+}
+
+/// The value is compared with one case after the other.
+StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
+  ExprId given = integral(numeric(stmt->expr), stmt->expr);
+  given = given == None ? number(0, ScalarType::integer(), &nowhere, true) : promoted(given);
+  Place chosen = whole(temporary(typeFor(node(given).type)));
+  std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
+  llvm::SaveAndRestore outer(switchEnd, add(StmtKind::Label, {}));
+  StmtId otherwise = switchEnd;
+  llvm::SaveAndRestore outerCases(cases, Cases());
+  for (const ast::CStmt *item : stmt->first->items) {
+    if (item->kind != ast::CStmt::Kind::Case)
+      continue;
+    StmtId label = labels[item] = add(StmtKind::Label, item->range);
+    if (!item->expr) {
+      otherwise = label;
+      continue;
+    }
+    unit = newUnit(UnitKind::Condition, item->range, true);
+    SourceSpan source;
+    source.range = {item->range.Start, item->expr->source.range.End};
+    ExprId test = make(Op::Equal, ScalarType::truth(), source, source,
+                       {read(chosen, &nowhere), number(0, valueType(chosen.type), &nowhere, true)});
+    cases.nodes[item] = node(test).operands[1];
+    StmtId leap = goTo(label, {});
+    items.push_back(add(StmtKind::If, item->range));
+    program.stmts.back().expr = test;
+    program.stmts.back().first = leap;
+  }
+  items.push_back(goTo(otherwise, {}));
+  if (stmt->first->kind != ast::CStmt::Kind::Block)
+    diagnostics.error(stmt->range, "`switch` without braces is outside the subset of C");
+  return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
+}
+
+/// The value of a case can depend on declarations before it within the `switch`.
+void CElaborator::evaluateCase(const ast::CStmt *stmt) {
+  ExprId id = cases.nodes.lookup(stmt);
+  std::optional<int64_t> wanted = constantValue(stmt->expr, "a case", typeFor(node(id).type));
+  if (wanted && !cases.seen.insert(*wanted).second)
+    error(stmt->expr, "this case is there twice");
+  program.exprs[id].constant = wanted.value_or(0);
+}
+
+/// An `if`, a `switch`, a loop and the statements within them are scopes, even without braces.
+StmtId CElaborator::innerStatement(const ast::CStmt *stmt) {
+  scopes.emplace_back();
+  StmtId id = statement(stmt);
+  scopes.pop_back();
+  return id;
+}
+
+StmtId CElaborator::statement(const ast::CStmt *stmt) {
+  switch (stmt->kind) {
+  case ast::CStmt::Kind::Block:
+    return block(stmt);
+  case ast::CStmt::Kind::Declare: {
+    // As the body of an `if`: in no block.
+    std::vector<StmtId> items;
+    StmtId id = add(StmtKind::Block, stmt->range);
+    declare(stmt->declaration, items);
+    program.stmts[id].items = std::move(items);
+    return id;
+  }
+  case ast::CStmt::Kind::Expression:
+    return expressionStatement(stmt->expr, stmt->range);
+  case ast::CStmt::Kind::If: {
+    StmtId id = add(StmtKind::If, stmt->expr->source.range);
+    ExprId test = condition(stmt->expr, UnitKind::Condition);
+    StmtId first = innerStatement(stmt->first), second = stmt->second ? innerStatement(stmt->second) : None;
+    program.stmts[id].expr = test;
+    program.stmts[id].first = first;
+    program.stmts[id].second = second;
+    return id;
+  }
+  case ast::CStmt::Kind::While:
+  case ast::CStmt::Kind::DoWhile:
+  case ast::CStmt::Kind::For:
+    return loop(stmt);
+  case ast::CStmt::Kind::Break:
+    return switchEnd != None ? goTo(switchEnd, stmt->range) : jump(stmt, StmtKind::Break, "break");
+  case ast::CStmt::Kind::Switch:
+    return switchStatement(stmt);
+  case ast::CStmt::Kind::Goto:
+    if (labelsAhead.contains(stmt->label))
+      return goTo(labelsAhead[stmt->label], stmt->range);
+    diagnostics.error(stmt->range,
+                      "this `goto` is outside the subset of C: its label has to come later, in a block around it");
+    return None;
+  case ast::CStmt::Kind::Case:
+  case ast::CStmt::Kind::Label:
+    labelsAhead.erase(stmt->label);
+    if (cases.nodes.contains(stmt))
+      evaluateCase(stmt);
+    if (labels.contains(stmt))
+      return labels[stmt];
+    diagnostics.error(stmt->range, "a label within another statement is outside the subset of C");
+    return None;
+  case ast::CStmt::Kind::Continue:
+    return jump(stmt, StmtKind::Continue, "continue");
+  case ast::CStmt::Kind::Return:
+    return returnStatement(stmt);
+  case ast::CStmt::Kind::Empty:
+    return None;
+  }
+  return None;
+}
+
+StmtId CElaborator::jump(const ast::CStmt *stmt, StmtKind kind, llvm::StringRef word) {
+  if (loopDepth == 0)
+    diagnostics.error(stmt->range, "`" + word + "` outside of a loop");
+  return add(kind, stmt->range);
+}
+
+StmtId CElaborator::loop(const ast::CStmt *stmt) {
+  std::vector<StmtId> items;
+  declare(stmt->declaration, items);
+  if (stmt->initial)
+    if (StmtId made = expressionStatement(stmt->initial, stmt->initial->source.range); made != None)
+      items.push_back(made);
+  StmtId id = add(StmtKind::Loop, stmt->range);
+  ExprId test = None;
+  if (stmt->kind != ast::CStmt::Kind::DoWhile && stmt->expr)
+    test = condition(stmt->expr, UnitKind::Condition);
+  llvm::SaveAndRestore outer(switchEnd, None);
+  ++loopDepth;
+  StmtId body = innerStatement(stmt->first);
+  --loopDepth;
+  if (stmt->kind == ast::CStmt::Kind::DoWhile)
+    test = condition(stmt->expr, UnitKind::Condition);
+  StmtId step = stmt->step ? expressionStatement(stmt->step, stmt->step->source.range) : None;
+  Stmt &result = program.stmts[id];
+  result.expr = test;
+  result.first = body;
+  result.second = step;
+  result.isDoWhile = stmt->kind == ast::CStmt::Kind::DoWhile;
+  llvm::StringRef owner = program.functions[function].name;
+  result.isUnbounded = isLibrary && !owner.starts_with("__any") && owner != "qsort";
+  if (items.empty())
+    return id;
+  items.push_back(id);
+  StmtId all = add(StmtKind::Block, stmt->range);
+  program.stmts[all].items = std::move(items);
+  return all;
+}
+
+StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
+  StmtId id = add(StmtKind::Return, stmt->range);
+  VarId place = program.functions[function].resultVariable;
+  if (!stmt->expr || callables[caller].result == None)
+    return id;
+  if (place == None && (stmt->expr->kind == ast::CExpr::Kind::Call || program.functions[function].name == "main"))
+    return sequence({expressionStatement(stmt->expr, stmt->range), id});
+  if (place == None) {
+    diagnostics.error(stmt->expr->source.range,
+                      "`" + program.functions[function].name + "` is `void`: it gives back no value");
+    return id;
+  }
+  UnitScope scope(*this, newUnit(UnitKind::Returned, stmt->expr->source.range));
+  TypeId type = callables[caller].result;
+  ExprId result = valueAs(stmt->expr, valueType(type));
+  if (result != None && is(type, TypeKind::Struct))
+    result = assign({type, None, None, read(whole(program.functions[function].parameters.back()), &nowhere)}, result,
+                    stmt->expr);
+  program.stmts[id].expr = result;
+  program.stmts[id].variable = place;
+  return id;
+}
+
+//===----------------------------------------------------------------------===//
+// Expressions as statements
+//===----------------------------------------------------------------------===//
+
+StmtId CElaborator::claim(const ast::CExpr *call, bool isAssert, llvm::SMRange range) {
+  bool hasReason = call->operands.size() == 2 && call->name == "__CPROVER_assert";
+  if (call->operands.size() != 1 && !hasReason) {
+    diagnostics.error(call->mark.range, "`" + call->name + "` has one condition");
+    return None;
+  }
+  llvm::SaveAndRestore isFixed(inClaim, true);
+  ExprId test = condition(call->operands[0], UnitKind::Condition, true);
+  if (test == None)
+    return None;
+  StmtId id = add(isAssert ? StmtKind::Assert : StmtKind::Assume, range);
+  program.stmts[id].expr = test;
+  return id;
+}
+
+/// `strcpy(array, nondet())`
+StmtId CElaborator::arbitraryString(const ast::CExpr *call, llvm::SMRange range) {
+  const ast::CExpr *array = call->operands[0];
+  UnitScope scope(*this, newUnit(UnitKind::Argument, array->source.range, true));
+  ExprId pointer = valueAs(array, ScalarType::pointer(typeFor(ScalarType::character())));
+  if (pointer == None)
+    return None;
+  if (array->kind != ast::CExpr::Kind::Name || !find(array->name)) {
+    error(array, "this argument must be the name of an array of characters");
+    return None;
+  }
+  StmtId id = add(StmtKind::ArbitraryString, range);
+  program.stmts[id].expr = pointer;
+  program.stmts[id].input = static_cast<InputId>(program.inputs.size());
+  program.inputs.push_back({array->name.str(), ScalarType::character(), find(array->name)->id, array->source.range});
+  return id;
+}
+
+void CElaborator::discard(const ast::CExpr *expr) {
+  discarded.insert(expr);
+  if (expr->kind == ast::CExpr::Kind::Comma || expr->kind == ast::CExpr::Kind::Conditional)
+    for (const ast::CExpr *part : expr->operands.drop_front())
+      discard(part);
+}
+
+StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange range) {
+  using E = ast::CExpr::Kind;
+  if (expr->kind == E::Comma) {
+    StmtId first = expressionStatement(expr->operands[0], expr->operands[0]->source.range);
+    StmtId second = expressionStatement(expr->operands[1], expr->operands[1]->source.range);
+    StmtId id = add(StmtKind::Block, range);
+    for (StmtId item : {first, second})
+      if (item != None)
+        program.stmts[id].items.push_back(item);
+    return id;
+  }
+  if (expr->kind == E::Cast && expr->type.kind == ast::CType::Kind::Void)
+    return expressionStatement(expr->operands[0], range);
+  // The preprocessor of GCC makes such a block of `assert`.
+  if (expr->kind == E::Block) {
+    llvm::SaveAndRestore isFixed(inClaim, true);
+    return block(expr->body);
+  }
+  // `(void)x;` only keeps the compiler quiet.
+  if (expr->kind == E::Name && find(expr->name))
+    return None;
+  if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
+    return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
+  if (expr->kind == E::Call) {
+    Symbol *symbol = find(expr->name);
+    bool isDefined = symbol && symbol->kind == Symbol::Kind::Function && callables[symbol->id].isDefined;
+    if (!isDefined) {
+      bool isAssert = llvm::is_contained({"assert", "__CPROVER_assert", "__VERIFIER_assert"}, expr->name);
+      bool isAssume =
+          llvm::is_contained({"assume", "__CPROVER_assume", "__VERIFIER_assume", "assume_abort_if_not"}, expr->name);
+      if (isAssert || isAssume)
+        return claim(expr, isAssert, range);
+      bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
+      if (isCopy && isProvided(expr->operands[1]->name) && nondetType(expr->operands[1]))
+        return arbitraryString(expr, range);
+      bool isUnknown = symbol && symbol->kind == Symbol::Kind::Function;
+      if (isUnknown && callables[symbol->id].declaration.result.kind == ast::CType::Kind::Void &&
+          expr->name.starts_with("nondet"))
+        return None;
+    }
+  }
+  UnitScope scope(*this, newUnit(UnitKind::Effect, expr->source.range));
+  discard(expr);
+  return evaluation(value(expr), range);
+}
+
+//===----------------------------------------------------------------------===//
+// Declarations
+//===----------------------------------------------------------------------===//
+
+void CElaborator::declare(const ast::CDeclaration &declaration, std::vector<StmtId> &items) {
+  defineTypes(declaration, &items);
+  for (const ast::CName &prototype : declaration.functions)
+    scopes.back()[prototype.name] = linkedScope(prototype.name).lookup(prototype.name);
+  for (const ast::CDeclarator &item : declaration.items)
+    declareLocal(declaration, item, items);
+}
+
+void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::CDeclarator &item,
+                               std::vector<StmtId> &items) {
+  Symbol symbol;
+  symbol.range = item.name.source.range;
+  symbol.isConst = item.type.isConst;
+  if (declaration.isExtern) {
+    // Another name for what is outside.
+    Scope &outside = linkedScope(item.name.name);
+    if (!outside.contains(item.name.name))
+      declareGlobal(declaration, item);
+    if (symbol = outside[item.name.name]; scopes.back().lookup(item.name.name).range.Start != symbol.range.Start)
+      bind(scopes.back(), item.name, symbol);
+    return;
+  }
+  TypeId type = declaredType(item, declaration.isStatic || (item.initial && item.type.size) ? nullptr : &items);
+  if (!hasSize(type, symbol.range))
+    return bind(scopes.back(), item.name, symbol);
+  VarId id = addVariable(type, item.name);
+  symbol.kind = Symbol::Kind::Variable;
+  symbol.id = id;
+  // The name is known in its own initial value, as in C.
+  bind(scopes.back(), item.name, symbol);
+  if (declaration.isStatic) {
+    program.variables[id].owner = std::exchange(program.variables[id].function, None);
+    return initializeStatic(id, item.initial);
+  }
+  bool mayBeUnset =
+      !item.initial || mentions(item.initial->value, item.name.name) || switchEnd != None || !labelsAhead.empty();
+  StmtId made = mayBeUnset && !isLibrary ? arbitrary(id, StmtKind::Declare) : add(StmtKind::Declare, symbol.range);
+  program.stmts[made].variable = id;
+  items.push_back(made);
+  if (program.types[type].cells == 0) {
+    UnitScope scope(*this, newUnit(UnitKind::Operand, symbol.range, true));
+    program.stmts[made].expr = size(type, &ObjectType::cells);
+    program.exprs[program.stmts[made].expr].source = shown(item.name.source);
+  }
+  if (!item.initial)
+    return;
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, item.initial->range));
+  for (ExprId step : initialize(id, item))
+    items.push_back(evaluation(step, node(step).source.range));
+}
+
+//===----------------------------------------------------------------------===//
+// Expressions of C
+//===----------------------------------------------------------------------===//
+
+using Kind = ast::CExpr::Kind;
+
+//===----------------------------------------------------------------------===//
+// Nodes
+//===----------------------------------------------------------------------===//
+
+ExprId CElaborator::make(Op op, ScalarType type, const SourceSpan &source, const SourceSpan &mark,
+                         llvm::ArrayRef<ExprId> operands) {
+  Expr result;
+  result.op = op;
+  result.type = type;
+  result.unit = unit;
+  result.source = shown(source);
+  result.mark = shown(mark);
+  result.operands.assign(operands.begin(), operands.end());
+  noteFloating(type, result.source.range);
+  return program.addExpr(std::move(result));
+}
+
+void CElaborator::noteFloating(ScalarType type, llvm::SMRange where) {
+  if (type.isFloat && !program.floating.isValid())
+    program.floating = where;
+}
+
+ExprId CElaborator::number(int64_t value, ScalarType type, const ast::CExpr *expr, bool isImplicit) {
+  ExprId id = make(Op::Constant, type, expr->source, expr->mark);
+  program.exprs[id].constant = program.isMath ? value : Program::normalize(type, value);
+  program.exprs[id].isImplicit = isImplicit;
+  return id;
+}
+
+ExprId CElaborator::convert(ExprId id, ScalarType type, bool isImplicit) {
+  Expr &from = program.exprs[id];
+  if (from.type == type)
+    return id;
+  bool isNumber =
+      from.op == Op::Constant && !from.type.isTruth() && type.width > 1 && !from.type.isFloat && !type.isFloat;
+  if (isNumber && (program.isMath || Program::normalize(type, from.constant) == from.constant)) {
+    from.type = type;
+    return id;
+  }
+  ExprId result = make(Op::Convert, type, from.source, from.mark, {id});
+  program.exprs[result].unit = program.exprs[id].unit;
+  program.exprs[result].isImplicit = isImplicit;
+  if (isLibrary)
+    return result;
+  program.exprs[result].source = program.exprs[id].source;
+  program.exprs[result].mark = program.exprs[id].mark;
+  return result;
+}
+
+ExprId CElaborator::integer(ExprId id) {
+  return node(id).type.isTruth() ? convert(id, ScalarType::integer()) : id;
+}
+
+/// `e != 0`, where the text has `e`.
+ExprId CElaborator::truth(ExprId id) {
+  if (node(id).type.isTruth())
+    return id;
+  if (node(id).type.isStruct)
+    diagnostics.error(node(id).source.range, "a struct is no condition");
+  ExprId zero = make(Op::Constant, node(id).type, {}, {});
+  program.exprs[zero].isImplicit = true;
+  ExprId result = make(Op::NotEqual, ScalarType::truth(), {}, {}, {id, zero});
+  Expr &test = program.exprs[result];
+  test.isImplicit = true;
+  test.source = test.mark = program.exprs[id].source;
+  program.exprs[zero].source = program.exprs[zero].mark = program.exprs[id].source;
+  return result;
+}
+
+ExprId CElaborator::promoted(ExprId id) {
+  id = integer(id);
+  return node(id).type.width < 32 ? convert(id, ScalarType::integer()) : id;
+}
+
+/// The usual arithmetic conversions.
+ScalarType CElaborator::common(ExprId left, ExprId right) const {
+  ScalarType a = node(left).type, b = node(right).type;
+  if (a.isFloat || b.isFloat)
+    return !b.isFloat || (a.isFloat && a.width > b.width) ? a : b;
+  ScalarType result = ScalarType::integer();
+  result.width = std::max({a.width, b.width, result.width});
+  result.isSigned = (a.width < result.width || a.isSigned) && (b.width < result.width || b.isSigned);
+  return result;
+}
+
+ScalarType CElaborator::scalar(const ast::CType &type) const {
+  if (auto known = enumerations.find(type.enumeration); known != enumerations.end())
+    return known->second.type;
+  if (type.kind == ast::CType::Kind::Bool)
+    return ScalarType::boolean();
+  if (type.kind == ast::CType::Kind::Floating)
+    return ScalarType::floating(static_cast<uint8_t>(type.width));
+  return {static_cast<uint8_t>(type.width), type.isSigned};
+}
+
+bool CElaborator::hasCall(const ast::CExpr *expr) {
+  return expr->kind == Kind::Call || llvm::any_of(expr->operands, hasCall);
+}
+
+bool CElaborator::hasEffect(const ast::CExpr *expr) {
+  return expr->kind == Kind::Call || expr->kind == Kind::Assign || expr->kind == Kind::Step ||
+         expr->kind == Kind::Literal || llvm::any_of(expr->operands, hasEffect);
+}
+
+UnitId CElaborator::newUnit(UnitKind kind, llvm::SMRange range, bool isFixed) {
+  program.units.push_back({kind, function, isFixed || isLibrary || inClaim, isLibrary ? llvm::SMRange() : range});
+  return static_cast<UnitId>(program.units.size() - 1);
+}
+
+//===----------------------------------------------------------------------===//
+// Values
+//===----------------------------------------------------------------------===//
+
+ExprId CElaborator::value(const ast::CExpr *expr) {
+  switch (expr->kind) {
+  case Kind::Bad:
+    return None;
+  case Kind::Block:
+    error(expr, "the value of statements within an expression is outside the subset of C");
+    return None;
+  case Kind::Integer:
+  case Kind::Floating:
+    return number(static_cast<int64_t>(expr->value), scalar(expr->type), expr, false);
+  case Kind::Name:
+    return name(expr);
+  case Kind::String:
+  case Kind::Element:
+  case Kind::Dereference:
+  case Kind::Member:
+  case Kind::Literal: {
+    std::optional<Place> where = place(expr);
+    return where ? read(*where, expr) : None;
+  }
+  case Kind::Address: {
+    std::optional<Place> where = place(expr->operands[0], true);
+    return where ? address(*where, ScalarType::pointer(where->type), expr) : None;
+  }
+  case Kind::Call:
+    return call(expr);
+  case Kind::Unary:
+    return unary(expr);
+  case Kind::Binary:
+    return binary(expr);
+  case Kind::Conditional:
+    return conditional(expr);
+  case Kind::Step:
+  case Kind::Assign:
+    return assignment(expr);
+  case Kind::Comma: {
+    discard(expr->operands[0]);
+    ExprId first = value(expr->operands[0]), second = value(expr->operands[1]);
+    if (first == None || second == None)
+      return None;
+    return make(Op::Comma, node(second).type, expr->source, expr->mark, {first, second});
+  }
+  case Kind::Cast:
+    return cast(expr);
+  case Kind::SizeOf:
+    return sizeOf(expr);
+  }
+  return None;
+}
+
+ExprId CElaborator::name(const ast::CExpr *expr) {
+  Symbol *symbol = find(expr->name);
+  if (!symbol) {
+    if (undeclared.insert(expr->name).second) {
+      llvm::StringRef near = suggestion(expr->name);
+      Diagnostic &message = error(expr, "`" + expr->name + "` is not declared");
+      if (!near.empty())
+        message.note("did you mean `" + near + "`?");
+    }
+    return None;
+  }
+  switch (symbol->kind) {
+  case Symbol::Kind::Bad:
+    return None;
+  case Symbol::Kind::Constant:
+    return number(symbol->value, symbol->type, expr, false);
+  case Symbol::Kind::Function:
+    error(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
+    return None;
+  case Symbol::Kind::Variable:
+    break;
+  }
+  return read(whole(symbol->id), expr);
+}
+
+ExprId CElaborator::numeric(const ast::CExpr *expr) {
+  ExprId id = value(expr);
+  return id != None && node(id).type.isPointer() ? coerce(id, ScalarType::integer(), expr) : id;
+}
+
+ExprId CElaborator::integral(ExprId id, const ast::CExpr *expr) {
+  if (id == None || !node(id).type.isFloat)
+    return id;
+  error(expr, "an integer is needed here, not a `" + spell(typeFor(node(id).type)) + "`");
+  return None;
+}
+
+ExprId CElaborator::cast(const ast::CExpr *expr) {
+  TypeId type = resolve(expr->type);
+  if (type == None)
+    return None;
+  if (is(type, TypeKind::Void)) {
+    discard(expr->operands[0]);
+    return value(expr->operands[0]);
+  }
+  ScalarType wanted = valueType(type);
+  if (wanted.isPointer())
+    return valueAs(expr->operands[0], wanted);
+  ExprId inner = value(expr->operands[0]);
+  if (inner == None || node(inner).type.isPointer())
+    return coerce(inner, wanted, expr);
+  inner = integer(inner);
+  return node(inner).type == wanted ? inner : make(Op::Convert, wanted, expr->source, expr->mark, {inner});
+}
+
+ExprId CElaborator::unary(const ast::CExpr *expr) {
+  ExprId inner = expr->unaryOp == ast::UnaryOperator::Not ? value(expr->operands[0]) : numeric(expr->operands[0]);
+  if (inner == None)
+    return None;
+  switch (expr->unaryOp) {
+  case ast::UnaryOperator::Plus:
+    return promoted(inner);
+  case ast::UnaryOperator::Minus:
+    inner = promoted(inner);
+    return make(Op::Negate, node(inner).type, expr->source, expr->mark, {inner});
+  case ast::UnaryOperator::Not:
+    return make(Op::Not, ScalarType::truth(), expr->source, expr->mark, {truth(inner)});
+  case ast::UnaryOperator::Complement:
+    if (refuseMath(Op::Complement, expr) || integral(inner, expr) == None)
+      return None;
+    inner = promoted(inner);
+    return make(Op::Complement, node(inner).type, expr->source, expr->mark, {inner});
+  }
+  return None;
+}
+
+static Op operatorOf(ast::BinaryOperator op) {
+  using B = ast::BinaryOperator;
+  switch (op) {
+  case B::Or:
+    return Op::Or;
+  case B::And:
+    return Op::And;
+  case B::BitOr:
+    return Op::BitOr;
+  case B::BitXor:
+    return Op::BitXor;
+  case B::BitAnd:
+    return Op::BitAnd;
+  case B::Equal:
+    return Op::Equal;
+  case B::NotEqual:
+    return Op::NotEqual;
+  case B::Less:
+    return Op::Less;
+  case B::LessEqual:
+    return Op::LessEqual;
+  case B::Greater:
+    return Op::Greater;
+  case B::GreaterEqual:
+    return Op::GreaterEqual;
+  case B::ShiftLeft:
+    return Op::ShiftLeft;
+  case B::ShiftRight:
+    return Op::ShiftRight;
+  case B::Add:
+    return Op::Add;
+  case B::Subtract:
+    return Op::Subtract;
+  case B::Multiply:
+    return Op::Multiply;
+  case B::Divide:
+    return Op::Divide;
+  default:
+    return Op::Remainder;
+  }
+}
+
+static bool isBitOperator(Op op) {
+  return op == Op::BitAnd || op == Op::BitOr || op == Op::BitXor || op == Op::ShiftLeft || op == Op::ShiftRight ||
+         op == Op::Complement;
+}
+
+bool CElaborator::refuseMath(Op op, const ast::CExpr *expr) {
+  if (!program.isMath || !isBitOperator(op))
+    return false;
+  diagnostics.error(expr->mark.range, "mathematical integers have no bits: this operator needs `--int=32`");
+  return true;
+}
+
+ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
+  if (left == None || right == None || refuseMath(op, expr))
+    return None;
+  bool hasPointer = node(left).type.isPointer() || node(right).type.isPointer();
+  if ((hasPointer || op == Op::Remainder || isBitOperator(op)) &&
+      (integral(left, expr) == None || integral(right, expr) == None))
+    return None;
+  if (hasPointer)
+    return pointerArithmetic(op, left, right, expr);
+  left = promoted(left);
+  right = promoted(right);
+  bool isShift = op == Op::ShiftLeft || op == Op::ShiftRight;
+  ScalarType type = isShift ? node(left).type : common(left, right);
+  bool isComparison = op >= Op::Less && op <= Op::NotEqual;
+  // A count of more bits must not lose them: then all are shifted in its width.
+  ScalarType wide = type;
+  if (isShift)
+    wide.width = std::max(wide.width, node(right).type.width);
+  left = convert(left, wide);
+  right = convert(right, wide);
+  ExprId result = make(op, isComparison ? ScalarType::truth() : wide, expr->source, expr->mark, {left, right});
+  if (wide != type)
+    program.exprs[result].constant = type.width;
+  return wide == type ? result : convert(result, type);
+}
+
+ExprId CElaborator::binary(const ast::CExpr *expr) {
+  Op op = operatorOf(expr->binaryOp);
+  if (op == Op::And || op == Op::Or)
+    return logical(expr);
+  ExprId left = value(expr->operands[0]);
+  return arithmetic(op, left, value(expr->operands[1]), expr);
+}
+
+/// An operand of a logical operator; perhaps as a unit of its own.
+ExprId CElaborator::operand(const ast::CExpr *expr, bool isUnit) {
+  UnitScope scope(*this, isUnit ? newUnit(UnitKind::Operand, expr->source.range) : unit);
+  // `assert(c && "why")`
+  if (expr->kind == Kind::String)
+    return truth(number(1, ScalarType::integer(), expr, true));
+  ExprId result = value(expr);
+  return result == None ? None : truth(result);
+}
+
+ExprId CElaborator::logical(const ast::CExpr *expr) {
+  bool areUnits = hasCall(expr->operands[1]);
+  ExprId left = operand(expr->operands[0], areUnits), right = operand(expr->operands[1], areUnits);
+  if (left == None || right == None)
+    return None;
+  return make(operatorOf(expr->binaryOp), ScalarType::truth(), expr->source, expr->mark, {left, right});
+}
+
+ExprId CElaborator::conditional(const ast::CExpr *expr) {
+  bool areUnits = hasCall(expr->operands[1]) || hasCall(expr->operands[2]);
+  auto branch = [&](const ast::CExpr *part) {
+    UnitScope scope(*this, areUnits ? newUnit(UnitKind::Operand, part->source.range) : unit);
+    return value(part);
+  };
+  ExprId condition = operand(expr->operands[0], areUnits);
+  ExprId first = branch(expr->operands[1]), second = branch(expr->operands[2]);
+  if (condition == None || first == None || second == None)
+    return None;
+  ScalarType type = ScalarType::truth();
+  if (node(first).type.isPointer() || node(second).type.isPointer()) {
+    type = node(node(first).type.isPointer() && fold(first) != 0 ? first : second).type;
+    first = coerce(first, type, expr->operands[1]);
+    second = coerce(second, type, expr->operands[2]);
+    if (first == None || second == None)
+      return None;
+  } else if (!node(first).type.isTruth() || !node(second).type.isTruth()) {
+    first = promoted(first);
+    second = promoted(second);
+    type = common(first, second);
+    first = convert(first, type);
+    second = convert(second, type);
+  }
+  return make(Op::Conditional, type, expr->source, expr->mark, {condition, first, second});
+}
+
+ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
+  TypeId type = expr->operands.empty() ? resolve(expr->type) : typeOf(expr->operands[0]);
+  if (!hasSize(type, expr->source.range))
+    return None;
+  ScalarType sizeType{64, false};
+  if (int64_t bytes = program.types[type].bytes)
+    return number(bytes, sizeType, expr, false);
+  return make(Op::Convert, sizeType, expr->source, expr->mark, size(type, &ObjectType::bytes));
+}
+
+//===----------------------------------------------------------------------===//
+// Assignments
+//===----------------------------------------------------------------------===//
+
+ExprId CElaborator::assignment(const ast::CExpr *expr) {
+  const ast::CExpr *left = expr->operands[0];
+  bool isStep = expr->kind == Kind::Step;
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, expr->source.range));
+  std::optional<Place> where = target(left);
+  if (!where) {
+    if (!isStep)
+      (void)value(expr->operands[1]);
+    return None;
+  }
+  if (!isStep && !expr->isCompound)
+    return assign(*where, valueAs(expr->operands[1], valueType(where->type)), expr);
+  // An index or an address that does something is evaluated once, into a variable of its own.
+  ExprId before = None;
+  if (hasEffect(left)) {
+    ExprId &way = where->index != None ? where->index : where->address;
+    const ast::CExpr *text = where->index != None ? left->operands[1] : left;
+    Place own = whole(temporary(typeFor(node(way).type)));
+    before = assign(own, way, text);
+    way = read(own, text);
+  }
+  ExprId right = isStep ? number(1, ScalarType::integer(), expr, true) : value(expr->operands[1]);
+  right = arithmetic(operatorOf(expr->binaryOp), read(*where, left), right, expr);
+  if (right == None)
+    return None;
+  program.exprs[node(right).op == Op::Convert ? node(right).operands[0] : right].isCompound = true;
+  ExprId result = assign(*where, right, expr);
+  if (result == None)
+    return None;
+  program.exprs[result].isPostfix = expr->isPostfix;
+  return before == None ? result : make(Op::Comma, node(result).type, expr->source, expr->mark, {before, result});
+}
+
+//===----------------------------------------------------------------------===//
+// Calls of C
+//===----------------------------------------------------------------------===//
+
+/// `nondet_int`, `__VERIFIER_nondet_uint`; a truth value if the name tells no type.
+std::optional<ScalarType> CElaborator::nondetType(const ast::CExpr *call) {
+  llvm::StringRef name = call->name;
+  name.consume_front("__VERIFIER_");
+  if (!name.consume_front("nondet"))
+    return std::nullopt;
+  name.consume_front("_");
+  name.consume_back("_t");
+  bool isUnsigned = name.consume_front("unsigned") || name.consume_front("u") || name == "size";
+  name.consume_front("signed");
+  name.consume_front("_");
+  name.consume_back("_int");
+  unsigned width = WordSwitch<unsigned>(name)
+                       .on({"bool", "Bool"}, 1)
+                       .on({"char", "schar", "int8", "8", "i8", "s8"}, 8)
+                       .on({"short", "int16", "16", "i16", "s16"}, 16)
+                       .on({"", "int", "int32", "32", "i32", "s32"}, 32)
+                       .on({"long", "longlong", "long_long", "llong", "ll", "int64", "64", "i64", "s64"}, 64)
+                       .on({"size", "ssize", "ptrdiff", "intptr", "intmax"}, 64)
+                       .otherwise(0);
+  return ScalarType{static_cast<uint8_t>(width), width > 1 && !isUnsigned};
+}
+
+/// Whether the program leaves the meaning of a name to Tenon.
+bool CElaborator::isProvided(llvm::StringRef name) {
+  Symbol *symbol = find(name);
+  return !symbol || (symbol->kind == Symbol::Kind::Function && !callables[symbol->id].isDefined);
+}
+
+ExprId CElaborator::call(const ast::CExpr *expr) {
+  Symbol *symbol = find(expr->name);
+  if (symbol && symbol->kind == Symbol::Kind::Bad)
+    return None;
+  if (symbol && symbol->kind != Symbol::Kind::Function) {
+    diagnostics.error(expr->mark.range, "`" + expr->name + "` is no function")
+        .note(symbol->range, "it is declared here");
+    return None;
+  }
+  if (!isProvided(expr->name)) {
+    llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimHelper(expr->name));
+    return functionCall(expr, symbol->id);
+  }
+  if (std::optional<ExprId> made = libraryCall(expr))
+    return *made;
+  if (llvm::StringRef what = refusedLibrary(expr->name); !what.empty()) {
+    diagnostics.error(expr->mark.range, what + " outside the subset of C: `" + expr->name + "`");
+    return None;
+  }
+  bool isClaim =
+      llvm::is_contained({"assert", "assume", "__CPROVER_assume", "__CPROVER_assert", "__VERIFIER_assume"}, expr->name);
+  if (isClaim) {
+    diagnostics.error(expr->mark.range, "`" + expr->name + "` is a statement: it has no value");
+    return None;
+  }
+  if (symbol) {
+    const ast::CFunction &declared = callables[symbol->id].declaration;
+    if (declared.isBad)
+      return None;
+    if (declared.result.kind == ast::CType::Kind::Floating) {
+      error(expr,
+            "arbitrary floating point numbers are outside the subset of C: `" + expr->name + "` is defined nowhere");
+      return None;
+    }
+    if (declared.result.kind != ast::CType::Kind::Integer && declared.result.kind != ast::CType::Kind::Bool) {
+      diagnostics.error(expr->mark.range, "`" + expr->name + "` is declared, but defined nowhere")
+          .note("a function that gives back a number may be without a definition: its values are arbitrary");
+      return None;
+    }
+    return inputCall(expr, scalar(declared.result));
+  }
+  if (std::optional<ScalarType> type = nondetType(expr)) {
+    if (!type->isTruth())
+      return inputCall(expr, *type);
+    if (llvm::any_of(std::array{"float", "double", "128", "pointer"},
+                     [&](const char *word) { return expr->name.contains(word); }))
+      error(expr, "the type of `" + expr->name + "` is outside the subset of C");
+    else
+      diagnostics.warning(Warning::AssumedType, expr->mark.range,
+                          "`" + expr->name +
+                              "` gives an `int`, because neither its name nor a prototype tells another type");
+    return inputCall(expr, ScalarType::integer());
+  }
+  llvm::StringRef near = suggestion(expr->name);
+  Diagnostic &message = diagnostics.error(expr->mark.range, "the function `" + expr->name + "` is not declared");
+  if (!near.empty())
+    message.note("did you mean `" + near + "`?");
+  else
+    message.note("arbitrary values come from functions with names like `nondet_int`");
+  for (const ast::CExpr *argument : expr->operands)
+    if (argument->kind != Kind::String && argument->kind != Kind::Name)
+      (void)value(argument);
+  return None;
+}
+
+/// A value from outside, whatever the arguments are.
+ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
+  ExprId id = make(Op::Input, type, expr->source, expr->mark);
+  Input input;
+  input.name = isLibrary ? "stdin" : expr->name.str();
+  if (!instance.targets.empty() && type.width > 1) {
+    input.name = instance.targets.front();
+    instance.targets.erase(instance.targets.begin());
+  }
+  input.type = type;
+  input.range = shown(expr->source).range;
+  program.exprs[id].input = static_cast<InputId>(program.inputs.size());
+  program.inputs.push_back(input);
+  for (const ast::CExpr *argument : llvm::reverse(expr->operands)) {
+    if (argument->kind == Kind::String)
+      continue;
+    ExprId before = value(argument);
+    if (before != None && node(before).type.isPointer())
+      error(argument, "`" + expr->name + "` is defined nowhere, so it is not known what it does with this argument");
+    if (before != None)
+      id = make(Op::Comma, type, expr->source, expr->mark, {before, id});
+  }
+  return id;
+}
+
+bool CElaborator::checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared) {
+  size_t given = expr->operands.size();
+  if (wanted == given)
+    return true;
+  Diagnostic &message = diagnostics.error(expr->mark.range, "`" + expr->name + "` has " + llvm::Twine(wanted) +
+                                                                (wanted == 1 ? " parameter" : " parameters") +
+                                                                ", not " + llvm::Twine(given));
+  if (!isProvided(expr->name))
+    message.note(declared, "it is declared here");
+  return false;
+}
+
+ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
+  Callable &callable = callables[number];
+  callable.isCalled |= caller != number;
+  if (callable.declaration.isBad || callable.result == None ||
+      !checkCount(expr, callable.declaration.parameters.size(), callable.declaration.name.source.range))
+    return None;
+  llvm::SmallVector<ExprId, 4> arguments;
+  for (auto [argument, type] : llvm::zip(expr->operands, callable.parameters)) {
+    UnitScope scope(*this, newUnit(UnitKind::Argument, argument->source.range));
+    arguments.push_back(type == None ? None : valueAs(argument, valueType(type)));
+  }
+  if (llvm::is_contained(arguments, None))
+    return None;
+  if (is(callable.result, TypeKind::Struct))
+    arguments.push_back(
+        implicit(address(whole(temporary(callable.result)), ScalarType::pointer(callable.result), &nowhere)));
+  ExprId id = make(Op::Call, valueType(callable.result), expr->source, expr->mark, arguments);
+  program.exprs[id].callee = callable.id;
+  program.exprs[id].isDiscarded = discarded.contains(expr);
+  if (is(callable.result, TypeKind::Void) && !node(id).isDiscarded) {
+    diagnostics.error(expr->mark.range, "`" + expr->name + "` gives back no value");
+    return None;
+  }
+  return id;
+}
+
+//===----------------------------------------------------------------------===//
+// Constant expressions of C
+//===----------------------------------------------------------------------===//
+
+std::optional<int64_t> CElaborator::fold(ExprId id) const {
+  const Expr &expr = node(id);
+  llvm::SmallVector<int64_t, 3> operands;
+  for (ExprId operand : expr.operands) {
+    std::optional<int64_t> value = fold(operand);
+    if (!value)
+      return std::nullopt;
+    operands.push_back(*value);
+  }
+  bool isOperator = (expr.op >= Op::Negate && expr.op <= Op::NotEqual) || expr.op == Op::Math;
+  if (isOperator && (expr.type.isFloat || node(expr.operands[0]).type.isFloat)) {
+    FloatingResult result = computeFloating(expr, node(expr.operands[0]).type, operands.front(), operands.back());
+    return result.isDefined ? std::optional(result.value) : std::nullopt;
+  }
+  switch (expr.op) {
+  case Op::Constant:
+    return expr.constant;
+  case Op::Not:
+    return !operands[0];
+  case Op::Negate:
+    return WordArithmetic::binary(Op::Subtract, expr.type, 0, operands[0]);
+  case Op::Complement:
+    return Program::normalize(expr.type, ~operands[0]);
+  case Op::Convert:
+    return Program::normalize(expr.type, operands[0]);
+  case Op::And:
+    return operands[0] && operands[1];
+  case Op::Or:
+    return operands[0] || operands[1];
+  case Op::Conditional:
+    return operands[0] ? operands[1] : operands[2];
+  case Op::Address:
+    return program.variables[expr.variable].function == None ? std::optional(pointerTo(expr.variable + 1))
+                                                             : std::nullopt;
+  case Op::Offset:
+    if (operands[1] < 0 || operands[1] > MostCells / std::abs(expr.constant))
+      return std::nullopt;
+    return operands[0] + operands[1] * expr.constant;
+  case Op::Index:
+    return operands[0];
+  default:
+    break;
+  }
+  if (!isOperator)
+    return std::nullopt;
+  ScalarType type = node(expr.operands[0]).type;
+  if (expr.op >= Op::Less)
+    return WordArithmetic::compare(expr.op, type, operands[0], operands[1]);
+  if (((expr.op == Op::Divide || expr.op == Op::Remainder) && operands[1] == 0) ||
+      (expr.op >= Op::ShiftLeft && static_cast<uint64_t>(operands[1]) >= type.width))
+    return std::nullopt;
+  return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
+}
+
+std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {
+  size_t errors = diagnostics.errorCount();
+  Trial trial(program);
+  bool isConverted = type != None && (!program.isMath || valueType(type).isPointer());
+  ExprId id = isConverted ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
+  std::optional<int64_t> result = id == None || node(id).type.isStruct ? std::nullopt : fold(id);
+  if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())
+    error(expr, what + " must be constant");
+  return result;
+}
+
+} // namespace tenon::seq

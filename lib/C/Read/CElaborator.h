@@ -1,0 +1,312 @@
+//===- CElaborator.h - The AST of C to a sequential program ---------------===//
+
+#ifndef TENON_LIB_C_READ_CELABORATOR_H
+#define TENON_LIB_C_READ_CELABORATOR_H
+
+#include "tenon/C/Read/AstC.h"
+#include "tenon/C/Read/SequentialProgram.h"
+#include "tenon/Support/Diagnostics.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
+
+#include <deque>
+#include <map>
+#include <set>
+
+namespace tenon::seq {
+
+class CElaborator {
+public:
+  CElaborator(seq::Program &result, DiagnosticEngine &diagnosticEngine)
+      : program(result), diagnostics(diagnosticEngine) {}
+
+  void run(const std::deque<ast::CFile> &files);
+
+private:
+  using ExprId = seq::ExprId;
+  using Op = seq::Op;
+  /// What a name stands for.
+  struct Symbol {
+    enum class Kind { Variable, Function, Constant, Bad } kind = Kind::Bad;
+    uint32_t id = 0; ///< Of the variable, or the position in `callables`.
+    int64_t value = 0;
+    ScalarType type; ///< Of a constant.
+    bool isConst = false;
+    llvm::SMRange range;
+  };
+  using Scope = llvm::StringMap<Symbol>;
+  struct Enumeration {
+    ScalarType type;
+    std::vector<Symbol> constants;
+  };
+  /// The cases of a `switch`, with the nodes that get their values.
+  struct Cases {
+    llvm::DenseMap<const ast::CStmt *, ExprId> nodes;
+    std::set<int64_t> seen;
+  };
+  /// What a text of the library is made for; see CLibrary.cpp.
+  struct Instance {
+    TypeId element = None;
+    uint32_t comparison = None;
+    bool isUsed = false;
+    std::vector<std::string> targets; ///< The names of the inputs that it takes, in order.
+    friend auto operator<=>(const Instance &, const Instance &) = default;
+  };
+  /// A function as it is declared; defined if it has a body.
+  struct Callable {
+    ast::CFunction declaration;
+    seq::FunctionId id = seq::None; ///< Of the definition.
+    size_t file = 0;
+    bool isDefined = false, isLibrary = false;
+    llvm::SmallVector<llvm::SMRange, 1> declared;
+    bool isCalled = false; ///< By another function.
+    TypeId result = None;
+    std::vector<TypeId> parameters;
+    Instance instance;
+  };
+  /// A variable, an element of one (`index`), or what `address` points to.
+  struct Place {
+    TypeId type = None;
+    VarId variable = None;
+    ExprId index = None, address = None;
+  };
+
+  // Types (CObjects.cpp). Where an error was reported, they are None.
+  /// Lengths that are not constant are computed by statements in `items`; without it they are errors.
+  TypeId resolve(const ast::CType &type, std::vector<StmtId> *items = nullptr);
+  TypeId resolveArray(const ast::CType &type, std::vector<StmtId> *items);
+  TypeId declaredType(const ast::CDeclarator &item, std::vector<StmtId> *items = nullptr);
+  TypeId parameterType(const ast::CType &type, std::vector<StmtId> *items);
+  TypeId intern(const ObjectType &type);
+  TypeId typeFor(ScalarType scalar);
+  TypeId arrayOf(TypeId element, int64_t length, VarId lengthVariable = None);
+  TypeId structFor(const ast::CStruct *record);
+  void defineStruct(const ast::CStruct *record);
+  void defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items);
+  void checkAssertion(const ast::CAssertion &assertion);
+  TypeId typeOf(const ast::CExpr *expr);
+  ScalarType valueType(TypeId type) const;
+  bool is(TypeId type, ObjectType::Kind kind) const { return type != None && program.types[type].kind == kind; }
+  bool isCompatible(TypeId a, TypeId b) const;
+  bool hasSize(TypeId type, llvm::SMRange where);
+  ExprId size(TypeId type, int64_t ObjectType::*measure);
+  std::string spell(TypeId type) const;
+
+  // Enumerations (CEnumerations.cpp).
+  void defineEnum(const ast::CEnum *definition);
+  Symbol enumerator(const ast::CConstant &constant, const Symbol *previous);
+
+  // Places and pointers (CObjects.cpp).
+  static bool isPlace(const ast::CExpr *expr);
+  /// `mayBeEnd`: only its address is asked for, so it may lie just behind its array.
+  std::optional<Place> place(const ast::CExpr *expr, bool mayBeEnd = false);
+  std::optional<Place> element(const ast::CExpr *expr, bool mayBeEnd);
+  std::optional<Place> member(const ast::CExpr *expr);
+  std::optional<Place> literal(const ast::CExpr *expr);
+  std::optional<Place> pointedTo(ExprId pointer, const ast::CExpr *expr);
+  std::optional<Place> target(const ast::CExpr *expr);
+  Place whole(VarId variable);
+  Place part(const Place &outer, int64_t cell, TypeId type, const ast::CExpr *expr);
+  ExprId address(const Place &place, ScalarType type, const ast::CExpr *expr);
+  ExprId read(const Place &place, const ast::CExpr *expr);
+  ExprId assign(const Place &place, ExprId value, const ast::CExpr *expr);
+  ExprId offset(ExprId pointer, ExprId index, int64_t sign, const ast::CExpr *expr);
+  ExprId pointerArithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr);
+  ExprId coerce(ExprId id, ScalarType type, const ast::CExpr *expr);
+  ExprId valueAs(const ast::CExpr *expr, ScalarType type);
+  ExprId primitive(Primitive which, ScalarType type, llvm::ArrayRef<ExprId> operands, const ast::CExpr *expr);
+
+  // Initial values (CObjects.cpp).
+  struct InitialPart {
+    int64_t cell;
+    TypeId type;
+    ast::CExpr value;
+  };
+  using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
+  int64_t flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts);
+  int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts,
+                       llvm::ArrayRef<ast::CDesignator> path = {});
+  std::vector<InitialPart> initialParts(VarId variable, const ast::CInitializer *initial);
+  void initializeStatic(VarId variable, const ast::CInitializer *initial);
+  std::vector<ExprId> initialize(VarId variable, const ast::CDeclarator &item);
+
+  // Files, globals, functions.
+  void declareAll(const ast::CFile &file);
+  void declareFunction(const ast::CFunction &function);
+  void declareGlobals(const ast::CDeclaration &declaration);
+  void declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &declarator);
+  void checkGlobalSizes();
+  void defineFunction(uint32_t callable);
+  void resolveSignature(Callable &callable);
+  std::vector<StmtId> defineParameters(const ast::CFunction &declared);
+  void copyParameters(std::vector<StmtId> &items);
+  void chooseEntry();
+  void makeEntry(Callable &callable);
+  StmtId arbitrary(VarId variable, StmtKind kind);
+  VarId addVariable(TypeId type, const ast::CName &name);
+  VarId temporary(TypeId type);
+  void setType(VarId variable, TypeId type);
+  Symbol *find(llvm::StringRef name);
+  Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
+  Scope &linkedScope(llvm::StringRef name);
+  void bind(Scope &scope, const ast::CName &name, const Symbol &symbol);
+  llvm::StringRef suggestion(llvm::StringRef name) const;
+
+  // Constants.
+  std::optional<int64_t> constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type = None);
+  std::optional<int64_t> fold(ExprId id) const;
+
+  // Statements.
+  seq::StmtId statement(const ast::CStmt *stmt);
+  StmtId innerStatement(const ast::CStmt *stmt);
+  void evaluateCase(const ast::CStmt *stmt);
+  seq::StmtId block(const ast::CStmt *stmt, std::vector<StmtId> items = {});
+  seq::StmtId expressionStatement(const ast::CExpr *expr, llvm::SMRange range);
+  seq::StmtId claim(const ast::CExpr *call, bool isAssert, llvm::SMRange range);
+  seq::StmtId arbitraryString(const ast::CExpr *call, llvm::SMRange range);
+  void declare(const ast::CDeclaration &declaration, std::vector<seq::StmtId> &items);
+  void declareLocal(const ast::CDeclaration &declaration, const ast::CDeclarator &item,
+                    std::vector<seq::StmtId> &items);
+  StmtId sequence(std::vector<StmtId> items, llvm::SMRange range = {});
+  StmtId switchStatement(const ast::CStmt *stmt);
+  StmtId goTo(StmtId label, llvm::SMRange range);
+  void discard(const ast::CExpr *expr);
+  seq::StmtId loop(const ast::CStmt *stmt);
+  seq::StmtId returnStatement(const ast::CStmt *stmt);
+  seq::StmtId jump(const ast::CStmt *stmt, seq::StmtKind kind, llvm::StringRef word);
+  seq::StmtId claimOfCall(const ast::CFunction &declared);
+  seq::StmtId add(seq::StmtKind kind, llvm::SMRange range);
+  seq::StmtId evaluation(ExprId expr, llvm::SMRange range);
+  ExprId condition(const ast::CExpr *expr, seq::UnitKind kind, bool isFixed = false);
+
+  // Expressions.
+  /// The value, which may be a truth value; None if an error was reported.
+  ExprId value(const ast::CExpr *expr);
+  ExprId name(const ast::CExpr *expr);
+  ExprId cast(const ast::CExpr *expr);
+  ExprId numeric(const ast::CExpr *expr);
+  /// Refuses a floating point number.
+  ExprId integral(ExprId id, const ast::CExpr *expr);
+  void noteFloating(ScalarType type, llvm::SMRange where);
+  ExprId unary(const ast::CExpr *expr);
+  ExprId binary(const ast::CExpr *expr);
+  ExprId logical(const ast::CExpr *expr);
+  ExprId conditional(const ast::CExpr *expr);
+  ExprId assignment(const ast::CExpr *expr);
+  ExprId sizeOf(const ast::CExpr *expr);
+  ExprId operand(const ast::CExpr *expr, bool isUnit);
+  ExprId arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr);
+  bool refuseMath(Op op, const ast::CExpr *expr);
+
+  // Calls.
+  ExprId call(const ast::CExpr *expr);
+  ExprId inputCall(const ast::CExpr *expr, seq::ScalarType type);
+  ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
+  std::optional<ScalarType> nondetType(const ast::CExpr *call);
+  bool isProvided(llvm::StringRef name);
+  // Calls of the library (CLibraryCalls.cpp).
+  /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
+  std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
+  std::optional<ExprId> intrinsicCall(const ast::CExpr *expr);
+  std::optional<ExprId> mathCall(const ast::CExpr *expr);
+  ExprId printEither(const ast::CExpr *call);
+  bool dropStream(ast::CExpr &call);
+  std::string formatText(const ast::CExpr *call, Instance &wanted);
+  bool findElement(const ast::CExpr *call, Instance &wanted);
+  uint32_t callableOfLibrary(llvm::StringRef text, const Instance &wanted);
+  bool checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
+
+  ExprId make(Op op, seq::ScalarType type, const SourceSpan &source, const SourceSpan &mark,
+              llvm::ArrayRef<ExprId> operands = {});
+  ExprId number(int64_t value, seq::ScalarType type, const ast::CExpr *expr, bool isImplicit);
+  ExprId implicit(ExprId id) {
+    program.exprs[id].isImplicit = true;
+    return id;
+  }
+  ExprId convert(ExprId id, seq::ScalarType type, bool isImplicit = true);
+  ExprId integer(ExprId id); ///< A truth value as int.
+  ExprId truth(ExprId id);
+  ExprId promoted(ExprId id);
+  seq::ScalarType common(ExprId left, ExprId right) const;
+  const seq::Expr &node(ExprId id) const { return program.exprs[id]; }
+  seq::ScalarType scalar(const ast::CType &type) const;
+  static bool hasCall(const ast::CExpr *expr);
+  static bool hasEffect(const ast::CExpr *expr);
+
+  seq::UnitId newUnit(seq::UnitKind kind, llvm::SMRange range, bool isFixed = false);
+  /// While it exists, nodes belong to this unit.
+  class UnitScope {
+  public:
+    UnitScope(CElaborator &owner, seq::UnitId unit) : owner(owner), outer(owner.unit) { owner.unit = unit; }
+    ~UnitScope() { owner.unit = outer; }
+    UnitScope(const UnitScope &) = delete;
+    UnitScope &operator=(const UnitScope &) = delete;
+
+  private:
+    CElaborator &owner;
+    seq::UnitId outer;
+  };
+
+  /// The nodes that are made while it exists are no sites: they go again.
+  class Trial {
+  public:
+    explicit Trial(Program &program)
+        : program(program), exprs(program.exprs.size()), units(program.units.size()), inputs(program.inputs.size()) {}
+    ~Trial() {
+      program.exprs.resize(exprs);
+      program.units.resize(units);
+      program.inputs.resize(inputs);
+    }
+    Trial(const Trial &) = delete;
+    Trial &operator=(const Trial &) = delete;
+
+  private:
+    Program &program;
+    size_t exprs, units, inputs;
+  };
+
+  Diagnostic &error(const ast::CExpr *expr, const llvm::Twine &text) {
+    return diagnostics.error(expr->source.range, text);
+  }
+  SourceSpan shown(const SourceSpan &span) const { return isLibrary ? SourceSpan() : span; }
+
+  seq::Program &program;
+  DiagnosticEngine &diagnostics;
+  Scope globals;
+  std::vector<Scope> statics; ///< Of each file: what no other file knows.
+  std::vector<Scope> scopes;  ///< Of the function at work, innermost last.
+  std::deque<Callable> callables;
+  llvm::StringSet<> undeclared; ///< Reported once in a function.
+  size_t file = 0;
+  uint32_t caller = seq::None; ///< The callable at work.
+  seq::FunctionId function = seq::None;
+  seq::UnitId unit = seq::None;
+  unsigned loopDepth = 0;
+  bool isLibrary = false, inClaim = false;
+  const ast::CExpr nowhere;                     ///< The text of nodes that have none.
+  llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
+  llvm::DenseMap<const ast::CStruct *, TypeId> structs;
+  llvm::DenseSet<const ast::CStruct *> definedStructs;
+  std::map<const ast::CEnum *, Enumeration> enumerations;
+  llvm::DenseMap<const ast::CType *, TypeId> aliases;
+  Cases cases; ///< Of the innermost `switch`.
+  llvm::DenseMap<const ast::CStmt *, StmtId> labels;
+  llvm::StringMap<StmtId> labelsAhead; ///< Where a `goto` can go from here.
+  StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
+  std::vector<StmtId> temporaries;     ///< Declarations for the start of the function at work.
+  std::map<VarId, bool> isDefinedGlobal;
+  Scope libraryGlobals;
+  std::map<std::pair<std::string, Instance>, uint32_t> instances;
+  Instance instance; ///< Of the function at work.
+  bool isOutputSeen = false;
+  /// Objects have cells and no bytes, so a program must not do both of these.
+  llvm::SMRange wideToVoid, voidToBytes;
+  llvm::SMRange readsStrings; ///< Where a parameter like `argv` is looked into.
+  unsigned hidden = 0;        ///< Variables made so far.
+};
+
+} // namespace tenon::seq
+
+#endif // TENON_LIB_C_READ_CELABORATOR_H

@@ -1,0 +1,40 @@
+//===- CLibrary.h - The functions of C that Tenon provides ----------------===//
+
+#ifndef TENON_LIB_C_READ_CLIBRARY_H
+#define TENON_LIB_C_READ_CLIBRARY_H
+
+#include "tenon/C/Read/AstC.h"
+
+namespace tenon {
+
+/// The text of a function of the standard library that can be used; empty if it cannot.
+std::string libraryText(llvm::StringRef name);
+
+/// The text that declares the state of the streams.
+llvm::StringRef libraryVariables();
+
+/// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
+llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
+
+/// What a call has behind its format: a number of so many bits, or a pointer to one. Anything else has 0 bits.
+struct FormatArgument {
+  unsigned bits = 0;
+  bool isFloat = false, isPointer = false;
+};
+/// A function of the family of `printf` or `scanf`, made for one format.
+struct FormatFunction {
+  std::string text;
+  std::vector<FormatArgument> wanted; ///< The numbers that the conversions are for.
+  std::string refused;                ///< A conversion that the library does not have.
+  bool hasFloat = false;
+};
+/// `eprintf` is `fprintf` to the standard error, which nobody sees.
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
+FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
+
+/// Why a function cannot be used: `files are`; empty if it is unknown.
+llvm::StringRef refusedLibrary(llvm::StringRef name);
+
+} // namespace tenon
+
+#endif // TENON_LIB_C_READ_CLIBRARY_H

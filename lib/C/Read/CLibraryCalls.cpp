@@ -1,0 +1,273 @@
+//===- CLibraryCalls.cpp - Calls of the library of C ----------------------===//
+
+#include "CElaborator.h"
+#include "CLibrary.h"
+#include "tenon/C/Read/CLibraryFaults.h"
+#include "tenon/C/Read/FloatingPoint.h"
+
+#include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq {
+
+using Kind = ast::CExpr::Kind;
+
+uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wanted) {
+  auto [entry, isNew] = instances.try_emplace({text.str(), wanted}, static_cast<uint32_t>(callables.size()));
+  if (!isNew)
+    return entry->second;
+  llvm::SaveAndRestore inLibrary(isLibrary, true);
+  llvm::SaveAndRestore outer(instance, wanted);
+  if (libraryGlobals.empty() && text.contains("__"))
+    for (const ast::CExternal &item : parseLibrary(libraryVariables()))
+      declareGlobals(item.declaration.value_or(ast::CDeclaration()));
+  Callable &callable = callables.emplace_back();
+  callable.declaration = parseLibrary(text).front().function.value_or(ast::CFunction());
+  callable.isDefined = callable.isLibrary = true;
+  callable.instance = wanted;
+  resolveSignature(callable);
+  return entry->second;
+}
+
+/// What only the library can call; CLibrary.cpp describes it.
+std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
+  if (expr->name == "__compare")
+    return functionCall(expr, instance.comparison);
+  if (expr->name == "__cells")
+    return size(instance.element, &ObjectType::cells);
+  if (expr->name == "__is_used" || expr->name == "__is_seen")
+    return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
+  if (expr->name == "__address")
+    return convert(value(expr->operands[0]), ScalarType::wide());
+  using Meaning = std::pair<Primitive, ScalarType>;
+  ScalarType pointer = ScalarType::pointer(instance.element);
+  auto meaning =
+      llvm::StringSwitch<std::optional<Meaning>>(expr->name)
+          .Case("__allocate", Meaning(Primitive::Allocate, pointer))
+          .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
+          .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
+          .Case("__fill", Meaning(Primitive::Fill, pointer))
+          .Case("__copy", Meaning(Primitive::Copy, pointer))
+          .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
+          .Case("__digits", Meaning(Primitive::Digits, ScalarType::pointer(typeFor(ScalarType::character()))))
+          .Case("__span", Meaning(Primitive::Span, ScalarType::integer()))
+          .Case("__real", Meaning(Primitive::Real, ScalarType::floating()))
+          .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
+          .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
+          .Default(std::nullopt);
+  for (auto [i, fault] : llvm::enumerate(LibraryFaults))
+    if (expr->name == fault.name)
+      meaning = Meaning(static_cast<Primitive>(FirstFaultPrimitive + i), ScalarType::integer());
+  if (!meaning)
+    return std::nullopt;
+  llvm::SmallVector<ExprId, 3> operands;
+  for (const ast::CExpr *operand : expr->operands)
+    operands.push_back(value(operand));
+  return primitive(meaning->first, meaning->second, operands, expr);
+}
+
+/// These functions are nodes, so that they can stand in constant expressions, as they can with GCC.
+std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
+  for (auto [i, known] : llvm::enumerate(mathFunctions())) {
+    llvm::StringRef ending = expr->name;
+    if (!ending.consume_front(known.name) || !llvm::is_contained({"", "f", "l"}, ending))
+      continue;
+    if (!checkCount(expr, known.arity))
+      return None;
+    ScalarType type = ScalarType::floating(ending == "f" ? 32 : ending == "l" ? 128 : 64);
+    llvm::SmallVector<ExprId, 2> operands;
+    for (const ast::CExpr *argument : expr->operands)
+      operands.push_back(valueAs(argument, type));
+    if (llvm::is_contained(operands, None))
+      return None;
+    ExprId id = make(Op::Math, type, expr->source, expr->mark, operands);
+    program.exprs[id].constant = static_cast<int64_t>(i);
+    return id;
+  }
+  return std::nullopt;
+}
+
+/// The library has the standard streams only, so its functions have no parameter for one.
+bool CElaborator::dropStream(ast::CExpr &call) {
+  bool isIdle = call.name == "fflush" || call.name == "setbuf"; // Buffers change nothing in what is written.
+  bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
+  if ((!isRead && !isIdle && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc"}, call.name)) ||
+      call.operands.empty())
+    return true;
+  bool isFirst = call.name.ends_with("f");
+  const ast::CExpr *stream = isFirst ? call.operands.front() : call.operands.back();
+  call.operands = isFirst ? call.operands.drop_front() : call.operands.drop_back();
+  if (stream->name == "stderr" && (call.name == "fprintf" || call.name == "fputs")) {
+    call.name = isFirst ? "eprintf" : "strlen";
+    return true;
+  }
+  if (stream->name == (isRead ? "stdin" : "stdout") || isIdle)
+    return true;
+  error(stream,
+        "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
+  return false;
+}
+
+/// The function that does what the format of a call says; empty if an error was reported.
+std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
+  size_t position = call->name == "snprintf" ? 2 : call->name == "sprintf" || call->name == "sscanf" ? 1 : 0;
+  if (call->operands.size() <= position || call->operands[position]->kind != Kind::String) {
+    if (call->name == "printf" && call->operands.size() == 1)
+      return libraryText("__print_plain");
+    error(call, "formats that are no string literals are outside the subset of C");
+    return "";
+  }
+  const ast::CExpr *format = call->operands[position];
+  llvm::ArrayRef<const ast::CExpr *> arguments = call->operands.drop_front(position + 1);
+  bool isScan = call->name.ends_with("scanf");
+  std::vector<FormatArgument> given;
+  for (const ast::CExpr *argument : arguments) {
+    TypeId type = typeOf(argument);
+    if (type == None)
+      return "";
+    bool isPointer = valueType(type).isPointer();
+    if (isPointer)
+      type = program.innermost(valueType(type).pointee);
+    bool isNumber = is(type, ObjectType::Kind::Scalar) && !valueType(type).isPointer();
+    given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
+  }
+  FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
+  if (!made.refused.empty()) {
+    llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
+    error(format, "the conversion `" + shown + "` is outside the subset of C" +
+                      (shown == "%" ? "; `%%` is a percent sign" : ""));
+    return "";
+  }
+  if (arguments.size() != made.wanted.size()) {
+    error(format, "this format takes " + llvm::Twine(made.wanted.size()) + " of the arguments, not " +
+                      llvm::Twine(arguments.size()));
+    return "";
+  }
+  if (made.hasFloat)
+    noteFloating(ScalarType::floating(), shown(format->source).range);
+  for (auto [argument, has, number] : llvm::zip(arguments, given, made.wanted)) {
+    unsigned width = number.bits;
+    // A narrower argument of `printf` is passed as an `int` or as a `double`.
+    auto passed = [&, least = has.isFloat ? 64U : 32U](unsigned bits) { return isScan ? bits : std::max(bits, least); };
+    if (isScan && !has.isPointer)
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "`" + call->name + "` needs a pointer; is a `&` missing?");
+    else if (width && has.bits && has.isFloat != number.isFloat)
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          has.isFloat ? "the format is for an integer, not for a floating point number"
+                                      : "the format is for a floating point number, not for an integer");
+    else if (width && has.bits && has.isPointer == isScan && passed(has.bits) != passed(width))
+      diagnostics.warning(Warning::FormatMismatch, argument->source.range,
+                          "the format is for a number of " + llvm::Twine(width) + " bits, not of " +
+                              llvm::Twine(has.bits));
+    if (width && isScan) {
+      const ast::CExpr *named = argument;
+      while (named->name.empty() && !named->operands.empty())
+        named = named->operands[0];
+      wanted.targets.push_back(named->name.str());
+    }
+  }
+  return made.text;
+}
+
+/// `printf(c ? "a" : "b", x)` becomes `c ? printf("a", x) : printf("b", x)`.
+ExprId CElaborator::printEither(const ast::CExpr *call) {
+  ast::CExpr choice = *call->operands[0], calls[2] = {*call, *call};
+  std::vector<const ast::CExpr *> arguments[2], parts{choice.operands[0]};
+  for (size_t i = 0; i < 2; ++i) {
+    arguments[i] = call->operands.vec();
+    arguments[i][0] = choice.operands[i + 1];
+    calls[i].operands = arguments[i];
+    parts.push_back(&calls[i]);
+  }
+  choice.operands = parts;
+  llvm::SaveAndRestore outer(discarded);
+  if (discarded.contains(call))
+    discard(&choice);
+  // The arguments are there twice, and a mutation would change only one copy.
+  llvm::SaveAndRestore fixed(inClaim, true);
+  return conditional(&choice);
+}
+
+/// Finds the type that a function for any type works on, and the function that `qsort` compares with.
+bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
+  if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
+    TypeId first = typeOf(call->operands[0]);
+    if (first == None)
+      return false;
+    if (valueType(first).isPointer())
+      wanted.element = valueType(first).pointee;
+  }
+  if (call->name == "free") {
+    wanted.element = wanted.element == None ? intern({}) : wanted.element;
+    return true;
+  }
+  if (wanted.element != None && call->name != "qsort")
+    wanted.element = program.innermost(wanted.element);
+  if (wanted.element == None || program.types[wanted.element].cells == 0) {
+    error(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
+    return false;
+  }
+  if (call->name != "qsort")
+    return true;
+  const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &nowhere;
+  while (order->kind == Kind::Address || order->kind == Kind::Dereference)
+    order = order->operands[0];
+  Symbol *symbol = order->kind == Kind::Name ? find(order->name) : nullptr;
+  auto isPointer = [&](TypeId type) { return is(type, ObjectType::Kind::Scalar) && valueType(type).isPointer(); };
+  if (symbol && symbol->kind == Symbol::Kind::Function) {
+    const Callable &callable = callables[symbol->id];
+    wanted.comparison = symbol->id;
+    if (callable.parameters.size() == 2 && llvm::all_of(callable.parameters, isPointer) &&
+        callable.result == typeFor(ScalarType::integer()))
+      return true;
+  }
+  error(call, "the fourth argument of `qsort` is the name of a function of the program from two pointers to `int`");
+  return false;
+}
+
+std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
+  if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
+    return made;
+  if (std::optional<ExprId> made = mathCall(expr))
+    return made;
+  llvm::ArrayRef<const ast::CExpr *> given = expr->operands;
+  auto isLiteral = [&](size_t i) { return i < given.size() && given[i]->kind == Kind::String; };
+  // Programs for Windows end with this, and Linux has no such command.
+  if (expr->name == "system" && isLiteral(0) && given[0]->text.equals_insensitive("pause"))
+    return functionCall(expr, callableOfLibrary(libraryText("__unknown_command"), {}));
+  // Compilers compare two literals by themselves, with other results than the library.
+  if (isLiteral(0) && isLiteral(1))
+    if (std::string text = libraryText("__literal_" + expr->name.str()); !text.empty())
+      return functionCall(expr, callableOfLibrary(text, {}));
+  bool hasFormat =
+      llvm::is_contained({"printf", "fprintf", "sprintf", "snprintf", "scanf", "fscanf", "sscanf"}, expr->name);
+  bool isPrivate = expr->name.starts_with("__") && expr->name != "__assert_fail" && expr->name != "__VERIFIER_error";
+  if (!hasFormat && ((!isLibrary && isPrivate) || libraryText(expr->name).empty()))
+    return std::nullopt;
+  if (expr->name == "printf" && expr->operands.size() > 1 && expr->operands[0]->kind == Kind::Conditional)
+    return printEither(expr);
+  ast::CExpr call = *expr;
+  if (!dropStream(call))
+    return None;
+  Instance made;
+  std::string text = hasFormat ? formatText(&call, made) : libraryText(call.name);
+  if (text.empty())
+    return None;
+  made.isUsed = !discarded.contains(expr) && llvm::StringRef(text).contains("__is_used");
+  if (llvm::StringRef(text).contains("struct T")) {
+    made.element = wanted;
+    if (!findElement(&call, made))
+      return None;
+  }
+  if (made.comparison != None)
+    call.operands = call.operands.drop_back();
+  isOutputSeen |= call.name == "tenon_output";
+  if (discarded.contains(expr))
+    discard(&call);
+  ExprId result = functionCall(&call, callableOfLibrary(text, made));
+  discarded.erase(&call);
+  return result;
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,75 @@
+//===- SequentialProgram.cpp - A C program, checked -----------------------===//
+
+#include "tenon/C/Read/SequentialProgram.h"
+
+namespace tenon::seq {
+
+ExprId Program::addExpr(Expr expr) {
+  exprs.push_back(std::move(expr));
+  return static_cast<ExprId>(exprs.size() - 1);
+}
+
+std::optional<FunctionId> Program::findFunction(llvm::StringRef name) const {
+  for (FunctionId id = 0; id < functions.size(); ++id)
+    if (functions[id].name == name)
+      return id;
+  return std::nullopt;
+}
+
+TypeId Program::innermost(TypeId type) const {
+  while (types[type].kind == ObjectType::Kind::Array)
+    type = types[type].element;
+  return type;
+}
+
+static const ObjectType::Member &memberAt(const ObjectType &type, int64_t cell) {
+  return *std::prev(llvm::partition_point(type.members, [&](const auto &member) { return member.cell <= cell; }));
+}
+
+ScalarType Program::cellType(TypeId type, int64_t cell) const {
+  const ObjectType &inner = types[innermost(type)];
+  if (inner.kind != ObjectType::Kind::Struct)
+    return inner.scalar;
+  cell %= inner.cells;
+  const ObjectType::Member &member = memberAt(inner, cell);
+  cell -= member.cell;
+  return cell < types[member.type].cells ? cellType(member.type, cell) : ScalarType::truth();
+}
+
+std::string Program::cellName(const Variable &variable, int64_t cell) const {
+  std::string name = variable.name;
+  for (TypeId id = variable.layout; id != None && types[id].kind != ObjectType::Kind::Scalar;) {
+    if (types[id].kind == ObjectType::Kind::Struct) {
+      const ObjectType::Member &member = memberAt(types[id], cell);
+      name += "." + member.name;
+      cell -= member.cell;
+      id = member.type;
+      continue;
+    }
+    id = types[id].element;
+    // Where the length of a row is not constant, elements are counted from the first row.
+    int64_t step = types[id].cells;
+    name += "[" + std::to_string(step ? cell / step : 0) + "]";
+    cell = step ? cell % step : cell;
+  }
+  return name;
+}
+
+bool Program::isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const {
+  if (!place.isValid() || files.empty())
+    return true;
+  auto isIn = [](llvm::SMRange file, llvm::SMLoc where) {
+    return file.Start.getPointer() <= where.getPointer() && where.getPointer() <= file.End.getPointer();
+  };
+  // What a header declares counts as known everywhere.
+  for (llvm::SMRange declared : declarations)
+    if (llvm::none_of(files, [&](llvm::SMRange file) { return isIn(file, declared.Start); }))
+      return true;
+  return llvm::any_of(files, [&](llvm::SMRange file) {
+    return isIn(file, place) && llvm::any_of(declarations, [&](llvm::SMRange declared) {
+             return isIn(file, declared.Start) && declared.Start.getPointer() < place.getPointer();
+           });
+  });
+}
+
+} // namespace tenon::seq

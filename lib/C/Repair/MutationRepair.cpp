@@ -1,0 +1,390 @@
+//===- MutationRepair.cpp - All minimal repairs by mutations --------------===//
+
+#include "tenon/C/Repair/MutationRepair.h"
+
+#include "BehaviorSample.h"
+#include "MutantValidator.h"
+#include "PatchEnumerator.h"
+
+#include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+static std::vector<size_t> countsOf(const MutantFormula &formula) {
+  std::vector<size_t> counts;
+  for (const MutantFormula::Unit &unit : formula.units)
+    counts.push_back(unit.mutations.size());
+  return counts;
+}
+
+/// The plain check: without names for mutants, equal computations are one term, and constants fold.
+static SmtAnswer canBreak(const Program &program, const MutantRules &rules, uint64_t effort, const Budget &budget) {
+  TermContext terms;
+  UnwindOptions unwinding = rules.unwinding();
+  UnwoundFormula formula(program, terms, unwinding, budget);
+  if (formula.limit() != Budget::Limit::None)
+    return SmtAnswer::Unknown;
+  Term violation = rules.violation(terms, formula);
+  if (violation == terms.boolean(false))
+    return SmtAnswer::Unsatisfiable;
+  SmtContext smt(terms);
+  SmtSolver solver(smt, effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  for (Term assumption : formula.assumptions())
+    solver.add(assumption);
+  solver.add(violation);
+  return solver.check(budget);
+}
+
+static MutantRules rulesOf(const Program &program, const MutationRepairOptions &options, const Budget &budget) {
+  Program lenient = withoutAssertions(program);
+  MutantRules rules{{options.bound}, /*mustEnd=*/true};
+  // A formula with all mutants is of no use if constant loops make it longer than this.
+  UnwindOptions following;
+  following.maxSteps = 20'000;
+  following.followsConstants = true;
+  // The slip may be that a loop has one round too few.
+  following.bound = std::max(options.bound, 2U) - 1;
+  TermContext terms;
+  if (UnwoundFormula formula(lenient, terms, following, budget); formula.limit() == Budget::Limit::None)
+    for (auto [loop, rounds] : formula.rounds())
+      rules.run.rounds[loop] = rounds + 1;
+  rules.mustEnd = canBreak(lenient, rules, DefaultSmtEffort, budget) == SmtAnswer::Unsatisfiable;
+  rules.run.checkBounds = options.checkBounds;
+  rules.run.checkUndefined = options.checkUndefined;
+  return rules;
+}
+
+namespace {
+
+class Search {
+public:
+  Search(Program &sequential, const MutationRepairOptions &repairOptions, const Budget &runBudget,
+         MutantFormula &formula, MutationRepairResult &repairs)
+      : program(sequential), options(repairOptions), budget(runBudget), mutants(formula), result(repairs),
+        validator(formula, repairOptions, repairs.statistics, runBudget), enumerator(countsOf(formula)),
+        behavior(sequential, formula.rules.run), interpreter(sequential) {}
+
+  void run(const std::function<void(const ProgramRepair &)> &onRepair);
+
+private:
+  using Verdict = MutationRepairResult::Verdict;
+  bool runSize(size_t size);
+  bool isEnough() const { return options.maxRepairs && result.repairs.size() >= options.maxRepairs; }
+  /// False if the search cannot go on.
+  bool examine(ArrayRef<Choice> choices);
+  ProgramRepair candidateOf(ArrayRef<Choice> choices) const;
+  uint64_t usualEffort() const { return options.effort ? options.effort : DefaultSmtEffort; }
+  bool settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort);
+  void settlePostponed();
+  void addRepair(ArrayRef<Choice> choices, ProgramRepair repair);
+  void refute(ArrayRef<Choice> choices);
+  void block(ArrayRef<Choice> choices, ArrayRef<size_t> samples);
+  Patch patchOf(ArrayRef<Choice> choices) const;
+  bool isConfirmed(ArrayRef<Choice> choices, size_t sample);
+
+  Program &program;
+  const MutationRepairOptions &options;
+  const Budget &budget;
+  MutantFormula &mutants;
+  MutationRepairResult &result;
+  MutantValidator validator;
+  PatchEnumerator enumerator;
+  BehaviorSample behavior;
+  Interpreter interpreter;
+  Stopwatch watch;
+  const std::function<void(const ProgramRepair &)> *report = nullptr;
+  std::vector<std::pair<std::vector<Choice>, ProgramRepair>> postponed;
+  bool isExhausted = false;
+};
+
+} // namespace
+
+Patch Search::patchOf(ArrayRef<Choice> choices) const {
+  Patch patch;
+  for (size_t unit = 0; unit < choices.size(); ++unit)
+    if (choices[unit])
+      patch.push_back(mutants.units[unit].mutations[choices[unit] - 1]);
+  llvm::sort(patch);
+  return patch;
+}
+
+//===----------------------------------------------------------------------===//
+// Blocking
+//===----------------------------------------------------------------------===//
+
+/// A repair changes something that the violations on these samples depend on.
+void Search::block(ArrayRef<Choice> choices, ArrayRef<size_t> samples) {
+  std::vector<std::vector<bool>> changes(choices.size());
+  for (size_t sample : samples) {
+    FormulaRun &run = validator.runOn(choices, sample);
+    const MutantFormula &formula = validator.currentFormula();
+    std::vector<bool> isLocation(choices.size(), false);
+    for (size_t definition : run.slice())
+      isLocation[formula.unitOfDefinition(definition)] = true;
+    for (size_t unit = 0; unit < choices.size(); ++unit) {
+      // The formula is that of the alternative: it says nothing of others there.
+      bool isOther = mutants.isAlternative(unit, choices[unit]);
+      if (!isLocation[unit] && !isOther)
+        continue;
+      changes[unit].resize(mutants.units[unit].mutations.size() + 1, false);
+      for (Choice choice = 0; choice < changes[unit].size(); ++choice)
+        if (choice != choices[unit] && !changes[unit][choice])
+          changes[unit][choice] = isOther || mutants.isAlternative(unit, choice) || run.mayChange(unit, choice);
+    }
+  }
+  enumerator.block(choices, changes);
+  if (options.explain) {
+    Refutation refutation{patchOf(choices), {}};
+    for (size_t unit = 0; unit < choices.size(); ++unit)
+      if (!changes[unit].empty())
+        refutation.locations.push_back(mutants.units[unit].id);
+    llvm::sort(refutation.locations);
+    result.refutations.push_back(std::move(refutation));
+  }
+}
+
+void Search::refute(ArrayRef<Choice> choices) {
+  if (!options.localization)
+    return enumerator.block(choices);
+  if (!validator.areAlone())
+    return block(choices, validator.reasons());
+  for (size_t sample : validator.reasons())
+    block(choices, sample);
+}
+
+//===----------------------------------------------------------------------===//
+// The search
+//===----------------------------------------------------------------------===//
+
+/// The interpreter shares nothing with the formula.
+bool Search::isConfirmed(ArrayRef<Choice> choices, size_t sample) {
+  std::vector<Number> constants;
+  for (uint64_t bits : validator.constants())
+    constants.push_back(Number(static_cast<int64_t>(bits)));
+  InputValues inputs = validator.inputsOf(choices, sample);
+  Substitution substitution = substitutionOf(result.mutations, patchOf(choices));
+  Outcome outcome = interpreter.run(inputs, mutants.rules.run, substitution, constants);
+  if (substitution.empty())
+    result.failure = outcome;
+  return mutants.rules.isBrokenBy(outcome);
+}
+
+/// The candidate that was validated last, with its constants.
+ProgramRepair Search::candidateOf(ArrayRef<Choice> choices) const {
+  ProgramRepair repair;
+  repair.patch = patchOf(choices);
+  for (uint64_t bits : validator.constants())
+    repair.constants.push_back(Number(static_cast<int64_t>(bits)));
+  for (size_t mutation : repair.patch)
+    if (uint32_t number = result.mutations[mutation].unknown; number != None) {
+      repair.constants.resize(std::max<size_t>(repair.constants.size(), number + 1));
+      if (Number &value = repair.constants[number]; !program.isMath)
+        value =
+            Number(Program::normalize(program.expr(result.mutations[mutation].site).type, static_cast<int64_t>(value)));
+    }
+  return repair;
+}
+
+/// Decides a candidate by a formula of its own. False if it stays undecided.
+bool Search::settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort) {
+  Program changed = program;
+  for (auto [site, replacement] : substitutionOf(result.mutations, candidate.patch))
+    if (Expr &node = changed.exprs[site] = program.expr(replacement); node.op == Op::Unknown) {
+      node.op = Op::Constant;
+      node.constant = static_cast<int64_t>(candidate.constants[static_cast<size_t>(node.constant)]);
+    }
+  SmtAnswer answer = canBreak(changed, mutants.rules, effort, budget);
+  if (answer == SmtAnswer::Unsatisfiable)
+    addRepair(choices, candidate);
+  return answer == SmtAnswer::Unsatisfiable || (answer == SmtAnswer::Satisfiable && candidate.constants.empty());
+}
+
+/// What is hard has waited for the other candidates of its size.
+void Search::settlePostponed() {
+  constexpr uint64_t Patience = 10;
+  for (const auto &[choices, candidate] : std::exchange(postponed, {}))
+    if (!isEnough() && budget.exceeded() == Budget::Limit::None && settle(choices, candidate, Patience * usualEffort()))
+      --result.statistics.undecided;
+}
+
+void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
+  repair.runs = behavior.size();
+  std::optional<size_t> same = behavior.sameRuns(substitutionOf(result.mutations, repair.patch), repair.constants);
+  enumerator.blockSupersets(choices);
+  if (!same) {
+    ++result.statistics.undecided;
+    return;
+  }
+  repair.sameRuns = *same;
+  repair.mayBeCut = result.hasCuts && !mutants.rules.mustEnd;
+  if (repair.mayBeCut && !behavior.holdsBeyondBound(substitutionOf(result.mutations, repair.patch), repair.constants)) {
+    ++result.statistics.artefacts;
+    return;
+  }
+  if (options.write) {
+    std::optional<WrittenRepair> written = options.write(result.mutations, repair);
+    if (!written) {
+      ++result.statistics.unwritten;
+      return;
+    }
+    repair.written = std::move(*written);
+  }
+  if (result.repairs.empty())
+    result.statistics.secondsToFirst = watch.seconds();
+  result.repairs.push_back(repair);
+  if (*report)
+    (*report)(repair);
+}
+
+bool Search::examine(ArrayRef<Choice> choices) {
+  size_t samples = validator.sampleCount();
+  switch (validator.validate(choices)) {
+  case MutantValidator::Answer::Repair:
+    addRepair(choices, candidateOf(choices));
+    return true;
+  case MutantValidator::Answer::Refuted:
+    if (validator.areAlone() && validator.sampleCount() > samples && !isConfirmed(choices, samples)) {
+      ++result.statistics.undecided;
+      enumerator.block(choices);
+      return true;
+    }
+    refute(choices);
+    return true;
+  case MutantValidator::Answer::Unknown:
+    if (ProgramRepair candidate = candidateOf(choices); !settle(choices, candidate, usualEffort())) {
+      ++result.statistics.undecided;
+      postponed.emplace_back(choices, std::move(candidate));
+    }
+    result.limit = budget.exceeded();
+    enumerator.block(choices);
+    return result.limit == Budget::Limit::None;
+  }
+  return false;
+}
+
+bool Search::runSize(size_t size) {
+  std::vector<Choice> choices;
+  while (true) {
+    result.limit = budget.exceeded();
+    if (result.limit != Budget::Limit::None)
+      return false;
+    switch (enumerator.next(size, budget, choices)) {
+    case PatchEnumerator::Answer::Unknown:
+      result.limit = enumerator.limit();
+      return false;
+    case PatchEnumerator::Answer::None:
+      isExhausted = true;
+      return true;
+    case PatchEnumerator::Answer::NoneOfSize:
+      return true;
+    case PatchEnumerator::Answer::Found:
+      break;
+    }
+    ++result.statistics.candidates;
+    if (!examine(choices) || isEnough())
+      return false;
+  }
+}
+
+void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
+  report = &onRepair;
+  std::vector<Choice> original(mutants.units.size(), 0);
+  MutantValidator::Answer answer = validator.validate(original);
+  if (answer == MutantValidator::Answer::Unknown &&
+      canBreak(program, mutants.rules, usualEffort(), budget) == SmtAnswer::Unsatisfiable)
+    answer = MutantValidator::Answer::Repair;
+  switch (answer) {
+  case MutantValidator::Answer::Repair:
+    result.verdict = Verdict::Correct;
+    result.isComplete = true;
+    return;
+  case MutantValidator::Answer::Unknown:
+    result.limit = budget.exceeded();
+    return;
+  case MutantValidator::Answer::Refuted:
+    result.counterexample = validator.inputsOf(original, 0);
+    if (!isConfirmed(original, 0))
+      return;
+    refute(original);
+    break;
+  }
+  for (size_t size = 1; !isExhausted && !isEnough() && (options.maxSize == 0 || size <= options.maxSize); ++size) {
+    if (!runSize(size))
+      break;
+    settlePostponed();
+    result.finishedSize = size;
+  }
+  bool isDecided = result.statistics.undecided == 0 && result.statistics.unwritten == 0;
+  result.isComplete = isExhausted && isDecided && result.statistics.artefacts == 0;
+  bool isFinished = isExhausted || result.finishedSize == options.maxSize;
+  if (!result.repairs.empty())
+    result.verdict = Verdict::Repaired;
+  else if (isFinished && isDecided)
+    result.verdict = Verdict::None;
+}
+
+/// Programs share the order of edits with models.
+static EditKind editKindOf(Mutation::Kind kind) {
+  switch (kind) {
+  case Mutation::Kind::Operator:
+  case Mutation::Kind::Affirm:
+    return EditKind::Operator;
+  case Mutation::Kind::Constant:
+  case Mutation::Kind::Unknown:
+    return EditKind::Number;
+  case Mutation::Kind::Conjunct:
+    return EditKind::Narrow;
+  case Mutation::Kind::Disjunct:
+    return EditKind::Widen;
+  default:
+    return EditKind::Operand;
+  }
+}
+
+static MutationRepairResult searchRepairs(Program &program, const MutationRepairOptions &options, const Budget &budget,
+                                          const std::function<void(const ProgramRepair &)> &onRepair) {
+  Stopwatch watch;
+  MutationRepairResult result;
+  result.mutations = collectMutations(program, options.mutations);
+  TermContext terms;
+  MutantRules rules = rulesOf(program, options, budget);
+  MutantFormula mutants(program, terms, result.mutations, rules, budget);
+  result.statistics.units = mutants.units.size();
+  result.statistics.mutations = result.mutations.size();
+  result.statistics.definitions = mutants.formula.definitions().size();
+  result.hasCuts = !mutants.formula.cuts().empty();
+  result.limit = mutants.formula.limit();
+  if (result.limit == Budget::Limit::None)
+    Search(program, options, budget, mutants, result).run(onRepair);
+  auto rank = [&](const ProgramRepair &repair) {
+    EditKind rarest = EditKind::Operator;
+    for (size_t mutation : repair.patch)
+      rarest = std::max(rarest, editKindOf(result.mutations[mutation].kind));
+    return std::tuple(repair.patch.size(), !repair.written.cut.empty(), repair.runs - repair.sameRuns, rarest,
+                      repair.patch);
+  };
+  llvm::stable_sort(result.repairs, [&](const ProgramRepair &a, const ProgramRepair &b) { return rank(a) < rank(b); });
+  result.statistics.seconds = watch.seconds();
+  return result;
+}
+
+MutationRepairResult repairByMutation(Program &program, const MutationRepairOptions &options, const Budget &budget,
+                                      const std::function<void(const ProgramRepair &)> &onRepair) {
+  if (!hasSolver() || program.floating.isValid())
+    return {};
+  ReferenceFunctions references = findReferences(program, options.mutations);
+  MutationRepairOptions sparing = options;
+  append_range(sparing.mutations.fixedFunctions, references.names);
+  MutationRepairResult result = searchRepairs(program, sparing, budget, onRepair);
+  if (result.verdict == MutationRepairResult::Verdict::None && references.isGuess && !references.names.empty())
+    return searchRepairs(program, options, budget, onRepair);
+  result.references = std::move(references.names);
+  return result;
+}
+
+} // namespace tenon::seq

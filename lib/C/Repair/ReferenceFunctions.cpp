@@ -1,0 +1,105 @@
+//===- ReferenceFunctions.cpp - Functions that say what is right ----------===//
+
+#include "tenon/C/Repair/Mutation.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+namespace {
+
+/// What the program's own functions call and change.
+class FunctionUses {
+public:
+  explicit FunctionUses(const Program &sequential) : program(sequential), calls(sequential.functions.size()) {
+    for (; current < calls.size(); ++current)
+      visit(program.functions[current].body);
+  }
+
+  /// What the entry reaches, itself first, without entering these.
+  SetVector<FunctionId> reached(ArrayRef<FunctionId> avoided, bool throughClaims) const {
+    SetVector<FunctionId> result;
+    result.insert(program.entry);
+    for (size_t i = 0; i < result.size(); ++i)
+      for (auto [callee, isInClaim] : calls[result[i]])
+        if ((throughClaims || !isInClaim) && !is_contained(avoided, callee))
+          result.insert(callee);
+    return result;
+  }
+  bool writesOutside(FunctionId function) const { return writers.contains(function); }
+
+private:
+  void visit(StmtId id) {
+    if (id == None)
+      return;
+    const Stmt &statement = program.stmt(id);
+    if (statement.expr != None)
+      visit(program.expr(statement.expr), statement.kind == StmtKind::Assert || statement.kind == StmtKind::Assume);
+    visit(statement.first);
+    visit(statement.second);
+    for (StmtId item : statement.items)
+      visit(item);
+  }
+  void visit(const Expr &node, bool isInClaim) {
+    if (node.op == Op::Call && !program.functions[node.callee].isLibrary)
+      calls[current].emplace_back(node.callee, isInClaim);
+    if (node.op == Op::Store || (node.op == Op::Assign && program.variables[node.variable].function == None))
+      writers.insert(current);
+    for (ExprId operand : node.operands)
+      visit(program.expr(operand), isInClaim);
+  }
+
+  const Program &program;
+  std::vector<std::vector<std::pair<FunctionId, bool>>> calls;
+  DenseSet<FunctionId> writers;
+  FunctionId current = 0;
+};
+
+} // namespace
+
+/// In `ref_count` or `get_expected` the word may mean something else, so there it takes a twin without the word.
+static bool isNamedAsReference(const Program &program, StringRef name) {
+  std::string words = convertToSnakeFromCamelCase(name);
+  auto [first, afterFirst] = StringRef(words).split('_');
+  auto [beforeLast, last] = StringRef(words).rsplit('_');
+  auto isTelling = [](StringRef word) {
+    return is_contained({"wanted", "correct", "reference", "ref", "expected", "spec", "oracle", "golden"}, word);
+  };
+  auto exists = [&](StringRef twin) {
+    return any_of(program.functions,
+                  [&](const Function &other) { return convertToSnakeFromCamelCase(other.name) == twin; });
+  };
+  return isTelling(words) || name.starts_with("AllRepair_correct") || last == "correct" ||
+         (isTelling(first) && exists(afterFirst)) || (isTelling(last) && exists(beforeLast));
+}
+
+ReferenceFunctions findReferences(const Program &program, const MutationOptions &options) {
+  FunctionUses uses(program);
+  SetVector<FunctionId> all = uses.reached({}, true), working = uses.reached({}, false);
+  auto isFixed = [&](FunctionId id) { return is_contained(options.fixedFunctions, program.functions[id].name); };
+  auto isFree = [&](FunctionId id) { return is_contained(options.freeFunctions, program.functions[id].name); };
+  std::vector<FunctionId> named, claimed;
+  for (FunctionId id : drop_begin(all)) {
+    if (!isFree(id) && isNamedAsReference(program, program.functions[id].name))
+      named.push_back(id);
+    if (!isFree(id) && !working.contains(id) && !uses.writesOutside(id))
+      claimed.push_back(id);
+  }
+  ReferenceFunctions result;
+  result.isGuess = named.empty();
+  // Where assertions make all calls, they call what is tested, too. And who names a function knows the reference.
+  if (result.isGuess && (working.size() == 1 || any_of(drop_begin(all), isFixed)))
+    return result;
+  erase_if(named, isFixed);
+  SetVector<FunctionId> rest = uses.reached(result.isGuess ? claimed : named, true);
+  for (FunctionId id : all)
+    if (!rest.contains(id) && !isFixed(id) && !isFree(id) && !all_of(rest, isFixed))
+      result.names.push_back(program.functions[id].name);
+  return result;
+}
+
+} // namespace tenon::seq

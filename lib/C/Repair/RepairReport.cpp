@@ -1,0 +1,135 @@
+//===- RepairReport.cpp - Reports on repairs of C programs ----------------===//
+
+#include "tenon/C/Repair/RepairReport.h"
+
+#include "tenon/Core/Solver/Smt.h"
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Support/Plural.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using seq::MutationRepairResult;
+using RepairVerdict = MutationRepairResult::Verdict;
+
+/// What a refuted candidate changes, in a line.
+static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation> mutations, const seq::Patch &patch,
+                             ArrayRef<seq::SourceFile> files) {
+  std::vector<std::string> changes;
+  for (size_t mutation : patch) {
+    std::string &change = changes.emplace_back("?");
+    auto line = seq::lineOf(program.expr(mutations[mutation].site).source.range.Start, files);
+    if (!line)
+      continue;
+    std::string after = applyRepair(program, mutations, {{mutation}, std::vector(mutations.size(), seq::Number(0))},
+                                    files)[line->first];
+    StringRef rest = after;
+    for (unsigned i = 1; i < line->second; ++i)
+      rest = rest.split('\n').second;
+    change = std::to_string(line->second) + ": " + rest.split('\n').first.trim().str();
+    if (mutations[mutation].kind == seq::Mutation::Kind::Unknown)
+      change += " (or any other number)";
+  }
+  return patch.empty() ? "the program" : join(changes, "; ");
+}
+
+static std::string diffOfProgram(ArrayRef<seq::SourceFile> files, ArrayRef<std::string> texts) {
+  std::vector<FileChange> changes;
+  for (auto [file, text] : zip(files, texts))
+    changes.push_back({file.name, file.text, text});
+  return diffOfFiles(changes);
+}
+
+MutationReport reportOf(const seq::Program &program, const MutationRepairResult &result,
+                        ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,
+                        const Budget &budget) {
+  MutationReport report;
+  report.files = files;
+  report.system = program.functions[program.entry].name;
+  if (result.verdict != RepairVerdict::Unknown)
+    report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
+  report.isComplete = result.isComplete;
+  report.finishedSize = result.finishedSize;
+  report.statistics = result.statistics;
+  auto placesOf = [&](const auto &units) {
+    std::vector<std::string> places;
+    for (seq::UnitId unit : units)
+      if (auto line = seq::lineOf(program.units[unit].range.Start, files))
+        addPlace(places, files[line->first].name, line->second);
+    return places;
+  };
+  for (const seq::ProgramRepair &repair : result.repairs) {
+    std::vector<std::string> texts =
+        repair.written.texts.empty() ? applyRepair(program, result.mutations, repair, files) : repair.written.texts;
+    std::string diff = diffOfProgram(files, texts);
+    auto places = placesOf(map_range(repair.patch, [&](size_t mutation) { return result.mutations[mutation].unit; }));
+    report.repairs.push_back(
+        {repair.patch.size(), repair.sameRuns, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
+  }
+  for (const seq::Refutation &one : result.refutations)
+    report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
+  report.references = result.references;
+  if (!result.references.empty() && result.verdict != RepairVerdict::Correct)
+    report.notes.push_back("left alone as the reference: " + join(result.references, ", ") +
+                           " (--mutate lets a function change)");
+  if (result.verdict == RepairVerdict::None && result.failure.isUndefined() && options.checkUndefined)
+    report.notes.push_back("the program has undefined behavior: " + result.failure.what +
+                           " (--undefined=ignore looks at assertions only)");
+  if (result.verdict == RepairVerdict::None && result.hasCuts)
+    report.notes.push_back("a repair that enters a loop more than " + countOf(options.bound, "time") +
+                           " may need a higher --unwind");
+  if (result.hasCuts && report.verdict == Verdict::Holds)
+    report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
+  if (result.verdict == RepairVerdict::Correct)
+    report.summary = "no assertion fails" + report.summary + ": nothing to repair";
+  else if (program.floating.isValid())
+    report.summary = "a program with floating point numbers is only repaired with --tests";
+  else if (!hasSolver() && result.verdict == RepairVerdict::Unknown)
+    report.summary = needsSolver();
+  else
+    report.summary +=
+        othersOf(report, options, result.limit == Budget::Limit::None ? "" : budget.describe(result.limit));
+  return report;
+}
+
+MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult &result,
+                        ArrayRef<seq::SourceFile> files, const Budget &budget) {
+  MutationReport report;
+  report.files = files;
+  report.system = program.functions[program.entry].name;
+  report.statistics = result.statistics;
+  report.tests = result.tests;
+  report.failingTests = result.failing;
+  for (const seq::TestRepairResult::Repair &repair : result.repairs) {
+    MutationReport::Repair &shown = report.repairs.emplace_back();
+    shown.size = repair.lines.size();
+    shown.sameRuns = shown.runs = result.tests - result.failing;
+    shown.source = repair.texts.front();
+    shown.diff = diffOfProgram(files, repair.texts);
+    for (auto [file, line] : repair.lines)
+      addPlace(shown.places, files[file].name, line);
+  }
+  report.notes = result.remarks;
+  bool isLate = result.limit != Budget::Limit::None;
+  report.isComplete = !result.failing && !result.differing && !isLate;
+  if (report.isComplete || !result.repairs.empty())
+    report.verdict = Verdict::Holds;
+  else if (!isLate && result.failing + result.differing > result.unfinished)
+    report.verdict = Verdict::Violated;
+  std::string agreement = "agrees with the reference on " + countOf(result.varied, "varied input");
+  report.summary =
+      report.isComplete ? "the program passes " + countOf(result.tests, "test") +
+                              (result.varied ? " and " + agreement : "") + ": nothing to repair"
+      : result.repairs.empty()
+          ? "no repair found"
+          : (result.varied ? (result.repairs.size() > 1 ? ", each of which " : ", which ") + agreement : "") +
+                "; there may be others";
+  if (isLate)
+    report.summary += "; " + budget.describe(result.limit);
+  return report;
+}
+
+} // namespace tenon

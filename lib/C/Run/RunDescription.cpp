@@ -1,0 +1,175 @@
+//===- RunDescription.cpp - Runs of C programs, line by line --------------===//
+
+#include "tenon/C/Run/BoundedChecker.h"
+
+#include "tenon/C/Read/FloatingPoint.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+std::string placeOf(const SourceMgr &sources, SMRange range) {
+  unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
+  if (!buffer)
+    return "";
+  auto [line, column] = sources.getLineAndColumn(range.Start, buffer);
+  StringRef file = sys::path::filename(sources.getMemoryBuffer(buffer)->getBufferIdentifier());
+  return (file + ":" + Twine(line) + ":" + Twine(column)).str();
+}
+
+std::string textOf(SMRange range) {
+  if (!range.isValid())
+    return "";
+  const char *begin = range.Start.getPointer();
+  SmallVector<StringRef> words;
+  SplitString(StringRef(begin, static_cast<size_t>(range.End.getPointer() - begin)), words);
+  return join(words, " ");
+}
+
+/// The shortest decimal number that stands for a floating value, unless that is infinite or NaN.
+static std::optional<Rational> decimalOf(ScalarType type, int64_t value) {
+  std::string text = printFloating(type, value);
+  if (!isDigit(text.back()))
+    return std::nullopt;
+  auto [digits, exponent] = StringRef(text).split('e');
+  int power = std::atoi(exponent.str().c_str()) - static_cast<int>(digits.split('.').second.size());
+  Number number(0), scale(1);
+  for (char c : make_filter_range(digits, isDigit))
+    number = number * 10 + (digits.front() == '-' ? '0' - c : c - '0');
+  for (int i = 0; i < std::abs(power); ++i)
+    scale *= 10;
+  return power < 0 ? Rational(number, scale) : Rational(number * scale);
+}
+
+namespace {
+
+/// A step for each assignment and decision; those of one place follow each other in one step.
+class RunRecorder final : public RunObserver {
+public:
+  RunRecorder(const Program &sequential, const SourceMgr &sourceManager)
+      : program(sequential), sources(sourceManager) {}
+
+  void assigned(ExprId id, VarId variable, uint64_t element, const Number &value) override {
+    const Expr &node = program.exprs[id];
+    if (variable != None && program.variables[variable].isHidden)
+      return;
+    // What the library writes to the program's variables is shown at its call.
+    SMRange range = node.source.range;
+    for (size_t i = calls.size(); variable != None && i-- > 0 && program.functions[functions[i]].isLibrary;)
+      range = program.exprs[calls[i]].source.range;
+    std::string name = variable != None ? program.cellName(program.variables[variable], static_cast<int64_t>(element))
+                                        : StringRef(textOf(range)).split('=').first.trim(" +-").str();
+    record(range, "", node.type.isPointer() ? "" : name, value, node.type);
+  }
+  void passed(ExprId call, VarId variable, const Number &value) override {
+    if (!program.variables[variable].type.isPointer() && !program.functions[functions.back()].isLibrary)
+      record(program.exprs[call].source.range, "", program.variables[variable].name, value,
+             program.variables[variable].type);
+  }
+  void returned(StmtId id, const Number &value) override {
+    ScalarType type = program.variables[program.stmts[id].variable].type;
+    record(program.stmts[id].range, "", type.isPointer() ? "" : functionName() + "()", value, type);
+  }
+  void decided(StmtId id, bool isTrue) override {
+    const Stmt &statement = program.stmts[id];
+    if (!statement.range.isValid())
+      return;
+    bool isClaim = statement.kind == StmtKind::Assert || statement.kind == StmtKind::Assume;
+    if (isClaim && isTrue)
+      return;
+    SMRange range = isClaim ? statement.range : program.exprs[statement.expr].source.range;
+    std::string text = textOf(range);
+    if (!isClaim)
+      text = isTrue ? "[" + text + "]" : "[!(" + text + ")]";
+    record(range, text, "", Number(0));
+  }
+  void entered(ExprId call, FunctionId function) override {
+    if (program.functions[function].isLibrary && program.exprs[call].isDiscarded)
+      record(program.exprs[call].source.range, "", "", Number(0));
+    functions.push_back(function);
+    calls.push_back(call);
+  }
+  void left(FunctionId) override {
+    functions.pop_back();
+    calls.pop_back();
+  }
+
+  /// What is seen of a node of the library: the call.
+  ExprId visible(ExprId id) {
+    while (!program.exprs[id].source.range.isValid() && !calls.empty() && calls.back() != None) {
+      id = calls.back();
+      left(functions.back());
+    }
+    return id;
+  }
+
+  std::vector<Run::Step> steps;
+
+  std::string functionName() const {
+    for (FunctionId function : reverse(functions))
+      if (!program.functions[function].isLibrary)
+        return program.functions[function].name;
+    return "";
+  }
+
+private:
+  void record(SMRange range, std::string text, const std::string &name, const Number &value, ScalarType type = {}) {
+    if (!range.isValid())
+      return;
+    std::string place = placeOf(sources, range);
+    if (text.empty())
+      text = textOf(range);
+    std::string action = StringRef(place).rsplit(':').first.str() + "  " + text;
+    if (steps.empty() || steps.back().action != action || lastName == name || name.empty()) {
+      Run::Step step;
+      step.action = action;
+      step.movers.push_back(functionName());
+      steps.push_back(step);
+    }
+    lastName = name;
+    std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
+    if (!name.empty() && shown)
+      steps.back().values.push_back({name, DataValue{type.isFloat ? Sort::real() : Sort::integer(), {*shown}}});
+  }
+
+  const Program &program;
+  const SourceMgr &sources;
+  std::vector<FunctionId> functions;
+  std::vector<ExprId> calls; ///< Of them.
+  std::string lastName;
+};
+
+} // namespace
+
+Run describeRun(const Program &program, const SourceMgr &sources, const InputValues &inputs, const RunOptions &options,
+                const Substitution &mutants, std::vector<Valuation> named, Outcome &outcome) {
+  Interpreter interpreter(program);
+  RunRecorder recorder(program, sources);
+  outcome = interpreter.run(inputs, options, mutants, {}, &recorder);
+  Run result;
+  result.initialValues = std::move(named);
+  result.areInputs = true;
+  result.trace = std::move(recorder.steps);
+  if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
+    Run::Step step;
+    outcome.expr = recorder.visible(outcome.expr);
+    SMRange range = program.exprs[outcome.expr].source.range;
+    step.action = StringRef(placeOf(sources, range)).rsplit(':').first.str() + "  " + textOf(range);
+    step.movers.push_back(recorder.functionName());
+    result.trace.push_back(step);
+  }
+  return result;
+}
+
+std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+  if (outcome.kind == Outcome::Kind::AssertionFailed)
+    return "assertion fails at " + placeOf(sources, outcome.expr == None ? program.stmts[outcome.statement].range
+                                                                         : program.exprs[outcome.expr].source.range);
+  std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
+  return outcome.what + (place.empty() ? "" : " at " + place) + (outcome.detail.empty() ? "" : ": " + outcome.detail);
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,980 @@
+//===- UnwoundFormula.cpp - The formula of a sequential program -----------===//
+
+#include "UnwoundMemory.h"
+#include "tenon/C/Read/CLibraryFaults.h"
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+#include "tenon/C/Run/UnwoundFormula.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+#include <algorithm>
+
+namespace tenon::seq {
+
+static bool isEffect(const Expr &node) {
+  return llvm::is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op);
+}
+
+/// Walks through the program once, along all paths at the same time.
+class UnwoundFormula::Builder {
+public:
+  Builder(const Program &program, TermContext &terms, const UnwindOptions &options, const Budget &budget);
+  void run();
+
+  Term valueOf(const Definition &definition, const Substitution &mutants);
+  Term unknown(size_t number, ScalarType type);
+  uint64_t size() const { return steps + slots.time; }
+
+  const Program &program;
+  ScalarTerms scalars;
+  std::vector<Definition> definitions;
+  std::vector<InputInstance> inputs;
+  std::vector<Violation> violations;
+  std::vector<Cut> cuts;
+  std::vector<Term> assumptions;
+  LoopRounds rounds;
+  Budget::Limit limit = Budget::Limit::None;
+
+private:
+  using Time = uint32_t;
+  /// What the variables are, and when the execution is here.
+  struct State {
+    std::vector<Term> values;
+    Term reached = nullptr;
+  };
+  /// A part of an expression that is evaluated before the rest: its value, and when it was there.
+  struct Effect {
+    Term result;
+    Time end;
+    Term survives = nullptr;  ///< Whether the execution gets behind it, if some end in it.
+    Term isMissing = nullptr; ///< Whether a call gives back no value.
+  };
+  using Effects = llvm::DenseMap<ExprId, Effect>;
+  /// An expression that is evaluated at one place of the unwound program.
+  struct Occurrence {
+    Effects effects; ///< Calls, assignments, inputs.
+    Effects units;   ///< Units within the expression, by their roots.
+  };
+  struct LoopFrame {
+    std::vector<State> breaks, continues;
+  };
+
+  void execute(StmtId id);
+  void executeIf(const Stmt &statement);
+  void executeLoop(StmtId id, const Stmt &statement);
+  void declare(const Stmt &statement);
+  void takeString(StmtId id, const Stmt &statement);
+  void cut(StmtId loop, llvm::SMRange range);
+  State leave();
+  void takeArbitrary(const Stmt &statement);
+  void executeBody(const Function &callee);
+  void restore(const State &state);
+  void join(std::vector<State> &states, Term reachedBefore, bool isComplete);
+  void merge(Term condition, const State &state);
+  void setVariable(VarId variable, Term value, bool isSet = true);
+  Term fresh(const Sort &sort);
+  Term freshInput(ScalarType type);
+  bool isDead() const { return isConstant(reached, false); }
+  static bool isConstant(Term term, bool value) {
+    return term->op() == TermOp::Constant && (term->constant().numerator != 0) == value;
+  }
+  bool outOfBudget();
+
+  /// The value of a whole expression; what happens in it has happened.
+  Term evaluate(ExprId root, bool isUsed = true);
+  Term operandValue(ExprId root, Term guard, bool isUsed = true);
+  bool hasEffects(ExprId id);
+  bool hasConstantConjunct(ExprId id);
+  bool isNamed(ExprId root) const;
+  void effects(ExprId id, Term guard, UnitId around);
+  void effectsOfOperands(ExprId id, Term guard);
+  Effect call(ExprId id, Term guard);
+  Effect enter(const Expr &node, llvm::ArrayRef<Term> arguments);
+  Term assign(ExprId id, Term guard);
+  Term primitive(ExprId id, Term guard);
+  Term define(ExprId root, Definition::Form form, Term outer, Time start, Term value);
+  void fail(ExprId id, llvm::ArrayRef<Term> conditions);
+
+  /// Translates expressions at a time, reading on as their parts happen.
+  class Translator;
+  friend class Translator;
+
+  TermContext &terms;
+  const UnwindOptions &options;
+  const Budget &budget;
+  const bool checksBounds;
+  bool hasFaults; ///< Whether an expression can fail from here on.
+  TimedSlots slots;
+  UnwoundMemory memory;
+  /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
+  std::vector<size_t> slotOf;
+  Term reached = nullptr;
+  std::vector<unsigned> depths;                        ///< How many calls of each function have not returned.
+  llvm::SMRange lastCall;                              ///< The innermost that is not in the library.
+  llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< At the labels of the function at work.
+  std::vector<Occurrence> occurrences;
+  uint32_t occurrence = 0;
+  std::vector<int8_t> effectsKnown; ///< 0: not yet known, 1: none, 2: some.
+  std::vector<LoopFrame *> loops;
+  std::vector<std::vector<State> *> returns;
+  uint64_t jumps = 0;  ///< Breaks and continues so far,
+  uint64_t leaves = 0; ///< returns and gotos,
+  uint64_t ends = 0;   ///< assumptions and cuts: after these less is reached than before.
+  uint64_t steps = 0;
+  uint64_t longestArray = 0, extraRounds = 0;
+  VariableId nextVariable = 0;
+  std::vector<Term> unknowns;
+};
+
+//===----------------------------------------------------------------------===//
+// Unwinding a program into terms
+//===----------------------------------------------------------------------===//
+
+UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context, const UnwindOptions &unwindOptions,
+                                 const Budget &runBudget)
+    : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
+      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined), hasFaults(checksBounds),
+      memory(program, scalars, slots, [this] { return outOfBudget(); }), reached(terms.boolean(true)),
+      depths(program.functions.size()) {
+  for (VarId id = 0; id < program.variables.size(); ++id) {
+    const Variable &variable = program.variables[id];
+    if (variable.isAddressed)
+      longestArray = std::max(longestArray, variable.length);
+    slotOf.push_back(slots.add(
+        variable.isObject() ? scalars.constant(ScalarType::wide(), pointerTo(id + 1))
+                            : scalars.constant(variable.type, variable.initial.empty() ? 0 : variable.initial[0])));
+    slots.add(terms.boolean(true));
+  }
+  occurrences.emplace_back(); // Of all expressions without effects.
+}
+
+void UnwoundFormula::Builder::run() {
+  assert(!program.floating.isValid() && "terms have no floating point numbers");
+  depths[program.entry] = 1;
+  execute(program.start);
+  executeBody(program.functions[program.entry]);
+}
+
+Term UnwoundFormula::Builder::fresh(const Sort &sort) {
+  return terms.variable(nextVariable++, sort);
+}
+
+Term UnwoundFormula::Builder::freshInput(ScalarType type) {
+  Term name = fresh(scalars.sortOf(type));
+  Term domain = scalars.domain(name, type);
+  if (!isConstant(domain, true))
+    assumptions.push_back(domain);
+  return name;
+}
+
+Term UnwoundFormula::Builder::unknown(size_t number, ScalarType type) {
+  if (unknowns.size() <= number)
+    unknowns.resize(number + 1);
+  if (!unknowns[number])
+    unknowns[number] = fresh(scalars.sortOf(type));
+  return unknowns[number];
+}
+
+bool UnwoundFormula::Builder::outOfBudget() {
+  if (limit == Budget::Limit::None && ++steps % 256 == 0)
+    limit = size() > options.maxSteps ? Budget::Limit::States : budget.exceeded();
+  return limit != Budget::Limit::None;
+}
+
+//===----------------------------------------------------------------------===//
+// States
+//===----------------------------------------------------------------------===//
+
+void UnwoundFormula::Builder::setVariable(VarId variable, Term value, bool isSet) {
+  slots.set(slotOf[variable], value);
+  slots.set(slotOf[variable] + 1, terms.boolean(isSet || !options.checkUndefined));
+}
+
+/// The state goes on elsewhere.
+UnwoundFormula::Builder::State UnwoundFormula::Builder::leave() {
+  return {slots.values, std::exchange(reached, terms.boolean(false))};
+}
+
+/// A state knows nothing of objects that are younger than it, and has no pointer to them.
+void UnwoundFormula::Builder::merge(Term condition, const State &state) {
+  for (size_t slot = 0; slot < state.values.size(); ++slot)
+    if (state.values[slot] != slots.values[slot])
+      slots.set(slot, terms.ifThenElse(condition, state.values[slot], slots.values[slot]));
+}
+
+void UnwoundFormula::Builder::restore(const State &state) {
+  merge(terms.boolean(true), state);
+  reached = state.reached;
+}
+
+void UnwoundFormula::Builder::cut(StmtId loop, llvm::SMRange range) {
+  cuts.push_back({loop, std::exchange(reached, terms.boolean(false)), range.isValid() ? range : lastCall});
+  ++ends;
+}
+
+void UnwoundFormula::Builder::fail(ExprId id, llvm::ArrayRef<Term> conditions) {
+  if (llvm::none_of(conditions, [](Term condition) { return isConstant(condition, false); }))
+    violations.push_back({None, id, terms.andOf(conditions)});
+}
+
+/// Where paths meet. No two of the states are reached by one execution; if `isComplete`, one of them is whenever
+/// `reachedBefore` is true.
+void UnwoundFormula::Builder::join(std::vector<State> &states, Term reachedBefore, bool isComplete) {
+  llvm::erase_if(states, [](const State &state) { return isConstant(state.reached, false); });
+  if (states.empty()) {
+    reached = terms.boolean(false);
+    return;
+  }
+  restore(states.back());
+  std::vector<Term> ways;
+  for (const State &state : llvm::reverse(states)) {
+    merge(state.reached, state);
+    ways.push_back(state.reached);
+  }
+  std::reverse(ways.begin(), ways.end());
+  reached = isComplete ? reachedBefore : terms.orOf(ways);
+}
+
+//===----------------------------------------------------------------------===//
+// Statements
+//===----------------------------------------------------------------------===//
+
+void UnwoundFormula::Builder::execute(StmtId id) {
+  if (id == None || (isDead() && !arrivals.contains(id)) || outOfBudget())
+    return;
+  const Stmt &statement = program.stmts[id];
+  switch (statement.kind) {
+  case StmtKind::Evaluate:
+    evaluate(statement.expr, false);
+    return;
+  case StmtKind::If:
+    return executeIf(statement);
+  case StmtKind::Loop:
+    return executeLoop(id, statement);
+  case StmtKind::Block: {
+    size_t mark = memory.mark();
+    for (StmtId item : statement.items)
+      execute(item);
+    return memory.release(mark);
+  }
+  case StmtKind::Goto:
+    ++leaves;
+    return arrivals[statement.label].push_back(leave());
+  case StmtKind::Label:
+    arrivals[id].push_back(leave());
+    join(arrivals[id], nullptr, false);
+    arrivals.erase(id);
+    return;
+  case StmtKind::Exit:
+    ++ends;
+    reached = terms.boolean(false);
+    return;
+  case StmtKind::Unsupported:
+    return cut(id, {});
+  case StmtKind::Declare:
+    return declare(statement);
+  case StmtKind::Break:
+  case StmtKind::Continue: {
+    LoopFrame &frame = *loops.back();
+    (statement.kind == StmtKind::Break ? frame.breaks : frame.continues).push_back(leave());
+    ++jumps;
+    return;
+  }
+  case StmtKind::Return:
+    if (statement.expr != None)
+      setVariable(statement.variable, evaluate(statement.expr));
+    returns.back()->push_back(leave());
+    ++leaves;
+    return;
+  case StmtKind::Assume: {
+    Term condition = evaluate(statement.expr);
+    reached = terms.andOf({reached, condition});
+    ++ends;
+    return;
+  }
+  case StmtKind::Assert: {
+    Term condition = evaluate(statement.expr);
+    Term violated = terms.andOf({reached, terms.notOf(condition)});
+    if (!isConstant(violated, false))
+      violations.push_back({id, None, violated});
+    return;
+  }
+  case StmtKind::Arbitrary:
+    return takeArbitrary(statement);
+  case StmtKind::ArbitraryString:
+    return takeString(id, statement);
+  }
+}
+
+void UnwoundFormula::Builder::executeIf(const Stmt &statement) {
+  Term condition = evaluate(statement.expr);
+  if (isConstant(condition, true))
+    return execute(statement.first);
+  if (isConstant(condition, false))
+    return execute(statement.second);
+  uint64_t losses = jumps + leaves + ends;
+  State before = leave();
+  reached = terms.andOf({before.reached, condition});
+  execute(statement.first);
+  State then = leave();
+  restore(before);
+  reached = terms.andOf({before.reached, terms.notOf(condition)});
+  execute(statement.second);
+  if (isConstant(then.reached, false))
+    return;
+  if (isDead())
+    return restore(then);
+  bool isComplete = losses == jumps + leaves + ends;
+  merge(isComplete ? condition : then.reached, then);
+  reached = isComplete ? before.reached : terms.orOf({then.reached, reached});
+}
+
+static bool isLiteral(const Program &program, ExprId id) {
+  const Expr &node = program.exprs[id];
+  return node.op == Op::Constant ||
+         (node.op == Op::NotEqual && isLiteral(program, node.operands[0]) && isLiteral(program, node.operands[1]));
+}
+
+void UnwoundFormula::Builder::executeLoop(StmtId id, const Stmt &statement) {
+  // Each round that some executions leave makes the condition of the path longer, so there may be fewer of these.
+  constexpr uint64_t MostPartings = 1024, MostExtraRounds = 1 << 16;
+  Term reachedBefore = reached, reachedLast = reached;
+  uint64_t losses = leaves + ends, partings = 0, inputsBefore = inputs.size();
+  uint64_t bound = std::max(options.bound, options.rounds.lookup(id));
+  // The condition of `while (1)` says nothing about the number of rounds.
+  bool isForever = statement.expr == None || isLiteral(program, statement.expr);
+  LoopFrame frame;
+  std::vector<State> exits;
+  for (uint64_t entered = 0; !isDead(); ++entered) {
+    bool isTested = statement.expr != None && !(statement.isDoWhile && entered == 0);
+    Term condition = isTested ? evaluate(statement.expr) : terms.boolean(true);
+    if (!isConstant(condition, true)) {
+      exits.push_back({slots.values, terms.andOf({reached, terms.notOf(condition)})});
+      reached = terms.andOf({reached, condition});
+    }
+    if (isDead() || outOfBudget())
+      break;
+    partings += std::exchange(reachedLast, reached) != reached ? 1U : 0U;
+    if (entered >= bound && statement.isUnbounded) {
+      if (partings > std::max(bound, std::min(longestArray + 2, MostPartings)) || entered > MostExtraRounds)
+        cut(id, {});
+    } else if (entered >= bound) {
+      bool isCounted = isForever ? partings == 0 && inputs.size() == inputsBefore
+                                 : isConstant(condition, true) || hasConstantConjunct(statement.expr);
+      if (!options.followsConstants || !isCounted)
+        cut(id, statement.range);
+      else if (partings > MostPartings || ++extraRounds > MostExtraRounds)
+        limit = Budget::Limit::States;
+      else
+        rounds[id] = std::max(rounds.lookup(id), static_cast<unsigned>(entered + 1));
+    }
+    loops.push_back(&frame);
+    execute(statement.first);
+    loops.pop_back();
+    if (!frame.continues.empty()) {
+      frame.continues.push_back(leave());
+      join(frame.continues, nullptr, false);
+      frame.continues.clear();
+    }
+    execute(statement.second);
+  }
+  exits.insert(exits.end(), std::make_move_iterator(frame.breaks.begin()), std::make_move_iterator(frame.breaks.end()));
+  join(exits, reachedBefore, losses == leaves + ends);
+}
+
+void UnwoundFormula::Builder::declare(const Stmt &statement) {
+  const Variable &variable = program.variables[statement.variable];
+  bool isArbitrary = !options.checkUndefined && statement.input != None;
+  if (!variable.isObject()) {
+    setVariable(statement.variable, scalars.constant(variable.type, 0), false);
+  } else {
+    Term count = memory.number(variable.cells());
+    if (statement.expr != None) {
+      count = scalars.narrowed(evaluate(statement.expr), ScalarType::wide());
+      Term isValid = scalars.isBelow(terms.add(count, memory.number(-1)), memory.number(MostCells));
+      fail(statement.expr, {terms.boolean(options.checkUndefined), reached, terms.notOf(isValid)});
+      count = terms.ifThenElse(isValid, count, memory.number(0));
+      longestArray =
+          std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
+    }
+    hasFaults |= statement.expr != None || variable.cells() > MostArbitraryCells;
+    setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary));
+  }
+  if (isArbitrary)
+    takeArbitrary(statement);
+}
+
+void UnwoundFormula::Builder::takeArbitrary(const Stmt &statement) {
+  const Variable &variable = program.variables[statement.variable];
+  InputInstance instance{statement.input, {}, reached};
+  for (int64_t i = 0; i < variable.cells(); ++i) {
+    ScalarType type = program.cellType(variable, i);
+    instance.names.push_back(freshInput(type));
+    if (type.isPointer())
+      continue;
+    if (variable.isObject())
+      memory.store({memory.split(slots.values[slotOf[statement.variable]]).object, memory.number(i)}, type,
+                   instance.names.back(), terms.boolean(true));
+    else
+      setVariable(statement.variable, instance.names.back());
+  }
+  inputs.push_back(std::move(instance));
+}
+
+void UnwoundFormula::Builder::takeString(StmtId id, const Stmt &statement) {
+  UnwoundMemory::Pointer pointer = memory.split(evaluate(statement.expr));
+  Term room = terms.subtract(memory.extent(pointer, slots.time), pointer.cell);
+  ScalarType type = ScalarType::character();
+  if (!tenon::isConstant(room) || ScalarTerms::numberOf(room) < 1 ||
+      !isConstant(memory.isValid(pointer, type, room, false, slots.time), true))
+    return cut(id, statement.range);
+  InputInstance instance{statement.input, {}, reached};
+  for (int64_t left = ScalarTerms::numberOf(room); left > 0 && !outOfBudget(); --left) {
+    memory.store(pointer, type, left == 1 ? scalars.constant(type, 0) : instance.names.emplace_back(freshInput(type)),
+                 terms.boolean(true));
+    pointer.cell = terms.add(pointer.cell, memory.number(1));
+  }
+  inputs.push_back(std::move(instance));
+}
+
+/// Of a function whose parameters are set.
+void UnwoundFormula::Builder::executeBody(const Function &callee) {
+  Term reachedBefore = reached;
+  uint64_t endsBefore = ends;
+  std::vector<State> ways;
+  std::vector<LoopFrame *> outerLoops;
+  outerLoops.swap(loops);
+  auto outerArrivals = std::exchange(arrivals, decltype(arrivals)());
+  returns.push_back(&ways);
+  execute(callee.body);
+  returns.pop_back();
+  loops.swap(outerLoops);
+  arrivals.swap(outerArrivals);
+  if (ways.empty())
+    return;
+  ways.push_back(leave());
+  join(ways, reachedBefore, ends == endsBefore);
+}
+
+//===----------------------------------------------------------------------===//
+// The door
+//===----------------------------------------------------------------------===//
+
+UnwoundFormula::UnwoundFormula(const Program &program, TermContext &terms, const UnwindOptions &options,
+                               const Budget &budget)
+    : builder(std::make_unique<Builder>(program, terms, options, budget)) {
+  builder->run();
+}
+UnwoundFormula::~UnwoundFormula() = default;
+
+llvm::ArrayRef<Definition> UnwoundFormula::definitions() const {
+  return builder->definitions;
+}
+llvm::ArrayRef<InputInstance> UnwoundFormula::inputs() const {
+  return builder->inputs;
+}
+llvm::ArrayRef<Violation> UnwoundFormula::violations() const {
+  return builder->violations;
+}
+llvm::ArrayRef<Cut> UnwoundFormula::cuts() const {
+  return builder->cuts;
+}
+llvm::ArrayRef<Term> UnwoundFormula::assumptions() const {
+  return builder->assumptions;
+}
+const LoopRounds &UnwoundFormula::rounds() const {
+  return builder->rounds;
+}
+uint64_t UnwoundFormula::steps() const {
+  return builder->size();
+}
+Budget::Limit UnwoundFormula::limit() const {
+  return builder->limit;
+}
+Term UnwoundFormula::valueOf(const Definition &definition, const Substitution &mutants) const {
+  return builder->valueOf(definition, mutants);
+}
+Term UnwoundFormula::unknown(size_t number, ScalarType type) const {
+  return builder->unknown(number, type);
+}
+Term UnwoundFormula::constant(ScalarType type, int64_t value) const {
+  return builder->scalars.constant(type, value);
+}
+
+//===----------------------------------------------------------------------===//
+// Expressions of an unwound program
+//
+// An expression is evaluated in two steps: what happens in it (calls, assignments, inputs), from left to right, each
+// under the guard of the operators around it; then its value, over the results of these. The second step can be
+// repeated for a mutant.
+//===----------------------------------------------------------------------===//
+
+//===----------------------------------------------------------------------===//
+// Values
+//===----------------------------------------------------------------------===//
+
+class UnwoundFormula::Builder::Translator {
+public:
+  Translator(Builder &owner, const Substitution *substitution, uint32_t occurrence, UnitId own, Time start,
+             bool wantsFaults)
+      : builder(owner), scalars(owner.scalars), mutants(substitution), happened(owner.occurrences[occurrence]),
+        unit(own), cursor(start), terms(owner.terms), memory(owner.memory), wantsFaults(wantsFaults) {}
+
+  /// Whether what has been translated is undefined.
+  Term fault() const { return terms.orOf(faults); }
+
+  Term definition(ExprId site, Definition::Form form, Term outer) {
+    if (form == Definition::Form::Value)
+      return value(site, true);
+    if (form == Definition::Form::Fault) {
+      value(site, true);
+      return fault();
+    }
+    const Expr &node = operatorOf(site);
+    bool isBranch = form == Definition::Form::Branch1 || form == Definition::Form::Branch2;
+    bool exists = isBranch ? node.op == Op::Conditional : node.op == Op::And || node.op == Op::Or;
+    if (!exists)
+      return terms.boolean(false);
+    Term first = value(node.operands[0], false);
+    if (node.op == Op::Or || form == Definition::Form::Branch2)
+      first = terms.notOf(first);
+    return terms.andOf({outer, first});
+  }
+
+  Term value(ExprId site, bool isRoot) {
+    // What another unit says is not ours to change.
+    if (!isRoot && builder.program.exprs[site].unit != unit)
+      if (Term known = find(happened.units, site))
+        return known;
+    ExprId id = resolve(site);
+    if (Term known = find(happened.effects, id))
+      return known;
+    return plain(builder.program.exprs[id]);
+  }
+
+private:
+  ExprId resolve(ExprId site) const {
+    if (!mutants)
+      return site;
+    auto found = mutants->find(site);
+    return found == mutants->end() ? site : found->second;
+  }
+  /// A mutant may have the original operator in it: `!e`, `e && p`.
+  const Expr &operatorOf(ExprId site) const {
+    const std::vector<Expr> &exprs = builder.program.exprs;
+    const Expr &mutant = exprs[resolve(site)];
+    for (const Expr *inner = &mutant;; inner = &exprs[inner->operands[0]]) {
+      if (inner->operands == exprs[site].operands)
+        return *inner;
+      if (inner->operands.empty())
+        return mutant;
+    }
+  }
+  Term find(const Effects &effects, ExprId id) {
+    auto found = effects.find(id);
+    if (found == effects.end())
+      return nullptr;
+    cursor = found->second.end;
+    if (found->second.survives)
+      survives = found->second.survives;
+    if (found->second.isMissing)
+      failIf(true, [&] { return found->second.isMissing; });
+    return found->second.result;
+  }
+  Term operand(const Expr &node, unsigned i) { return value(node.operands[i], false); }
+  ScalarType typeOf(const Expr &node, unsigned i) const {
+    return builder.program.exprs[resolve(node.operands[i])].type;
+  }
+
+  void failIf(bool isChecked, llvm::function_ref<Term()> condition) {
+    if (Term fails = wantsFaults && isChecked ? condition() : nullptr; fails && !isConstant(fails, false))
+      faults.push_back(terms.andOf({survives ? survives : terms.boolean(true), terms.andOf(guards), fails}));
+  }
+  Term guardedOperand(const Expr &node, unsigned i, Term guard) {
+    guards.push_back(guard);
+    Term result = operand(node, i);
+    guards.pop_back();
+    return result;
+  }
+  Term held(VarId variable, size_t part = 0) const { return builder.slots.at(builder.slotOf[variable] + part, cursor); }
+
+  Term load(UnwoundMemory::Pointer pointer, ScalarType type) {
+    UnwoundMemory::Cell cell = memory.read(pointer, type, cursor);
+    failIf(builder.checksBounds,
+           [&] { return terms.notOf(memory.isValid(pointer, type, memory.number(1), false, cursor)); });
+    failIf(true, [&] { return terms.notOf(cell.isSet); });
+    return cell.value;
+  }
+
+  Term offset(const Expr &node, UnwoundMemory::Pointer pointer, Term index) {
+    ScalarType type = typeOf(node, 1);
+    int64_t most = MostCells / std::abs(node.constant), back = type.isSigned || scalars.isMath ? most : 0;
+    Term isNear =
+        scalars.isBelow(terms.add(index, scalars.constant(type, back)), scalars.constant(type, back + most + 1));
+    pointer.cell = terms.add(pointer.cell, terms.multiply(memory.number(node.constant),
+                                                          scalars.convert(index, type, ScalarType::integer())));
+    failIf(builder.checksBounds, [&] {
+      Term isInside = terms.andOf({isNear, memory.isValid(pointer, std::nullopt, memory.number(0), false, cursor)});
+      return terms.andOf({terms.notEqual(index, scalars.constant(type, 0)), terms.notOf(isInside)});
+    });
+    if (!builder.checksBounds)
+      pointer.cell = terms.ifThenElse(isNear, pointer.cell, memory.number(-2 * MostCells));
+    return memory.joined(pointer);
+  }
+
+  Term ofPointers(const Expr &node, Term first, Term second) {
+    UnwoundMemory::Pointer a = memory.split(first), b = memory.split(second);
+    Term isOneObject = scalars.compare(Op::Equal, ScalarType::integer(), a.object, b.object);
+    if (node.op == Op::Equal || node.op == Op::NotEqual)
+      return terms.equal(terms.andOf({isOneObject, terms.equal(a.cell, b.cell)}), terms.boolean(node.op == Op::Equal));
+    failIf(builder.options.checkUndefined, [&] { return terms.notOf(isOneObject); });
+    if (node.op != Op::Distance)
+      return scalars.compare(node.op, ScalarType::integer(), a.cell, b.cell);
+    Term count =
+        scalars.binary(Op::Divide, ScalarType::integer(), terms.subtract(a.cell, b.cell), memory.number(node.constant));
+    return scalars.convert(count, ScalarType::integer(), node.type);
+  }
+
+  Term plain(const Expr &node) {
+    switch (node.op) {
+    case Op::Constant:
+      return scalars.constant(node.type, node.constant);
+    case Op::Unknown:
+      return builder.unknown(static_cast<size_t>(node.constant), node.type);
+    case Op::Variable:
+      if (builder.program.variables[node.variable].isObject())
+        return load(memory.split(held(node.variable)), node.type);
+      failIf(true, [&] { return terms.notOf(held(node.variable, 1)); });
+      return held(node.variable);
+    case Op::Address:
+      return held(node.variable);
+    case Op::Element:
+      return load({memory.split(held(node.variable)).object, scalars.narrowed(operand(node, 0), typeOf(node, 0))},
+                  node.type);
+    case Op::Load:
+      return load(memory.split(operand(node, 0)), node.type);
+    case Op::Not:
+      return terms.notOf(operand(node, 0));
+    case Op::Negate: {
+      Term inner = operand(node, 0);
+      failIf(builder.options.checkUndefined,
+             [&] { return scalars.fault(node, scalars.constant(node.type, 0), inner); });
+      return scalars.negate(inner);
+    }
+    case Op::Complement:
+      return scalars.complement(operand(node, 0));
+    case Op::Convert:
+      return scalars.convert(operand(node, 0), typeOf(node, 0), node.type);
+    case Op::Call:
+    case Op::Assign:
+    case Op::Input:
+    case Op::Store:
+    case Op::Primitive:
+      // A mutant with effects of its own needs a formula of its own.
+      return scalars.constant(node.type, 0);
+    default:
+      return ofSeveral(node);
+    }
+  }
+
+  Term ofSeveral(const Expr &node) {
+    Term first = operand(node, 0);
+    if (node.op == Op::And)
+      return terms.andOf({first, guardedOperand(node, 1, first)});
+    if (node.op == Op::Or)
+      return terms.orOf({first, guardedOperand(node, 1, terms.notOf(first))});
+    if (node.op == Op::Conditional) {
+      Term then = guardedOperand(node, 1, first);
+      return terms.ifThenElse(first, then, guardedOperand(node, 2, terms.notOf(first)));
+    }
+    Term second = operand(node, 1);
+    switch (node.op) {
+    case Op::Comma:
+      return second;
+    case Op::Offset:
+      return offset(node, memory.split(first), second);
+    case Op::Index:
+      failIf(builder.checksBounds, [&] {
+        return terms.notOf(scalars.isBelow(scalars.narrowed(first, node.type),
+                                           scalars.convert(second, typeOf(node, 1), ScalarType::integer())));
+      });
+      return first;
+    case Op::Distance:
+    case Op::Less:
+    case Op::LessEqual:
+    case Op::Greater:
+    case Op::GreaterEqual:
+    case Op::Equal:
+    case Op::NotEqual:
+      return typeOf(node, 0).isPointer() ? ofPointers(node, first, second)
+                                         : scalars.compare(node.op, typeOf(node, 0), first, second);
+    default:
+      failIf(builder.options.checkUndefined, [&] { return scalars.fault(node, first, second); });
+      return scalars.binary(node.op, node.type, first, second);
+    }
+  }
+
+  Builder &builder;
+  const ScalarTerms &scalars;
+  const Substitution *mutants;
+  const Occurrence &happened;
+  UnitId unit;
+  Time cursor;
+  TermContext &terms;
+  UnwoundMemory &memory;
+  bool wantsFaults;
+  llvm::SmallVector<Term, 4> faults, guards; ///< The guards are those of the operators around the node at work.
+  Term survives = nullptr;
+};
+
+Term UnwoundFormula::Builder::valueOf(const Definition &definition, const Substitution &mutants) {
+  Translator translator(*this, &mutants, definition.occurrence, definition.unit, definition.time,
+                        definition.form == Definition::Form::Fault);
+  return translator.definition(definition.root, definition.form, definition.outer);
+}
+
+/// Assignments and inputs have their names from within. In the place of a call a mutant may have a variable.
+bool UnwoundFormula::Builder::isNamed(ExprId root) const {
+  const Expr &node = program.exprs[root];
+  return options.isNamed && node.unit != None && options.isNamed(node.unit) && (node.op == Op::Call || !isEffect(node));
+}
+
+Term UnwoundFormula::Builder::define(ExprId root, Definition::Form form, Term outer, Time start, Term value) {
+  if (!isNamed(root))
+    return value;
+  Term name = fresh(value->sort());
+  definitions.push_back({name, value, program.exprs[root].unit, root, form, outer, occurrence, start});
+  return name;
+}
+
+/// As in `i < 8 && !found`.
+bool UnwoundFormula::Builder::hasConstantConjunct(ExprId id) {
+  const Expr &node = program.exprs[id];
+  if (node.op == Op::And)
+    return hasConstantConjunct(node.operands[0]) || hasConstantConjunct(node.operands[1]);
+  return !hasEffects(id) &&
+         isConstant(Translator(*this, nullptr, 0, node.unit, slots.time, false).value(id, true), true);
+}
+
+//===----------------------------------------------------------------------===//
+// What happens in an expression
+//===----------------------------------------------------------------------===//
+
+Term UnwoundFormula::Builder::evaluate(ExprId root, bool isUsed) {
+  llvm::SaveAndRestore outer(occurrence, hasEffects(root) ? static_cast<uint32_t>(occurrences.size()) : 0U);
+  if (occurrence)
+    occurrences.emplace_back();
+  return operandValue(root, terms.boolean(true), isUsed);
+}
+
+/// A part of the expression at work whose value is needed now.
+Term UnwoundFormula::Builder::operandValue(ExprId root, Term guard, bool isUsed) {
+  Time start = slots.time;
+  Term reachedBefore = reached;
+  UnitId unit = program.exprs[root].unit;
+  effects(root, guard, unit);
+  Translator translator(*this, nullptr, occurrence, unit, start, hasFaults);
+  Term value = translator.value(root, true);
+  if (hasFaults)
+    fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
+  return isUsed ? define(root, Definition::Form::Value, nullptr, start, value) : value;
+}
+
+bool UnwoundFormula::Builder::hasEffects(ExprId id) {
+  if (effectsKnown.size() < program.exprs.size())
+    effectsKnown.resize(program.exprs.size(), 0);
+  const Expr &node = program.exprs[id];
+  auto hasSome = [&](ExprId operand) { return program.exprs[operand].unit != node.unit || hasEffects(operand); };
+  if (effectsKnown[id] == 0)
+    effectsKnown[id] = isEffect(node) || llvm::any_of(node.operands, hasSome) ? 2 : 1;
+  return effectsKnown[id] == 2;
+}
+
+void UnwoundFormula::Builder::effects(ExprId id, Term guard, UnitId around) {
+  const Expr &node = program.exprs[id];
+  bool isUnit = node.unit != around;
+  auto table = isUnit ? &Occurrence::units : &Occurrence::effects;
+  if ((occurrences[occurrence].*table).contains(id) || (!isUnit && !hasEffects(id)))
+    return;
+  Term reachedBefore = reached;
+  Effect effect{nullptr, 0};
+  if (isUnit) {
+    effect.result = operandValue(id, guard);
+  } else if (node.op == Op::Call) {
+    effect = call(id, guard);
+  } else if (node.op == Op::Assign || node.op == Op::Store) {
+    effect.result = assign(id, guard);
+  } else if (node.op == Op::Primitive) {
+    effect.result = primitive(id, guard);
+  } else if (node.op == Op::Input) {
+    effect.result = freshInput(node.type);
+    inputs.push_back({node.input, {effect.result}, terms.andOf({reached, guard})});
+  } else {
+    return effectsOfOperands(id, guard);
+  }
+  effect.end = slots.time;
+  effect.survives = reached == reachedBefore ? nullptr : reached;
+  (occurrences[occurrence].*table).insert({id, effect});
+}
+
+void UnwoundFormula::Builder::effectsOfOperands(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  Time start = slots.time;
+  using Form = Definition::Form;
+  auto operand = [&](unsigned i, std::optional<Form> form) {
+    ExprId child = node.operands[i];
+    if (program.exprs[child].unit == node.unit && !hasEffects(child))
+      return;
+    if (!form)
+      return effects(child, guard, node.unit);
+    Term own = Translator(*this, nullptr, occurrence, node.unit, start, false).definition(id, *form, guard);
+    effects(child, define(id, *form, guard, start, own), node.unit);
+  };
+  switch (node.op) {
+  case Op::And:
+  case Op::Or:
+    operand(0, std::nullopt);
+    operand(1, Form::Right);
+    break;
+  case Op::Conditional:
+    operand(0, std::nullopt);
+    operand(1, Form::Branch1);
+    operand(2, Form::Branch2);
+    break;
+  default:
+    for (unsigned i = 0; i < node.operands.size(); ++i)
+      operand(i, std::nullopt);
+    break;
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Calls
+//===----------------------------------------------------------------------===//
+
+UnwoundFormula::Builder::Effect UnwoundFormula::Builder::enter(const Expr &node, llvm::ArrayRef<Term> arguments) {
+  const Function &callee = program.functions[node.callee];
+  llvm::SaveAndRestore outerCall(lastCall, node.source.range.isValid() ? node.source.range : lastCall);
+  llvm::SaveAndRestore depth(depths[node.callee], depths[node.callee] + 1);
+  // Outside of a recursion the locals go back too, so that they cost nothing where paths meet.
+  std::vector<std::pair<size_t, Term>> aside;
+  for (VarId id = 0; id < program.variables.size(); ++id)
+    if (program.variables[id].function == node.callee)
+      for (size_t slot : {slotOf[id], slotOf[id] + 1})
+        aside.emplace_back(slot, slots.values[slot]);
+  for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments))
+    setVariable(parameter, argument);
+  Effect effect{scalars.constant(node.type, 0), 0};
+  if (callee.result)
+    setVariable(callee.resultVariable, scalars.constant(*callee.result, 0), false);
+  executeBody(callee);
+  if (callee.result)
+    effect.result = slots.values[slotOf[callee.resultVariable]];
+  if (callee.result && !node.isDiscarded)
+    effect.isMissing = terms.notOf(slots.values[slotOf[callee.resultVariable] + 1]);
+  for (auto [slot, value] : aside)
+    slots.set(slot, value);
+  return effect;
+}
+
+UnwoundFormula::Builder::Effect UnwoundFormula::Builder::call(ExprId id, Term guard) {
+  // Calls are unwound on the stack of this process.
+  constexpr size_t MostDepth = 1000;
+  const Expr &node = program.exprs[id];
+  llvm::SmallVector<Term, 4> arguments;
+  for (ExprId argument : node.operands)
+    arguments.push_back(operandValue(argument, guard));
+  Effect effect{scalars.constant(node.type, 0), 0};
+  if (isConstant(terms.andOf({reached, guard}), false))
+    return effect;
+  State before{isConstant(guard, true) ? std::vector<Term>() : slots.values, reached};
+  uint64_t endsBefore = ends;
+  reached = terms.andOf({reached, guard});
+  if (depths[node.callee] > options.bound)
+    cut(None, node.source.range);
+  else if (returns.size() > MostDepth)
+    limit = Budget::Limit::States;
+  else
+    effect = enter(node, arguments);
+  merge(terms.notOf(guard), before);
+  reached =
+      ends == endsBefore ? before.reached : terms.orOf({reached, terms.andOf({before.reached, terms.notOf(guard)})});
+  return effect;
+}
+
+//===----------------------------------------------------------------------===//
+// Assignments and memory
+//===----------------------------------------------------------------------===//
+
+Term UnwoundFormula::Builder::assign(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  Term way = node.operands.size() > 1 ? operandValue(node.operands[1], guard) : nullptr;
+  Term value = operandValue(node.operands[0], guard);
+  if (node.op == Op::Assign && !program.variables[node.variable].isObject()) {
+    size_t slot = slotOf[node.variable];
+    Term before = slots.values[slot];
+    slots.set(slot, terms.ifThenElse(guard, value, before));
+    slots.set(slot + 1, terms.orOf({guard, slots.values[slot + 1]}));
+    return node.isPostfix ? before : value;
+  }
+  UnwoundMemory::Pointer pointer = memory.split(node.op == Op::Store ? way : slots.values[slotOf[node.variable]]);
+  if (way && node.op == Op::Assign)
+    pointer.cell = scalars.narrowed(way, program.exprs[node.operands[1]].type);
+  if (checksBounds)
+    fail(id, {reached, guard,
+              terms.notOf(memory.isValid(pointer, node.type, memory.number(1), options.checkUndefined, slots.time))});
+  Term result = node.isPostfix ? memory.read(pointer, node.type, slots.time).value : value;
+  memory.store(pointer, node.type, value, guard);
+  return result;
+}
+
+Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  llvm::SmallVector<Term, 3> given;
+  for (ExprId operand : node.operands)
+    given.push_back(operandValue(operand, guard));
+  Term nothing = scalars.constant(node.type, 0);
+  if (node.constant == IsStrictPrimitive)
+    return scalars.constant(node.type, options.checkUndefined);
+  if (node.constant >= FirstFaultPrimitive)
+    fail(id, {terms.boolean(options.checkUndefined), reached, guard});
+  switch (auto which = static_cast<Primitive>(node.constant)) {
+  case Primitive::Allocate: {
+    Term count = scalars.narrowed(given[0], ScalarType::wide());
+    hasFaults = true;
+    longestArray =
+        std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
+    Term pointer = memory.create(None, node.type.pointee, count, false);
+    return terms.ifThenElse(scalars.isBelow(count, memory.number(MostCells + 1)), pointer, nothing);
+  }
+  case Primitive::Free:
+    fail(id, {terms.boolean(options.checkUndefined), reached, guard,
+              terms.notOf(memory.free(memory.split(given[0]), guard))});
+    return nothing;
+  case Primitive::Extent:
+    return scalars.convert(memory.extent(memory.split(given[0]), slots.time), ScalarType::integer(), node.type);
+  case Primitive::Fill:
+  case Primitive::Copy: {
+    UnwoundMemory::Pointer to = memory.split(given[0]), from = which == Primitive::Copy ? memory.split(given[1]) : to;
+    Term count = scalars.narrowed(given[2], ScalarType::wide());
+    std::optional<ScalarType> type = scalarPointee(program, node);
+    Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
+                                memory.isValid(from, type, count, false, slots.time)});
+    if (checksBounds)
+      fail(id, {reached, guard, terms.notOf(isValid)});
+    else
+      guard = terms.andOf({guard, isValid});
+    if (which == Primitive::Copy)
+      memory.copy(to, from, count, guard);
+    else
+      memory.fill(to, given[1], count, guard);
+    return given[0];
+  }
+  default:
+    return nothing;
+  }
+}
+
+} // namespace tenon::seq

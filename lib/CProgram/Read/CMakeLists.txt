@@ -1,3 +1,0 @@
-tenon_add_grammar(tenonCGrammar TenonC)
-tenon_add_library(CRead OPTIMIZE 1 DEPENDS Support Syntax Edit)
-target_link_libraries(tenonCRead PRIVATE tenonCGrammar)

@@ -1,1 +1,0 @@
-tenon_add_library(CRun OPTIMIZE 2 DEPENDS Support Program Logic Check CRead)

@@ -1,0 +1,225 @@
+//===- CertifyCommands.cpp - Checks of a set of states with data ----------===//
+
+#include "tenon/Check/Certify/CertifyCommands.h"
+
+#include "PlainSets.h"
+
+#include "tenon/Support/Numbers.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A set is given with the level at which it begins, counted from the root.
+class CommandCertifier {
+public:
+  CommandCertifier(const CommandSystem &system, const StateDiagram &diagram, bool isDeadlock, const Budget &budget)
+      : system(system), diagram(diagram), isDeadlock(isDeadlock), sets(budget, UINT64_MAX),
+        depth(diagram.levels.size()) {}
+
+  std::optional<bool> run();
+
+private:
+  using Set = PlainSets::Set;
+  static constexpr Set None = PlainSets::None;
+  enum Kind : uint32_t { Having = PlainSets::FirstFreeKind, Assigned, Stuck };
+  /// A set, split by the value of a term.
+  using Cases = std::map<Rational, Set>;
+
+  struct Write {
+    uint32_t cell;
+    Term value;
+    bool isReadLater = false;
+  };
+  struct Rule {
+    const Command *command;
+    std::vector<Write> writes;
+  };
+
+  static uint32_t valueOf(const Rational &number) { return static_cast<int64_t>(number.numerator); }
+  Set read();
+  void addRule(const Command &command);
+  Set atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set);
+  Cases split(Term term, uint32_t level, Set set);
+  const Cases &casesOf(Term term, uint32_t level, Set set);
+  Set where(Term condition, uint32_t level, Set set);
+  Set image(ArrayRef<Write> writes, uint32_t level, Set set);
+  Set stuck(uint32_t level, Set set);
+
+  const CommandSystem &system;
+  const StateDiagram &diagram;
+  bool isDeadlock, isRefuted = false, isTooDeep = false;
+  PlainSets sets;
+  uint32_t depth, nesting = 0;
+  std::vector<uint32_t> levelOf;
+  std::vector<std::vector<Rule>> rulesFrom; ///< Those whose first level it is.
+  std::map<std::pair<Term, Set>, Cases> known;
+};
+
+} // namespace
+
+/// Returns None if the diagram is not one of this system.
+PlainSets::Set CommandCertifier::read() {
+  levelOf.assign(system.cells.size(), depth);
+  std::vector<Set> below{PlainSets::Leaf};
+  for (uint32_t level = depth; level-- != 0;) {
+    const StateDiagram::Level &given = diagram.levels[level];
+    levelOf[given.components.front()] = level;
+    std::vector<Set> here;
+    for (const auto &node : given.nodes) {
+      PlainSets::Branches branches;
+      for (auto [value, child] : node)
+        branches.emplace_back(given.values[value].front(), below[child]);
+      here.push_back(sets.make(std::move(branches)));
+    }
+    below = std::move(here);
+  }
+  return depth != levelOf.size() || is_contained(levelOf, depth) ? None : below.front();
+}
+
+/// Puts the writes into an order in which few cells are read after their own write.
+void CommandCertifier::addRule(const Command &command) {
+  uint32_t first = depth - 1;
+  for (uint32_t cell : variablesOf(command.guard))
+    first = std::min(first, levelOf[cell]);
+  std::vector<Write> open;
+  DenseMap<uint32_t, unsigned> readers; // Among the open writes of other cells.
+  for (auto [cell, value] : command.writes) {
+    open.push_back({cell, value});
+    first = std::min(first, levelOf[cell]);
+    for (uint32_t source : variablesOf(value)) {
+      first = std::min(first, levelOf[source]);
+      readers[source] += source != cell;
+    }
+  }
+  Rule &rule = rulesFrom[first].emplace_back(Rule{&command, {}});
+  while (!open.empty()) {
+    auto next = min_element(
+        open, [&](const Write &a, const Write &b) { return readers.lookup(a.cell) < readers.lookup(b.cell); });
+    rule.writes.push_back({next->cell, next->value, readers.lookup(next->cell) != 0});
+    for (uint32_t source : variablesOf(next->value))
+      readers[source] -= source != next->cell;
+    open.erase(next);
+  }
+}
+
+/// The states of the set in which the cell has the value, or all of its states after the cell has been set to it.
+PlainSets::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
+  return sets.once({kind, cell, value, set}, [&] {
+    if (level != levelOf[cell])
+      return sets.map(set, [&](uint32_t, Set rest) { return atCell(kind, cell, value, level + 1, rest); });
+    if (kind == Having)
+      return sets.make({{value, sets.after(set, value)}});
+    PlainSets::Branches branches;
+    for (Set rest : make_second_range(sets.branches(set)))
+      branches.emplace_back(value, rest);
+    return sets.make(std::move(branches));
+  });
+}
+
+CommandCertifier::Cases CommandCertifier::split(Term term, uint32_t level, Set set) {
+  Cases cases;
+  auto add = [&](const Rational &value, Set part) {
+    if (part != None)
+      cases[value] = sets.unite(cases[value], part);
+  };
+  if (isConstant(term))
+    return {{term->constant(), set}};
+  if (term->op() == TermOp::Variable) {
+    for (const std::vector<StateId> &value : diagram.levels[levelOf[term->variable()]].values)
+      add(Rational(Integer(static_cast<int32_t>(value.front()))),
+          atCell(Having, term->variable(), value.front(), level, set));
+    return cases;
+  }
+  for (const auto &[first, part] : casesOf(term->operand(0), level, set)) {
+    if (term->op() != TermOp::IfThenElse) {
+      add(term->operands().size() == 1 ? applyScalar(term->op(), term->sort(), {&first}) : first, part);
+      continue;
+    }
+    for (const auto &[value, smaller] : casesOf(term->operand(isTrue(first) ? 1 : 2), level, part))
+      add(value, smaller);
+  }
+  for (Term operand : term->op() == TermOp::IfThenElse ? ArrayRef<Term>() : term->operands().drop_front())
+    for (const auto &[left, part] : std::exchange(cases, {}))
+      for (const auto &[right, smaller] : casesOf(operand, level, part))
+        add(applyScalar(term->op(), term->sort(), {&left, &right}), smaller);
+  return cases;
+}
+
+const CommandCertifier::Cases &CommandCertifier::casesOf(Term term, uint32_t level, Set set) {
+  constexpr uint32_t MostNesting = 10'000;
+  auto [entry, isNew] = known.try_emplace({term, set});
+  isTooDeep |= ++nesting > MostNesting;
+  if (isNew && !isTooDeep && !sets.isCutOff())
+    entry->second = split(term, level, set);
+  --nesting;
+  return entry->second;
+}
+
+PlainSets::Set CommandCertifier::where(Term condition, uint32_t level, Set set) {
+  known.clear();
+  const Cases &cases = casesOf(condition, level, set);
+  auto holds = cases.find(truth(true));
+  return holds == cases.end() ? None : holds->second;
+}
+
+/// A cell is written at once if no later write reads it, and else after those. The latter takes an image for each
+/// combination of values.
+PlainSets::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
+  if (writes.empty() || set == None)
+    return set;
+  const Write &write = writes.front();
+  Set all = None;
+  for (const auto &[value, part] : casesOf(write.value, level, set)) {
+    isRefuted |= value.numerator < INT32_MIN || value.numerator > INT32_MAX;
+    if (isRefuted)
+      return None;
+    Set before = write.isReadLater ? image(writes.drop_front(), level, part) : part;
+    all = sets.unite(all, atCell(Assigned, write.cell, valueOf(value), level, before));
+  }
+  return write.isReadLater ? all : image(writes.drop_front(), level, all);
+}
+
+/// Checks the commands that begin at the level or below, and returns the states in which none of them is enabled.
+PlainSets::Set CommandCertifier::stuck(uint32_t level, Set set) {
+  return level == depth ? set : sets.once({Stuck, set, None, None}, [&] {
+    Set left = sets.map(set, [&](uint32_t, Set rest) { return stuck(level + 1, rest); });
+    for (const auto &[command, writes] : rulesFrom[level]) {
+      Set enabled = where(command->guard, level, set);
+      isRefuted |= (command->fails && enabled != None && !isDeadlock) ||
+                   sets.subtract(image(writes, level, enabled), set) != None;
+      left = sets.subtract(left, enabled);
+    }
+    return left;
+  });
+}
+
+std::optional<bool> CommandCertifier::run() {
+  Set all = read(), initial = PlainSets::Leaf;
+  if (all == None)
+    return false;
+  for (const StateDiagram::Level &level : reverse(diagram.levels)) {
+    PlainSets::Branches branches;
+    for (Term value : system.cells[level.components.front()].initial)
+      branches.emplace_back(valueOf(value->constant()), initial);
+    initial = sets.make(std::move(branches));
+  }
+  rulesFrom.resize(depth);
+  for (const Command &command : system.commands)
+    addRule(command);
+  Set dead = stuck(0, all);
+  isRefuted |= sets.subtract(initial, all) != None ||
+               (isDeadlock ? where(system.rest, 0, dead) != dead : where(system.violation, 0, all) != None);
+  return sets.isCutOff() || isTooDeep ? std::nullopt : std::optional(!isRefuted);
+}
+
+std::optional<bool> certifyCommands(const CommandSystem &system, const StateDiagram &set, bool isDeadlock,
+                                    const Budget &budget) {
+  return CommandCertifier(system, set, isDeadlock, budget).run();
+}
+
+} // namespace tenon

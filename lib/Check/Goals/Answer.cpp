@@ -1,0 +1,49 @@
+//===- Answer.cpp - The answer to a question ------------------------------===//
+
+#include "tenon/Check/Goals/Answer.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+StringRef verdictName(Verdict verdict) {
+  switch (verdict) {
+  case Verdict::Holds:
+    return "holds";
+  case Verdict::Violated:
+    return "violated";
+  case Verdict::Unknown:
+    return "unknown";
+  }
+  llvm_unreachable("all verdicts are covered");
+}
+
+StringRef Answer::word() const {
+  return vacuous && verdict == Verdict::Holds ? "vacuous" : verdictName(verdict);
+}
+
+void Answer::setVacuous(const std::string &why) {
+  vacuous = true;
+  reason += (reason.empty() ? "" : "; ") + ("nothing was checked: " + why);
+  if (certified == true)
+    certified.reset();
+}
+
+StringRef checkKindName(CheckKind kind) {
+  static constexpr const char *Names[] = {"deadlock",      "safety",       "progress", "ltl",         "refinement",
+                                          "simulation",    "interface",    "repair",   "equivalence", "controller",
+                                          "compatibility", "reachability", "stuck",    "invariant"};
+  return Names[static_cast<size_t>(kind)];
+}
+
+std::vector<Run *> Answer::runs() {
+  std::vector<Run *> all;
+  if (counterexample)
+    all.push_back(&*counterexample);
+  if (auto *sets = std::get_if<TerminalSets>(&evidence))
+    for (TerminalSetReport &set : sets->listed)
+      all.push_back(&set.run);
+  return all;
+}
+
+} // namespace tenon

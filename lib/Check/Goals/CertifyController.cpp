@@ -1,0 +1,166 @@
+//===- CertifyController.cpp - The check of a closed loop -----------------===//
+
+#include "tenon/Check/Goals/ControlCheck.h"
+
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Search/LazyProduct.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/BitVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// In a game END and idle states are deadlocks like any other.
+static LtsRef withoutRest(const LtsRef &lts) {
+  if (!lts->end() && !lts->hasIdle())
+    return lts;
+  LtsBuilder builder(lts->alphabet());
+  builder.copy(*lts);
+  return std::make_shared<const Lts>(builder.build(lts->name()));
+}
+
+/// The controller with a move to ERROR wherever it refuses what it may not. Where it waits for nothing but
+/// disturbances, it may refuse nothing. Where it does nothing, it offers `rest`, if the alphabet has that.
+static LtsRef answerableController(const Lts &controller, const ControlProblem &problem, const Alphabet &alphabet,
+                                   LabelId rest) {
+  const Alphabet &own = controller.alphabet();
+  std::vector<Action> images(own.size() + 1);
+  std::vector<char> isControllable(alphabet.size() + 1);
+  for (Action action = 1; action <= alphabet.size(); ++action)
+    isControllable[action] = problem.controllable.contains(alphabet.label(action)) ? 1 : 0;
+  for (Action action = 1; action <= own.size(); ++action)
+    images[action] = *alphabet.find(own.label(action));
+  std::optional<Action> resting = alphabet.find(rest);
+  // Silent steps are something to wait for, and the controller does not show them.
+  bool hasTau = any_of(problem.plant.components, [](const Component &c) { return c.lts->hasTau(); });
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  for (StateId s = 0; s < controller.stateCount(); ++s) {
+    ArrayRef<Transition> row = controller.successors(s);
+    bool waits = problem.mayEndMarked && (row.empty() || !hasTau) && all_of(row, [&](const Transition &t) {
+                   return !isControllable[images[t.action]] && problem.disturbances.contains(own.label(t.action));
+                 });
+    for (Action action = 1; action <= alphabet.size(); ++action)
+      if (!row.empty() && images[row.front().action] == action) {
+        transitions.push_back({action, row.front().target});
+        row = row.drop_front();
+      } else if (action == resting ? controller.successors(s).empty() : waits || !isControllable[action]) {
+        transitions.push_back({action, action == resting ? s : ErrorState});
+      }
+    rowStart.push_back(transitions.size());
+  }
+  return std::make_shared<const Lts>(LtsBuilder::fromRows(controller.name(), alphabet, std::move(rowStart),
+                                                          std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
+}
+
+/// A process that allows `rest` only right after one of the marked actions, of which it is one.
+static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked, LabelId rest) {
+  LtsBuilder builder(alphabet.table());
+  builder.reserveStates(2);
+  for (LabelId label : alphabet.labels())
+    for (StateId from = label == rest ? 1 : 0; from < 2; ++from)
+      builder.add(from, label, is_contained(marked, label) ? 1 : 0);
+  return std::make_shared<const Lts>(builder.build("marked"));
+}
+
+/// Whether a cycle of a loop without ERROR, whose last components are the fluents, avoids a goal that it owes. Nullopt
+/// if the budget ends.
+static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProblem &problem, const Budget &budget) {
+  LazyProduct product(loop, budget);
+  std::vector<std::vector<Transition>> rows(1);
+  std::vector<Transition> row;
+  for (StateId s = 0; s < rows.size(); ++s) {
+    if (!product.expand(s, row) || (s % 1024 == 0 && budget.exceeded() != Budget::Limit::None))
+      return std::nullopt;
+    rows[s] = row;
+    for (const Transition &t : row)
+      rows.resize(std::max(rows.size(), t.target + size_t(1)));
+  }
+  auto where = [&, first = loop.components.size() - problem.fluents.size()](const StateCondition &condition) {
+    BitVector states(rows.size());
+    for (StateId s = 0; s < rows.size(); ++s)
+      states[s] = condition.holds(
+          [&](uint32_t f) { return (product.componentState(s, first + f) == 0) == problem.fluents[f].initially; });
+    return states;
+  };
+  auto canAvoid = [&](const BitVector &goal, ArrayRef<BitVector> assumptions) {
+    Components parts = findComponents(rows.size(), [&](uint32_t s, size_t i) {
+      return goal[s] || i == rows[s].size() ? std::nullopt : std::optional(rows[s][i].target);
+    });
+    std::vector<size_t> met(parts.trivial.size());
+    for (auto [number, states] : enumerate(assumptions))
+      for (StateId s : states.set_bits())
+        met[parts.of[s]] += met[parts.of[s]] == number;
+    return any_of(parts.of, [&](uint32_t part) { return !parts.trivial[part] && met[part] == assumptions.size(); });
+  };
+  auto assumed = to_vector(map_range(problem.assumptions, where));
+  return (problem.buchi && canAvoid(where(*problem.buchi), {})) ||
+         any_of(problem.liveness, [&](const StateCondition &goal) { return canAvoid(where(goal), assumed); });
+}
+
+/// The same for a loop without the fluents, by the search for formulas. The automaton of a formula is exponential in
+/// its fluents and conditions, so that only serves for few, and for small games.
+static std::optional<bool> missesGoal(Network loop, const ControlTask &task, unsigned jobs, const Budget &budget) {
+  constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
+  const ControlProblem &problem = task.problem;
+  if (problem.fluents.size() + problem.assumptions.size() + problem.liveness.size() > MaxFormulaParts ||
+      (task.solution && task.solution->statistics.states > MaxFormulaStates)) {
+    append_range(loop.components, ArrayRef(gameNetwork(problem).components).take_back(problem.fluents.size()));
+    return hasLosingCycle(loop, problem, budget);
+  }
+  Model model(loop.table);
+  for (const PlantFluent &fluent : problem.fluents) {
+    model.fluents.push_back({"", fluent.starting, fluent.ending, fluent.initially});
+    if (fluent.isInstant)
+      copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().ending),
+              [&](LabelId label) { return !is_contained(fluent.starting, label); });
+  }
+  Finding finding = decideFormula(loop, {model, *task.goal, Choice::Arbitrary}, budget, [&](FormulaAim aim) {
+    return cantFail(directEngine()->run({.aim = std::move(aim), .network = &loop, .jobs = jobs}, budget));
+  });
+  return finding.limit == Budget::Limit::None ? std::optional(finding.verdict() == Verdict::Violated) : std::nullopt;
+}
+
+std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
+  static constexpr const char *Unsafe = "it lets the plant reach ERROR, or blocks an action that it may not";
+  const ControlProblem &problem = task.problem;
+  Network loop = gameNetwork(problem);
+  std::vector<LabelId> labels = loop.visibleAlphabet().labels();
+  if (labels != controller.alphabet().labels() || !controller.isDeterministic())
+    return "it is not a deterministic process over the actions of the plant";
+  loop.components.resize(loop.components.size() - problem.fluents.size());
+  for (Component &component : loop.components)
+    component.lts = withoutRest(component.lts);
+  // A run that may end goes on with an action that no model can name.
+  LabelId rest = loop.table->intern("<rest>");
+  ProgressRequirement marked{false, {}, task.spec.marking.labels};
+  if (problem.mayEndMarked) {
+    labels.push_back(rest);
+    marked.labels.push_back(rest);
+    loop.components.push_back({"marked", restWhenMarked(Alphabet(loop.table, labels), marked.labels, rest)});
+  }
+  loop.components.push_back(
+      {controller.name(), answerableController(controller, problem, Alphabet(loop.table, labels), rest)});
+
+  // The solver has been through these states one by one, so the direct search fits as well.
+
+  auto unfinished = [&](Budget::Limit limit) { return limit == Budget::Limit::None ? "" : budget.describe(limit); };
+  if (problem.marking) {
+    // A deadlock is a terminal set too.
+    ProgressSearch search = searchProgress(loop, marked, budget, {.jobs = jobs});
+    return search.reachesError    ? Unsafe
+           : !search.sets.empty() ? "the plant can lose its way to the marked states"
+                                  : unfinished(search.limit);
+  }
+  SafetySearch safety = searchSafety(loop, {.stopAtFirst = true, .jobs = jobs}, budget);
+  if (safety.error || safety.deadlock)
+    return safety.error ? Unsafe : "it lets the plant deadlock";
+  if (!task.goal || safety.limit != Budget::Limit::None)
+    return unfinished(safety.limit);
+  std::optional<bool> misses = missesGoal(std::move(loop), task, jobs, budget);
+  return !misses ? unfinished(budget.causeOfFailure()) : *misses ? "a run misses the goals" : "";
+}
+
+} // namespace tenon

@@ -1,0 +1,620 @@
+//===- Checker.cpp - The questions about a model --------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "LiveSystem.h"
+#include "ProgramGoals.h"
+#include "SourceCertificate.h"
+#include "UnaskedFaults.h"
+#include "WatchedVariables.h"
+
+#include "tenon/Check/Certify/CertifyRefinement.h"
+#include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/Review.h"
+#include "tenon/Check/Goals/SimulationCheck.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Lts/Relations.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Targets.h"
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// This is collectUses() for process bodies: `PP;R` runs a composite.
+void collectCalls(const BodyModel *body, StringSet<> &used) {
+  if (!body)
+    return;
+  for (const CallModel &call : body->calls)
+    used.insert(call.name.text);
+  for (const BodyModel::Branch &branch : body->branches)
+    collectCalls(branch.body, used);
+  collectCalls(body->otherwise, used);
+  for (const AlternativeModel *alternative : body->alternatives)
+    collectCalls(alternative->body, used);
+}
+
+} // namespace
+
+Checker::Checker(Lowering &lowering, CheckOptions given)
+    : lowering(lowering), options(std::move(given)), review(std::make_unique<Review>(lowering, options)) {}
+Checker::~Checker() = default;
+
+//===----------------------------------------------------------------------===//
+// Targets
+//===----------------------------------------------------------------------===//
+
+static StringRef nameOfTarget(const Model &model, std::optional<DefinitionRef> target) {
+  return target ? model.definitionName(*target) : "DEFAULT";
+}
+
+std::vector<std::optional<DefinitionRef>> Checker::targets() const {
+  const Model &model = lowering.theModel();
+  std::vector<std::optional<DefinitionRef>> chosen;
+  if (options.each) {
+    copy_if(model.definitions, std::back_inserter(chosen),
+            [&](const DefinitionRef &definition) { return !model.library.contains(model.definitionName(definition)); });
+    return chosen;
+  }
+  if (model.composites.empty())
+    return {std::nullopt};
+  StringSet<> used;
+  for (const CompositeModel &composite : model.composites) {
+    StringSet<> own;
+    collectUses(*composite.body, own);
+    own.erase(composite.name.text); // A recursive composite does not make itself a part.
+    for (const auto &name : own)
+      used.insert(name.getKey());
+  }
+  // A controller has a verdict of its own, and a game or a goal is not meant to be free of ERROR.
+  for (const CompositeModel &composite : model.composites)
+    if (composite.control != ControlKind::None && any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
+      used.insert(composite.name.text);
+  for (const SpecModel &spec : model.specs)
+    for (const Name &name : spec.safety)
+      used.insert(name.text);
+  for (const ProcessModel &process : model.processes)
+    for (const LocalModel &local : process.locals)
+      collectCalls(local.body, used);
+  for (const DefinitionRef &definition : model.definitions)
+    if (definition.kind == DefinitionKind::Composite && !used.contains(model.definitionName(definition)))
+      chosen.emplace_back(definition);
+  return chosen;
+}
+
+/// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
+bool Checker::compileEverything() {
+  if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
+    return compiles.value_or(true);
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  const Model &model = lowering.theModel();
+  StringSet<> used;
+  for (const CompositeModel &composite : model.composites)
+    collectUses(*composite.body, used);
+  // The outermost composites come first, because they spare us those that are nested in them. One with an error spares
+  // us nothing, and taking every level of a nest apart needs cubic time, so only a few are searched for more errors.
+  int retries = 20;
+  for (bool isUsed : {false, true})
+    for (const DefinitionRef &definition : model.definitions)
+      if (StringRef name = model.definitionName(definition);
+          used.contains(name) == isUsed && !model.hasData(name) &&
+          (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])) &&
+          (!isUsed || lowering.theDiagnostics().errorCount() == errors || retries-- > 0))
+        lowering.network(definition);
+  for (const ComponentModel &component : lowering.theModel().components)
+    if (TermContext terms; component.extended.isValid())
+      lowering.program(component, terms, {});
+  return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
+}
+
+std::optional<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
+  if (!definition)
+    return lowering.defaultNetwork();
+  // LTSA looks at the components of a property that is itself the target, and finds nothing.
+  if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
+      lowering.theModel().composites[definition->index].modifiers.property) {
+    LtsRef whole = lowering.lts(*definition);
+    return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
+  }
+  return lowering.network(*definition);
+}
+
+/// The property runs beside the system and first in order, so that a violation is its own where several fail at once.
+/// Those of its labels that the system hides, or does not have, never occur.
+std::optional<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  std::optional<Network> network = networkOf(definition);
+  if (question.property.empty())
+    return network;
+  // A step to ERROR keeps those of lower priority from happening, so it is taken out only of the product.
+  if (network && network->priority && isTarget(question.property) &&
+      any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
+    Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
+    if (!whole)
+      return lowering.outOfBudget(whole.takeError()), std::nullopt;
+    network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
+  }
+  DefinitionRef property = *lowering.theModel().findDefinition(question.property);
+  LtsRef monitor = network ? lowering.property(property, *network) : nullptr;
+  // A deterministic property blocks nothing and does nothing by itself. Any other could change what priority allows.
+  if (monitor && network->priority && !monitor->isDeterministic()) {
+    LtsRef whole = lowering.lts(*definition);
+    monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : nullptr;
+  }
+  if (!monitor)
+    return std::nullopt;
+  if (isTarget(question.property))
+    blockFailures(*network, *monitor);
+  network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
+  return network;
+}
+
+std::optional<Network> Checker::divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (lowering.theModel().findObserver(question.property) || (data && !whyNotExplicit(*data).empty()))
+    return std::nullopt;
+  std::optional<Network> network = watchedNetwork(question, definition);
+  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
+    lowering.setLimit(Budget::Limit::None);
+  return network && !network->priority && network->components.size() > 2 ? network : std::nullopt;
+}
+
+Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
+  bool isSafety = std::holds_alternative<SafetyAim>(aim);
+  return {.aim = std::move(aim),
+          .network = network,
+          .question = &question,
+          .lowering = &lowering,
+          .method = {question.method.engine, /*mayDivide=*/false, question.method.isBinding},
+          .jobs = options.jobs,
+          .certify = options.certify,
+          .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety};
+}
+
+//===----------------------------------------------------------------------===//
+// Results
+//===----------------------------------------------------------------------===//
+
+std::string Checker::limitReason(const Task &task, const Finding &finding) const {
+  std::string reason = lowering.theBudget().describe(finding.limit);
+  return finding.limit == Budget::Limit::Cancelled || finding.engine != task.method.engine
+             ? reason
+             : reason + ", --method=auto may need less";
+}
+
+void Checker::credit(Answer &result, const Finding &finding) const {
+  result.answeredBy = finding.engine;
+  if (finding.engine && !std::holds_alternative<Answer>(finding.found))
+    result.method = options.engines->labelOf(*finding.engine);
+  append_range(result.notes, finding.notes);
+  if (result.verdict == Verdict::Unknown)
+    result.attempts = finding.attempts;
+  result.work = finding.work;
+}
+
+void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
+  result.certified = certified;
+  if (certified)
+    return;
+  const Budget &budget = lowering.theBudget();
+  Budget::Limit limit = budget.exceeded();
+  if (limit == Budget::Limit::None) {
+    result.notes.push_back(std::string("not certified: too large for the independent check") +
+                           (result.verdict == Verdict::Violated ? ", which has only replayed the run" : ""));
+  } else if (result.verdict == Verdict::Holds) {
+    result.verdict = Verdict::Unknown;
+    result.reason = "it holds, but was not certified: " + budget.describe(limit);
+  } else {
+    result.notes.push_back("not certified: " + budget.describe(limit));
+  }
+}
+
+void Checker::certifyInSource(Answer &result, const Question &question) const {
+  const Model &model = lowering.theModel();
+  if (result.certified != true)
+    return;
+  switch (result.kind) {
+  case CheckKind::Deadlock:
+  case CheckKind::Safety:
+  case CheckKind::Invariant:
+  case CheckKind::Reachability:
+    if (const SystemModel *data = model.findSystem(question.system))
+      noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
+    return;
+  case CheckKind::Progress:
+  case CheckKind::Ltl:
+  case CheckKind::Stuck:
+  case CheckKind::Repair:
+    return; // These have been to the source already.
+  default:
+    result.isAfterTranslation = model.hasData(question.system) || model.hasData(question.property);
+  }
+}
+
+Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
+  const Finding &finding = whole.about(isDeadlock);
+  const Network *searched = finding.network ? finding.network.get() : task.network;
+  Answer result;
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
+    const Network &network = *searched;
+    ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
+    result.statistics = search->statistics;
+    result.searched = search->statistics.states != 0 || !task.method.engine || !finding.isRough;
+    if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
+      result.verdict = Verdict::Violated;
+      result.counterexample = runOf(network, found->trace.steps);
+      if (options.certify)
+        result.certified = canReplayTo(network, found->trace, fault);
+    } else if (!finding.reason.empty()) {
+      result.reason = finding.reason;
+      result.searched = false;
+    } else if (search->limit != Budget::Limit::None) {
+      result.reason = limitReason(task, finding);
+    } else {
+      result.verdict = Verdict::Holds;
+      result.components = finding.components;
+      result.assumptions = finding.assumptions;
+      if (options.certify)
+        setCertified(result, finding.certificate
+                                 ? finding.certificate(lowering.theBudget())
+                                 : certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
+    }
+  } else {
+    result = std::get<Answer>(finding.found);
+    if (finding.certificate)
+      setCertified(result, finding.certificate(lowering.theBudget()));
+  }
+  result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
+  credit(result, finding);
+  result.work = whole.work;
+  if (task.method.mayDivide) {
+    result.method = "auto";
+    result.engine = finding.engine->name;
+  }
+  result.isAboutPrograms = task.programs && !(finding.network && finding.engine == task.method.engine);
+  if (const Engine *named = task.method.engine; task.programs && finding.engine != named && result.engine.empty())
+    result.engine = finding.engine->title();
+  if (const Engine *named = task.method.engine; task.programs && named && named->input == Engine::Input::Programs)
+    result.method = named->name;
+  StringRef property = task.question->property,
+            culprit = result.counterexample ? result.counterexample->culprit : StringRef();
+  if (property.empty())
+    result.property = task.network && !culprit.empty() ? lowering.unitOf(*task.network, culprit) : culprit.str();
+  else if (!culprit.empty() && culprit != property)
+    result.reason = "the system itself reaches ERROR, in " + culprit.str();
+  return result;
+}
+
+void Checker::add(const Question &question, Answer result) {
+  result.system = question.system;
+  if (result.property.empty())
+    result.property = question.property;
+  if (question.aim == Goal::Kind::Repair)
+    result.kind = CheckKind::Repair;
+  if (Choice fair = question.meaning.fair;
+      result.kind == CheckKind::Ltl &&
+      (fair == Choice::Weak || (question.goal && question.goal->fairness != Goal::Fairness::Default)))
+    result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
+  result.expectation = question.expectation;
+  result.seconds = std::exchange(watch, {}).seconds();
+  locate(result.runs(), lowering);
+  results.push_back(std::move(result));
+}
+
+void Checker::addUnknown(const Question &question, CheckKind kind, StringRef property, std::string reason) {
+  Answer result;
+  result.kind = kind;
+  result.property = property;
+  result.reason = std::move(reason);
+  if (question.method.isBinding)
+    result.method = options.engines->labelOf(*question.method.engine);
+  add(question, std::move(result));
+}
+
+void Checker::addLimit(const Question &question) {
+  if (lowering.limit() != Budget::Limit::None)
+    addUnknown(question, kindOf(question), "", lowering.describeLimit());
+}
+
+//===----------------------------------------------------------------------===//
+// Questions
+//===----------------------------------------------------------------------===//
+
+void Checker::diagnose() {
+  const Model &model = lowering.theModel();
+  lowering.tolerateMissingControllers();
+  for (const CompositeModel &composite : model.composites)
+    if (composite.control != ControlKind::None)
+      lowering.controlTask(composite);
+  lowering.warnOfDeferred();
+  if (!compileEverything())
+    return;
+  for (const Goal &goal : model.goals)
+    if (Question question(options, goal); question.isAboutClosedSystem())
+      review->warnOfUnasked(question, nullptr);
+  if (model.goals.empty())
+    requireInvariantsToFit(targets());
+  if (model.goals.empty())
+    for (std::optional<DefinitionRef> target : targets())
+      review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
+}
+
+std::vector<Answer> Checker::run(StringRef system, Listener listener) {
+  const Model &model = lowering.theModel();
+  std::vector<Answer> all;
+  bool useGoals = !model.goals.empty() && system.empty() && !options.each;
+  std::vector<std::optional<DefinitionRef>> chosen;
+  if (!useGoals)
+    chosen = system.empty() ? targets() : std::vector{model.findDefinition(system)};
+  isOnlyTarget = system.empty() && chosen.size() == 1;
+  lowering.tolerateMissingControllers();
+  if (options.review)
+    compileEverything();
+  if (!useGoals && system.empty())
+    requireInvariantsToFit(chosen);
+  auto keep = [&](const Question &question, std::vector<Answer> answers) {
+    if (listener)
+      listener(question, answers);
+    llvm::move(answers, std::back_inserter(all));
+  };
+  for (upcoming = useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>(); !upcoming.empty();
+       upcoming = upcoming.drop_front()) {
+    Question question(options, upcoming.front());
+    keep(question, ask(question));
+  }
+  for (std::optional<DefinitionRef> target : chosen) {
+    Question question(options, nameOfTarget(model, target));
+    keep(question, answer(question, target));
+  }
+  if (options.review) {
+    std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
+    all.insert(all.begin(), controllers.begin(), controllers.end());
+    lowering.warnOfDeferred();
+  }
+  if (all.empty() && !lowering.theDiagnostics().hasErrors())
+    lowering.theDiagnostics().error(SMRange(), "there is nothing to check: the model has no process");
+  return all;
+}
+
+std::vector<Answer> Checker::ask(const Question &question) {
+  lowering.tolerateMissingControllers();
+  if (options.review)
+    compileEverything();
+  return answer(question, lowering.theModel().findDefinition(question.system));
+}
+
+std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
+  if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
+    return {};
+  // The warnings come first, because the slip that they name may be why the search uses up the budget.
+  if (options.review && question.isAboutClosedSystem())
+    review->warnAbout(question.system);
+  watch = {};
+  translate(question, definition);
+  for (Answer &result : results)
+    certifyInSource(result, question);
+  if (options.review)
+    review->run(results, question);
+  return std::exchange(results, {});
+}
+
+CheckKind Checker::kindOf(const Question &question) const {
+  const Model &model = lowering.theModel();
+  const AssertionModel *formula = model.findAssertion(question.property);
+  switch (question.aim.value_or(Goal::Kind::DeadlockFree)) {
+  case Goal::Kind::DeadlockFree:
+    return CheckKind::Deadlock;
+  case Goal::Kind::Refines:
+    return CheckKind::Refinement;
+  case Goal::Kind::Simulates:
+    return CheckKind::Simulation;
+  case Goal::Kind::Interface:
+    return CheckKind::Interface;
+  case Goal::Kind::Reaches:
+    return CheckKind::Reachability;
+  case Goal::Kind::ErrorFree:
+    return CheckKind::Safety;
+  case Goal::Kind::StuckFree:
+    return CheckKind::Stuck;
+  case Goal::Kind::Satisfies:
+  case Goal::Kind::Repair:
+    break;
+  }
+  if (formula && !formula->property && !model.findProcess(question.property) && !model.findComposite(question.property))
+    return CheckKind::Ltl;
+  return model.findDefinition(question.property) || model.findObserver(question.property) ? CheckKind::Safety
+                                                                                          : CheckKind::Progress;
+}
+
+void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
+  CheckKind kind = kindOf(question);
+  if (StringRef name = question.goal ? question.goal->method.text : "";
+      question.aim != Goal::Kind::Repair && !name.empty() && !options.engines->findMethod(name)) {
+    addUnknown(question, kind, "",
+               ("there is no method '" + name + "'" + suggestion(name, options.engines->methodNames())).str());
+    results.back().method = name;
+    return;
+  }
+  if (kind == CheckKind::Stuck)
+    return checkStuck(question, definition);
+  if (kind == CheckKind::Refinement)
+    return checkRefines(question);
+  if (kind == CheckKind::Simulation) {
+    // Silent steps, and actions that the system does not have, are not its concern, as in `refines`.
+    if (std::optional<Answer> result = checkSimulation({lowering, question.property}, {lowering, question.system},
+                                                       {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
+      result->property = question.property;
+      add(question, std::move(*result));
+    }
+    return;
+  }
+  const Engine *engine = question.method.engine;
+  if (kind == CheckKind::Interface || (engine && engine->input == Engine::Input::Source)) {
+    Task task = taskFor(question, SafetyAim());
+    if (kind == CheckKind::Interface)
+      task.method = {};
+    Expected<Finding> finding = task.method.engine ? engine->attempt(task, lowering.theBudget()) : decide(task);
+    if (finding.errorIsA<InternalError>())
+      return addUnknown(question, kind, "", toString(finding.takeError()));
+    if (!finding && question.method.isBinding)
+      return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
+    if (!finding)
+      return fallBack(question, definition, engine->refusal(finding.takeError()));
+    auto *result = std::get_if<Answer>(&finding->found);
+    if (!result)
+      return addLimit(question);
+    result->answeredBy = finding->engine;
+    return add(question, std::move(*result));
+  }
+  if (!question.aim)
+    return checkDefaults(question, definition);
+  if (kind == CheckKind::Deadlock || kind == CheckKind::Safety || kind == CheckKind::Reachability)
+    return checkSafetyGoal(question, definition);
+  checkLivenessGoal(question, definition);
+}
+
+void Checker::fallBack(Question question, std::optional<DefinitionRef> definition, std::string why) {
+  question.method = {};
+  dispatch(question, definition);
+  if (!results.empty())
+    results.front().notes.push_back(std::move(why));
+}
+
+void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
+  bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
+  Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+  std::optional<ProgramSystem> programs;
+  std::optional<Network> network;
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  if (question.method.mayDivide && !isDeadlock)
+    network = divisibleNetwork(question, definition);
+  if (lowering.theDiagnostics().errorCount() != errors)
+    return;
+  task.method.mayDivide = network.has_value();
+  if (!network && takesPrograms(question, lowering))
+    programs = lowerPrograms(question, lowering);
+  else if (!network)
+    network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
+  // A goal is written once, and must still be answered when its components have grown.
+  if (!network && !programs && question.goal && question.method.isBinding &&
+      lowering.limit() == Budget::Limit::States) {
+    std::string why = question.method.engine->refusal(createStringError(lowering.describeLimit()));
+    lowering.setLimit(Budget::Limit::None);
+    return fallBack(question, definition, std::move(why));
+  }
+  if (!network && !programs)
+    return addLimit(question);
+  task.network = network ? &*network : nullptr;
+  task.programs = programs ? &*programs : nullptr;
+  if (Finding finding = programs ? decidePrograms(task, definition) : decide(task);
+      !std::holds_alternative<std::monostate>(finding.found))
+    add(question, safetyResult(task, finding, isDeadlock));
+}
+
+void Checker::checkRefines(const Question &question) {
+  const Model &model = lowering.theModel();
+  LtsRef left = lowering.lts(*model.findDefinition(question.system));
+  LtsRef right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : nullptr;
+  if (!right)
+    return addLimit(question);
+  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
+    Expected<ComparisonResult> comparison = refinesTraces(*one, *other, lowering.theBudget());
+    if (!comparison)
+      return comparison.takeError();
+    Answer result;
+    result.kind = CheckKind::Refinement;
+    result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
+    if (!comparison->equivalent) {
+      Run counterexample;
+      for (const std::string &action : comparison->trace)
+        counterexample.trace.emplace_back().action = action;
+      result.counterexample = std::move(counterexample);
+      result.reason = question.property + " does not have this trace of " + question.system;
+    }
+    if (options.certify && comparison->equivalent)
+      setCertified(result, certifyRefinement(*one, *other, lowering.theBudget()));
+    else if (options.certify)
+      result.certified = certifyDifference(*one, *other, *comparison);
+    return result;
+  };
+  Answer result;
+  if (Error error = compare(left, right).moveInto(result)) {
+    lowering.outOfBudget(std::move(error));
+    return addLimit(question);
+  }
+  compareAmongOthers(result, {lowering, question.system}, {lowering, question.property}, compare);
+  add(question, std::move(result));
+}
+
+//===----------------------------------------------------------------------===//
+// The default checks
+//===----------------------------------------------------------------------===//
+
+void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+  if (takesPrograms(question, lowering))
+    return checkDataDefaults(question, definition);
+  std::optional<Network> network = networkOf(definition);
+  if (!network) {
+    if (lowering.limit() == Budget::Limit::None)
+      return;
+    for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
+      addUnknown(question, kind, "", lowering.describeLimit());
+    return checkLiveness(question, std::nullopt, {SafetySearch()}, lowering.describeLimit());
+  }
+  if (network->components.empty()) {
+    SMRange where = definition && definition->kind == DefinitionKind::Composite
+                        ? lowering.theModel().composites[definition->index].name.range
+                        : SMRange();
+    lowering.theDiagnostics().error(where, definition ? "'" + question.system + "' is composed of nothing"
+                                                      : "there is nothing to check: the model has no process");
+    return;
+  }
+  bool stopsAtFirst = lowering.language().ltsa;
+  Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
+  Finding finding = decide(task);
+  for (bool isDeadlock : {true, false}) {
+    Answer result = safetyResult(task, finding, isDeadlock);
+    if (stopsAtFirst && result.verdict == Verdict::Holds && finding.verdict() == Verdict::Violated) {
+      result.verdict = Verdict::Unknown;
+      result.certified.reset();
+      result.reason = "the search ended at the first finding, as LTSA's does";
+    }
+    add(question, std::move(result));
+    finding.notes.clear(); // They are the search's, which both share.
+  }
+  results.back().seconds = 0;
+  if (lowering.theModel().hasData(question.system))
+    return checkDataLiveness(question, definition, &finding);
+  checkLiveness(question, LiveSystem(*network), finding, "");
+}
+
+void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  std::optional<ProgramSystem> programs = lowerPrograms(question, lowering);
+  if (!programs && lowering.limit() == Budget::Limit::None)
+    return;
+  bool isUnsafe = false;
+  for (bool isDeadlock : {false, true}) {
+    if (!programs) {
+      addUnknown(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", lowering.describeLimit());
+      continue;
+    }
+    Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+    task.programs = &*programs;
+    // A race that corrupts data has a great many states behind it, and they all go when it is mended.
+    constexpr size_t NearStates = 20'000;
+    task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
+    add(question, safetyResult(task, decidePrograms(task, definition), isDeadlock));
+    if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
+      results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
+    isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;
+  }
+  std::swap(results.front(), results.back());
+
+  checkDataLiveness(question, definition);
+}
+
+} // namespace tenon

@@ -1,0 +1,66 @@
+//===- Contestant.h - An engine that can be paused ------------------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_CONTESTANT_H
+#define TENON_LIB_CHECK_GOALS_CONTESTANT_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Support/Host/Threads.h"
+
+#include <condition_variable>
+#include <mutex>
+
+namespace tenon::detail {
+
+/// What the contestants of one task share. Their members are read and changed under its mutex.
+struct Venue {
+  std::mutex mutex;
+  std::condition_variable change;
+  std::function<void()> onProgress; ///< It is called under the mutex, in any thread.
+};
+
+/// One run of an engine, in turns. Between them it waits inside Budget::spend(), so it keeps all that it has. Where no
+/// thread can be started, it begins again whenever its allowance has doubled.
+class Contestant {
+public:
+  /// It ends with Limit::Memory when the whole process has more than this share of the memory.
+  Contestant(const Turn &given, Task own, const Budget &budget, double share, Venue &shared)
+      : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
+    outer.inherit(budget);
+  }
+  /// Ends the run, and waits for that. The caller must not hold the mutex.
+  ~Contestant();
+  Contestant(const Contestant &) = delete;
+  Contestant &operator=(const Contestant &) = delete;
+
+  /// Lets it go on for so much more work. This returns at once if it has a thread.
+  void resume(Work share, std::unique_lock<std::mutex> &lock);
+  bool isRunning() const { return state == State::Running; }
+  bool hasEnded() const { return state == State::Ended; }
+
+  const Turn turn;
+  const Task task;
+  /// What the task points to, if it was made for the contestants.
+  std::shared_ptr<const Network> network;
+  std::shared_ptr<const ProgramSystem> programs;
+  SearchProgress progress;
+  std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
+  std::string internalError;      ///< The message, if the engine has ended with one.
+
+private:
+  enum class State { Waiting, Running, Ended };
+
+  void run(bool canWait);
+  bool spend(Work work, bool canWait);
+
+  Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
+  double memoryShare;
+  Venue &venue;
+  State state = State::Waiting;
+  Work allowance = 0, spent = 0;
+  bool isDismissed = false;
+  std::vector<Thread> thread;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CHECK_GOALS_CONTESTANT_H

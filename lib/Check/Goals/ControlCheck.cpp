@@ -1,0 +1,223 @@
+//===- ControlCheck.cpp - Verdicts on controllers -------------------------===//
+
+#include "tenon/Check/Goals/ControlCheck.h"
+
+#include "tenon/Support/Stopwatch.h"
+
+#include "tenon/Check/Goals/Checker.h"
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Support/LabelSets.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Gives the local processes that the parts of the plant are in, as in `LEVEL_3`; none unless all have names.
+static auto localsOfPlant(const Network &plant, Lowering &lowering) {
+  constexpr StateId MaxNamedStates = 10'000;
+  std::vector<std::vector<std::string>> names;
+  for (const Component &component : plant.components)
+    names.push_back(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, lowering)
+                                                                  : std::vector<std::string>());
+  return [&plant, names](ArrayRef<StateId> states) {
+    std::vector<std::string> locals;
+    for (auto [state, component, own] : zip(states, plant.components, names)) {
+      if (component.lts->stateCount() == 1)
+        continue;
+      if (own.empty() || isDigit(own[state].front()) || own[state] == "STOP" || own[state] == "END")
+        return std::vector<std::string>();
+      std::erase(locals.emplace_back(own[state]), ']');
+      std::ranges::replace(locals.back(), '[', '_');
+    }
+    return locals;
+  };
+}
+
+static void reportController(const ControlTask &task, Lowering &lowering, uint64_t maxWrittenStates,
+                             ControlReport &report, Answer &result) {
+  constexpr size_t MaxNameLength = 32;
+  const Synthesis &solution = *task.solution;
+  const Lts &lts = *solution.controller;
+  report.automaton = {task.composite.name.text.str(), lts.stateCount(), lts.transitionCount(), {}, {}};
+  for (LabelId label : lts.alphabet().labels())
+    report.automaton->alphabet.push_back(lts.alphabet().table()->text(label).str());
+  report.isMostPermissive = solution.isMostPermissive;
+  for (size_t goal : solution.abandoned)
+    report.abandoned.push_back(task.problem.liveness[goal].name);
+  result.reason = (report.isMostPermissive ? "the most permissive controller has " : "a controller has ") +
+                  std::to_string(lts.stateCount()) + (lts.stateCount() == 1 ? " state" : " states");
+  if (!report.isMostPermissive && !task.goal && !task.problem.wantsDirector)
+    result.notes.emplace_back("it forbids more than it has to, because the plant is too large to explore in full");
+  if (lts.stateCount() > maxWrittenStates)
+    return;
+  std::vector<std::string> names;
+  auto localsIn = localsOfPlant(task.problem.plant, lowering);
+  for (const std::vector<StateId> &states : solution.plantStates)
+    if (names.emplace_back(join(localsIn(states), "_")).size() > MaxNameLength)
+      names.back().clear();
+  raw_string_ostream os(report.automaton->source);
+  os.SetBuffered();
+  if (Error error = writeFsp(lts, report.automaton->name, os, {false, !names.empty(), names}))
+    result.notes.push_back(toString(std::move(error)));
+  os.flush();
+}
+
+namespace {
+
+/// Unfolds the beginning of a play. A position that is met again is shown once, under a number.
+class PlayUnfolder {
+public:
+  PlayUnfolder(const LosingPlay &play, const ControlProblem &problem)
+      : positions(ArrayRef(play.positions).take_front(MaxShown)), problem(problem) {
+    entries[0] = 1;
+    for (const LosingPlay::Position &position : positions)
+      for (const LosingPlay::Move &move : position.moves)
+        ++entries[move.target];
+  }
+
+  std::vector<ActionTree> from(uint32_t at, bool wasBlocked = false) {
+    if (at >= positions.size())
+      return {{"…", {}}};
+    const LosingPlay::Position &position = positions[at];
+    if (position.moves.empty())
+      return {{position.turn == LosingPlay::Turn::Error ? "ERROR" : "deadlock", {}}};
+    if (numbers.contains(at))
+      return {{"as at " + numbers[at], {}}};
+    if (entries[at] > 1)
+      numbers.try_emplace(at, "(" + std::to_string(numbers.size() + 1) + ")");
+    bool isBlocked = position.turn == LosingPlay::Turn::Blocked;
+    std::vector<ActionTree> branches;
+    for (const LosingPlay::Move &move : position.moves) {
+      if (!branches.empty() && ++lines > MaxLines) {
+        branches.push_back({"…", {}});
+        break;
+      }
+      branches.push_back(
+          {(problem.plant.table->text(move.label) + (problem.controllable.contains(move.label) ? "" : "!")).str(),
+           from(move.target, isBlocked)});
+    }
+    if (numbers.contains(at))
+      branches = {{numbers[at], std::move(branches)}};
+    if (isBlocked && !wasBlocked)
+      branches = {{"[no safe way to a marked state]", std::move(branches)}};
+    return branches;
+  }
+
+private:
+  static constexpr size_t MaxShown = 40, MaxLines = 20;
+  ArrayRef<LosingPlay::Position> positions;
+  const ControlProblem &problem;
+  DenseMap<uint32_t, unsigned> entries;
+  DenseMap<uint32_t, std::string> numbers;
+  size_t lines = 1;
+};
+
+} // namespace
+
+static void reportPlay(const ControlTask &task, Lowering &lowering, ControlReport &report, Answer &result) {
+  constexpr size_t MaxPositions = 10'000;
+  static constexpr const char *Turns[] = {"environment", "controller", "blocked", "error"};
+  const ControlProblem &problem = task.problem;
+  const LosingPlay &play = *task.solution->play;
+  result.reason = "there is no controller";
+  result.tree = PlayUnfolder(play, problem).from(0);
+  auto localsIn = localsOfPlant(problem.plant, lowering);
+  report.positionCount = play.positions.size();
+  for (const LosingPlay::Position &position : ArrayRef(play.positions).take_front(MaxPositions)) {
+    ControlReport::Position &shown = report.play.emplace_back();
+    shown.turn = position.moves.empty() && position.turn != LosingPlay::Turn::Error
+                     ? "deadlock"
+                     : Turns[static_cast<size_t>(position.turn)];
+    shown.state = join(localsIn(position.plantState), ", ");
+    for (const LosingPlay::Move &move : position.moves)
+      shown.moves.emplace_back(problem.plant.table->text(move.label), move.target);
+  }
+  auto remark = [](const Remedy &remedy) { return remedy.isSmallest ? "" : " (fewer others may do)"; };
+  Remedy goals = goalsToDrop(problem, result.statistics.states, lowering.theBudget());
+  if (!goals.names.empty())
+    result.notes.push_back("there is one without " + join(goals.names, ", ") + remark(goals));
+  Remedy actions = actionsToControl(problem, result.statistics.states, lowering.theBudget());
+  if (!actions.names.empty())
+    result.notes.push_back("there is one if it may also forbid " + compactSet(actions.names) + remark(actions));
+  report.goalsToDrop = std::move(goals.names);
+  report.actionsToControl = std::move(actions.names);
+}
+
+static Answer openControlQuestion(const CompositeModel &composite) {
+  Answer result;
+  result.kind = composite.isController() ? CheckKind::Controller : CheckKind::Compatibility;
+  result.system = composite.name.text;
+  result.property = composite.spec.text;
+  return result;
+}
+
+/// Why a solution is no answer; empty if it is certified.
+static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budget &budget) {
+  const Synthesis &solution = *task.solution;
+  if (solution.controller) {
+    std::string flaw = flawOfController(task, *solution.controller, jobs, budget);
+    return flaw.empty() ? "" : "the controller that was found is not certified: " + flaw;
+  }
+  if (!solution.play)
+    return budget.describe(solution.limit);
+  std::optional<bool> isRight = certifyLosingPlay(task.problem, *solution.play, budget);
+  return isRight == true ? ""
+                         : "the losing play that was found is not certified: " +
+                               (isRight ? "the independent check disagrees" : budget.describe(budget.causeOfFailure()));
+}
+
+Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64_t maxWrittenStates) {
+  Stopwatch watch;
+  const Budget &budget = lowering.theBudget();
+  Answer result = openControlQuestion(task.composite);
+  result.system = task.problem.plant.name;
+  if (!task.composite.isController()) {
+    std::optional<bool> isCompatible = hasCompatibleAssumptions(task.problem, budget);
+    result.verdict = !isCompatible ? Verdict::Unknown : *isCompatible ? Verdict::Holds : Verdict::Violated;
+    if (isCompatible != true)
+      result.reason =
+          isCompatible ? "a controller can make an assumption fail for ever" : budget.describe(budget.causeOfFailure());
+  } else if (const Synthesis &solution = task.solve(lowering);
+             (result.reason = doubtAbout(task, jobs, budget)).empty()) {
+    result.verdict = solution.controller ? Verdict::Holds : Verdict::Violated;
+    result.statistics = solution.statistics;
+    result.certified = result.searched = true;
+    auto &report = result.evidence.emplace<ControlReport>();
+    if (solution.controller)
+      reportController(task, lowering, maxWrittenStates, report, result);
+    else
+      reportPlay(task, lowering, report, result);
+  }
+  result.seconds = watch.seconds();
+  return result;
+}
+
+std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
+                                   uint64_t maxWrittenStates) {
+  lowering.setLimit(Budget::Limit::None);
+  if (ControlTask *task = lowering.controlTask(composite))
+    return checkControl(*task, lowering, jobs, maxWrittenStates);
+  if (lowering.limit() == Budget::Limit::None)
+    return std::nullopt;
+  Answer result = openControlQuestion(composite);
+  result.reason = lowering.describeLimit();
+  return result;
+}
+
+std::vector<Answer> Checker::checkControllers(bool wantsAll, StringRef wanted) {
+  constexpr uint64_t MaxWrittenStates = 2000;
+  std::vector<Answer> found;
+  for (const CompositeModel &composite : lowering.theModel().composites)
+    if (composite.hasVerdict() && (wantsAll || composite.name.text == wanted))
+      if (std::optional<Answer> result = checkControl(composite, lowering, options.jobs, MaxWrittenStates))
+        found.push_back(std::move(*result));
+  for (const std::shared_ptr<ControlTask> &task : lowering.controlTasks())
+    if (task->solution && none_of(found, [&](const Answer &r) { return r.system == task->problem.plant.name; }))
+      found.push_back(checkControl(*task, lowering, options.jobs, MaxWrittenStates));
+  return found;
+}
+
+} // namespace tenon

@@ -1,0 +1,208 @@
+//===- Coverage.cpp - What no run reaches ---------------------------------===//
+
+#include "tenon/Check/Goals/Coverage.h"
+
+#include "CoverageGaps.h"
+
+#include "tenon/Check/Goals/SourceSteps.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+StringRef gapKindName(Coverage::Gap::Kind kind) {
+  switch (kind) {
+  case Coverage::Gap::Kind::Statement:
+    return "statement";
+  case Coverage::Gap::Kind::Function:
+    return "function";
+  case Coverage::Gap::Kind::Alternative:
+    return "alternative";
+  case Coverage::Gap::Kind::Action:
+    return "action";
+  }
+  llvm_unreachable("a gap has one of these kinds");
+}
+
+namespace {
+
+class CoverageSearch {
+public:
+  explicit CoverageSearch(Lowering &lowering) : lowering(lowering), model(lowering.theModel()) {}
+
+  void addSystem(StringRef name);
+  Coverage finish();
+
+private:
+  /// For each leaf that is a process, where its states are written.
+  using WrittenLeaves = std::vector<std::vector<WrittenState>>;
+
+  std::optional<SystemModel> leavesOf(StringRef name) const;
+  WrittenLeaves listDefinitions(const SystemModel &system);
+  void skip(StringRef definition);
+  /// Returns why it has not seen all states, or nothing if it has or need not.
+  std::string search(const SystemModel &system, const WrittenLeaves &written, const Network *prioritized);
+  void note(const reference::Step &step, const WrittenLeaves &written);
+  std::vector<Coverage::Gap> gaps() const;
+
+  Lowering &lowering;
+  const Model &model;
+  RunPlaces places;
+  StringSet<> listed, skipped;
+  std::vector<std::string> obstacles;
+};
+
+} // namespace
+
+std::optional<SystemModel> CoverageSearch::leavesOf(StringRef name) const {
+  if (const SystemModel *data = model.findSystem(name))
+    return *data;
+  const CompositeModel *composite = model.findComposite(name);
+  return composite && composite->control == ControlKind::None
+             ? flatten(composite, {}, model, lowering.theEvaluator(), {})
+             : flattenToProcesses(name, model, lowering.theEvaluator());
+}
+
+/// The processes in a definition may run in ways that the search does not see.
+void CoverageSearch::skip(StringRef definition) {
+  if (!skipped.insert(definition).second || !model.findComposite(definition))
+    return;
+  if (std::optional<SystemModel> inner = flattenToProcesses(definition, model, lowering.theEvaluator()))
+    for (const SystemLeaf &leaf : inner->leaves)
+      skipped.insert(leaf.definition);
+}
+
+CoverageSearch::WrittenLeaves CoverageSearch::listDefinitions(const SystemModel &system) {
+  WrittenLeaves written;
+  for (const SystemLeaf &leaf : system.leaves) {
+    std::vector<WrittenState> &states = written.emplace_back();
+    if (leaf.component && !leaf.component->isBuffer && !leaf.component->isShared)
+      listed.insert(leaf.component->declaredName);
+    if (leaf.component || leaf.isProperty)
+      continue;
+    if (LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf) : nullptr)
+      states = writtenStates(lts->name(), lts->stateCount(), lowering);
+    if (states.empty())
+      skip(leaf.definition);
+    else
+      listed.insert(leaf.definition);
+  }
+  return written;
+}
+
+void CoverageSearch::note(const reference::Step &step, const WrittenLeaves &written) {
+  for (SMRange range : step.ran)
+    places.insert(range.Start.getPointer());
+  for (const reference::ProcessMove &move : step.processMoves)
+    if (move.from < written[move.leaf].size())
+      for (const WrittenState::Offer &offer : written[move.leaf][move.from].offers)
+        if (offer.label == LabelTable::Tau ? move.label.empty() : model.labels->text(offer.label) == move.label)
+          places.insert(offer.range.Start.getPointer());
+}
+
+std::string CoverageSearch::search(const SystemModel &system, const WrittenLeaves &written,
+                                   const Network *prioritized) {
+  constexpr size_t MaxStates = 1'000'000, StatesBetweenLooks = 1024;
+  std::unique_ptr<reference::System> source;
+  if (Error obstacle = interpret(system, lowering, {.notesStatements = true}).moveInto(source))
+    return toString(std::move(obstacle));
+  Alphabet named = prioritized ? prioritized->alphabet() : Alphabet();
+  auto isLow = [&](const reference::Step &step) {
+    LabelId label = LabelTable::Tau;
+    if (!model.labels->lookup(step.name, label) || !named.contains(label))
+      label = LabelTable::Tau;
+    return prioritized->priority->isLow(label, model.labels->text(label));
+  };
+  auto noteOthers = [&] {
+    for (SMRange range : source->ranOutsideOfSteps())
+      places.insert(range.Start.getPointer());
+  };
+  SetVector<reference::State> states;
+  if (source->initial() != ErrorState)
+    states.insert(source->initial());
+  std::string obstacle;
+  for (size_t next = 0; next < states.size(); ++next) {
+    if (next % StatesBetweenLooks == 0) {
+      if (noteOthers(); gaps().empty())
+        return "";
+      if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
+        return lowering.theBudget().describe(limit);
+      if (next >= MaxStates)
+        return "it has more than a million states";
+    }
+    reference::Expansion expansion = source->expand(states[next]);
+    if (expansion.isPartial)
+      obstacle = "some of its data has too many values to try them all";
+    if (prioritized && !all_of(expansion.steps, isLow))
+      erase_if(expansion.steps, isLow);
+    states.insert(expansion.choices.begin(), expansion.choices.end());
+    for (const reference::Step &step : expansion.steps) {
+      note(step, written);
+      if (step.target != ErrorState)
+        states.insert(step.target);
+    }
+  }
+  noteOthers();
+  return obstacle;
+}
+
+void CoverageSearch::addSystem(StringRef name) {
+  std::optional<SystemModel> system = leavesOf(name);
+  if (!system)
+    return skip(name);
+  const CompositeModel *composite = model.findComposite(name);
+  std::optional<Network> network = composite && composite->prioritySet ? lowering.networkNamed(name) : std::nullopt;
+  std::string obstacle = search(*system, listDefinitions(*system), network && network->priority ? &*network : nullptr);
+  if (!obstacle.empty())
+    obstacles.push_back("the search of " + name.str() + " was not complete: " + obstacle);
+}
+
+std::vector<Coverage::Gap> CoverageSearch::gaps() const {
+  std::vector<Coverage::Gap> all;
+  for (const ast::Definition *definition : model.source.definitions)
+    if (StringRef name = definition->name.name;
+        (listed.contains(name) || isa<ast::FunctionDefinition>(definition)) && !skipped.contains(name))
+      append_range(all, gapsOf(*definition, places));
+  erase_if(all, [&](Coverage::Gap &gap) {
+    locate(gap.source, lowering);
+    return gap.source.isIncluded && gap.source.file.starts_with('<');
+  });
+  return all;
+}
+
+Coverage CoverageSearch::finish() {
+  // A process that another one runs in sequence is a part of that one's states, which do not tell where it is written.
+  for (size_t before = SIZE_MAX; std::exchange(before, skipped.size()) != skipped.size();)
+    for (const ast::Definition *definition : model.source.definitions) {
+      const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
+      StringSet<> sequels;
+      if (process && (listed.contains(process->name.name) || skipped.contains(process->name.name)))
+        collectSequels(*process, sequels);
+      for (StringRef name : sequels.keys())
+        skip(name);
+    }
+  Coverage coverage{gaps(), {}, {}};
+  if (!coverage.gaps.empty())
+    coverage.obstacles = std::move(obstacles);
+  for (const ast::Definition *definition : model.source.definitions)
+    if (const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
+        process && skipped.contains(process->name.name) && !process->modifiers.property)
+      coverage.skipped.push_back(process->name.name.str());
+  return coverage;
+}
+
+Coverage findCoverage(ArrayRef<Answer> answers, Lowering &lowering) {
+  CoverageSearch search(lowering);
+  StringSet<> systems;
+  for (const Answer &answer : answers)
+    if (answer.kind != CheckKind::Interface && answer.kind != CheckKind::Simulation &&
+        systems.insert(answer.system).second)
+      search.addSystem(answer.system);
+  return search.finish();
+}
+
+} // namespace tenon

@@ -1,0 +1,78 @@
+//===- Engine.cpp - Engines and their table -------------------------------===//
+
+#include "tenon/Check/Goals/Engine.h"
+
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Verdict Finding::verdict() const {
+  if (const auto *answer = std::get_if<Answer>(&found))
+    return answer->verdict;
+  const auto *safety = std::get_if<SafetySearch>(&found);
+  const auto *progress = std::get_if<ProgressSearch>(&found);
+  const auto *formula = std::get_if<AcceptanceSearch>(&found);
+  if ((safety && (safety->error || safety->deadlock)) || (progress && !progress->sets.empty()) ||
+      (formula && formula->found))
+    return Verdict::Violated;
+  bool isComplete = safety || (progress && !progress->reachesError) || (formula && !formula->reachesError);
+  return isComplete && limit == Budget::Limit::None ? Verdict::Holds : Verdict::Unknown;
+}
+
+Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
+  if (std::string why = obstacle(task); !why.empty())
+    return problem(why);
+  Expected<Finding> finding = run(task, budget);
+  if (finding)
+    finding->engine = this;
+  return finding;
+}
+
+std::string Engine::refusal(Error obstacle) const {
+  return ("the " + name + " method does not apply: " + toString(std::move(obstacle))).str();
+}
+
+char InternalError::ID = 0;
+
+Error Engine::wrongTrace() const {
+  return make_error<InternalError>(("internal error: the trace that the engine '" + title() +
+                                    "' has found is no run of the system; this is a fault in Tenon, and another "
+                                    "--method may still answer")
+                                       .str());
+}
+
+bool replays(const ProgramRun &run, bool isDeadlock) {
+  return !run.replay.problem && (isDeadlock || run.replay.isViolation);
+}
+
+void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn) {
+  if (turn)
+    plan.turns.emplace_back(*turn).engine = engine.get();
+  rows.push_back(std::move(engine));
+}
+
+const Engine *EngineTable::searchOfPrograms() const {
+  auto found = find_if(rows, [](const auto &engine) { return engine->input == Engine::Input::Programs; });
+  return found == rows.end() ? nullptr : found->get();
+}
+
+std::optional<Method> EngineTable::findMethod(StringRef name) const {
+  if (name == "auto")
+    return Method{.mayDivide = true};
+  for (const Engine &engine : engines())
+    if (!name.empty() && engine.name == name)
+      return Method{.engine = &engine, .isBinding = true};
+  return std::nullopt;
+}
+
+std::vector<StringRef> EngineTable::methodNames() const {
+  std::vector<StringRef> names{"auto"};
+  for (const Engine &engine : engines())
+    if (!engine.name.empty())
+      names.push_back(engine.name);
+  return names;
+}
+
+} // namespace tenon

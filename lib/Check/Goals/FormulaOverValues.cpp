@@ -1,0 +1,48 @@
+//===- FormulaOverValues.cpp - A formula for one system -------------------===//
+
+#include "tenon/Check/Goals/FormulaOverValues.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
+                                     const Lowering &lowering)
+    : occurring(network.visibleAlphabet()), model(lowering.theModel().labels), lowering(lowering),
+      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()) {
+  size_t condition = 0;
+  for (uint32_t number : fluentsOf(source)) {
+    model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
+    Fluent &fluent = model.fluents[number] = lowering.theModel().fluents[number];
+    fluent.starting = expand(fluent.starting);
+    fluent.ending = expand(fluent.ending);
+    for (const SystemGraph::Change &change : fluent.condition ? changes : ArrayRef<SystemGraph::Change>())
+      if (change.started[condition] || change.ended[condition])
+        (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
+    condition += fluent.condition != nullptr;
+  }
+  formula = expand(&source);
+}
+
+std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
+  std::vector<LabelId> all = lowering.overValues(labels, occurring);
+  DenseSet<LabelId> plain(all.begin(), all.end());
+  for (const SystemGraph::Change &change : changes)
+    if (plain.contains(change.plain))
+      all.push_back(change.label);
+  return all;
+}
+
+TemporalFormulaRef FormulaOverValues::expand(const TemporalFormula *source) const {
+  if (!source)
+    return nullptr;
+  auto copy = std::make_shared<TemporalFormula>(*source);
+  copy->labels = expand(source->labels);
+  copy->lhs = expand(source->lhs.get());
+  copy->rhs = expand(source->rhs.get());
+  return copy;
+}
+
+} // namespace tenon

@@ -1,0 +1,178 @@
+//===- JointGoals.cpp - One search for several goals about programs -------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "ProgramGoals.h"
+
+#include "tenon/Core/Program/JointMonitor.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// What long searches have proved about one system. A small one is searched for each goal, which then has its own
+/// counts and its own invariant.
+struct SystemProofs {
+  /// They are of no use to a question for other engines.
+  std::shared_ptr<const EngineTable> engines;
+  const Engine *method = nullptr;
+  std::optional<Finding> noError = {}, noDeadlock = {};
+  StringMap<Finding> properties{};
+  bool hasTriedAll = false;
+
+  void keep(Finding finding, bool isDeadlock, ArrayRef<std::string> watching) {
+    const auto *answer = std::get_if<Answer>(&finding.found);
+    if (finding.verdict() != Verdict::Holds || !answer || answer->invariant())
+      return;
+    finding.work = 0;
+    finding.notes.clear();
+    if (!noError && (!isDeadlock || finding.isFaultless))
+      noError = finding;
+    if (!noDeadlock && (isDeadlock || finding.isFaultless))
+      noDeadlock = finding;
+    for (const std::string &property : watching)
+      properties.try_emplace(property, finding);
+  }
+};
+
+} // namespace
+
+static bool asksAboutProperty(const Question &question) {
+  return question.aim == Goal::Kind::Satisfies && !question.property.empty();
+}
+
+std::vector<Monitor> Checker::laterMonitors(const Question &question, const ProgramSystem &system,
+                                            std::vector<std::string> &names) {
+  std::vector<Monitor> monitors;
+  const Model &model = lowering.theModel();
+  std::vector<Question> later;
+  if (!question.aim)
+    for (const ObserverModel *invariant :
+         invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
+      later.emplace_back(options, question.system, Goal::Kind::Satisfies, invariant->name);
+  else if (!upcoming.empty() && question.goal == &upcoming.front())
+    for (const Goal *goal : model.goalsAbout(question.system))
+      if (goal > question.goal)
+        later.emplace_back(options, *goal);
+  for (const Question &other : later) {
+    if (other.system != question.system || !asksAboutProperty(other) || other.property == question.property ||
+        is_contained(names, other.property) || kindOf(other) != CheckKind::Safety ||
+        other.expectation == Expectation::Violated || other.method.isBinding || other.method.mayDivide ||
+        !takesPrograms(other, lowering))
+      continue;
+    ProgramSystem watched = system;
+    if (addMonitor(watched, *model.findSystem(other.system), other.property, other.observer(), lowering) &&
+        onlyWatches(*watched.monitor, system) && mayNotice(*watched.monitor, system)) {
+      names.push_back(other.property);
+      monitors.push_back(std::move(*watched.monitor));
+    }
+    lowering.setLimit(Budget::Limit::None);
+  }
+  return monitors;
+}
+
+/// Whether the network of the question has the same answer as its programs.
+static bool hasEqualNetwork(const Question &question, const ProgramSystem &system, const Model &model) {
+  bool isProcess =
+      asksAboutProperty(question) && model.findDefinition(question.property) && !model.findObserver(question.property);
+  return (isProcess || !system.monitor) && whyNotExplicit(*model.findSystem(question.system)).empty();
+}
+
+Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definition) {
+  const Question &question = *task.question;
+  const ProgramSystem &system = *task.programs;
+  const Model &model = lowering.theModel();
+  if (auto check = options.engines->checkConstraints;
+      check && model.findObserver(question.property) && !check(system, lowering.theDiagnostics(), lowering.theBudget()))
+    return {};
+  auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
+  task.engines = options.engines.get();
+  // A method that cannot take the programs may still take the transition systems of their components.
+  if (const Engine *named = task.method.engine; named && named->alsoReadsPrograms() &&
+                                                hasEqualNetwork(question, system, model) &&
+                                                !named->obstacle(task).empty()) {
+    if (std::optional<Network> network = lowerNetwork()) {
+      auto parts = std::make_shared<const Network>(std::move(*network));
+      Finding finding = decide(taskFor(question, task.aim, parts.get()));
+      finding.network = std::move(parts);
+      return finding;
+    }
+    lowering.setLimit(Budget::Limit::None);
+  }
+  if (hasEqualNetwork(question, system, model))
+    task.lowerParts = [&](Work work) -> std::optional<Network> {
+      constexpr Work WorkOfTransition = 1000;
+      // Copies of a component are lowered once.
+      const SystemModel &data = *model.findSystem(question.system);
+      SmallPtrSet<const ComponentModel *, 8> kinds;
+      for (const SystemLeaf &leaf : data.leaves)
+        kinds.insert(leaf.component);
+      if (!lowering.hasSmallParts(data, work / WorkOfTransition / kinds.size()))
+        return std::nullopt;
+      return lowerNetwork();
+    };
+  // A certificate is about one goal, and a goal that names its method gets the answer of that.
+  if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
+    return decide(task);
+  SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system];
+  if (proofs.engines != options.engines || proofs.method != task.method.engine)
+    proofs = {options.engines, task.method.engine};
+  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  if (asksAboutProperty(question) && proofs.properties.contains(question.property))
+    return proofs.properties.at(question.property);
+  if (const std::optional<Finding> &known = isDeadlock ? proofs.noDeadlock : proofs.noError;
+      known && !(system.monitor && mayNotice(*system.monitor, system)))
+    return *known;
+  std::vector<std::string> watching;
+  std::optional<Finding> finding =
+      proofs.hasTriedAll ? std::nullopt : decideWithLater(task, watching, proofs.hasTriedAll);
+  if (!finding)
+    finding = decide(task);
+  proofs.keep(*finding, isDeadlock, watching);
+  return std::move(*finding);
+}
+
+std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried) {
+  constexpr uint64_t FewStates = 20'000;
+  constexpr size_t MaxTransitions = 20'000;
+  const Engine *named = task.method.engine, *search = options.engines->searchOfPrograms();
+  if (task.question->expectation == Expectation::Violated || !search || !search->obstacle(task).empty() ||
+      (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
+    return std::nullopt;
+  std::vector<std::string> names;
+  std::vector<Monitor> monitors = laterMonitors(*task.question, *task.programs, names);
+  if (monitors.empty())
+    return std::nullopt;
+  Task glance = task;
+  glance.maxStates = FewStates;
+  if (Finding finding = decide(glance); finding.limit != Budget::Limit::States)
+    return finding.verdict() == Verdict::Unknown ? std::nullopt : std::optional(std::move(finding));
+  hasTried = true;
+  if (task.programs->monitor)
+    monitors.push_back(*task.programs->monitor);
+  std::optional<ProgramSystem> watched = watchedByAll(*task.programs, monitors, MaxTransitions);
+  if (!watched)
+    return std::nullopt;
+  Task joint = task;
+  joint.programs = &*watched;
+  joint.wantsOnlyProof = true;
+  auto &aim = std::get<SafetyAim>(joint.aim);
+  aim.wantError = true;
+  Finding finding = decide(joint);
+  // The other engines get the network of the present goal, and look for a deadlock without the monitors.
+  if (finding.network || (finding.programs && aim.wantDeadlock))
+    return finding;
+  if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds)
+    return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
+                                                                                        : std::nullopt;
+  watching = std::move(names);
+  return finding;
+}
+
+} // namespace tenon

@@ -1,0 +1,51 @@
+//===- LiveSystem.h - A system as liveness sees it ------------------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_LIVESYSTEM_H
+#define TENON_LIB_CHECK_GOALS_LIVESYSTEM_H
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/SystemGraph.h"
+
+namespace tenon {
+
+/// The network on which a question about liveness is answered.
+struct LiveSystem {
+  explicit LiveSystem(Network plain) : network(std::move(plain)) {}
+  explicit LiveSystem(std::shared_ptr<const SystemGraph> whole)
+      : network(whole->network), threads(whole->threads), graph(std::move(whole)) {}
+
+  /// Gives a network of processes its threads.
+  void separate(const Model &model);
+  bool isReduced() const { return graph && graph->isReduced; }
+  /// The run along a lasso of `network`, in the terms of the source. It has as many steps, until tidy() is called.
+  /// If `stuck` has threads, it says where these are.
+  Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
+  /// Takes from such a run what only the graph has.
+  void tidy(Run &run) const;
+
+  Network network;
+  ThreadRoles threads;
+  std::shared_ptr<const SystemGraph> graph;
+
+private:
+  std::optional<Network> written; ///< This is the network before separate().
+};
+
+/// Whether a question about labels alone is to be answered on the transition systems of the components. That is so for
+/// processes, for a method that needs them, and where they are small.
+bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
+
+/// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
+/// or whose question names a method other than `reduced`. Otherwise the passes are used, unless the graph then has
+/// ERROR or is not `enough`. Without a graph, limit() of the lowering is set, or there has been an error.
+std::optional<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering,
+                                   const CheckOptions &options,
+                                   llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
+
+/// Whether the question names the method `reduced`.
+bool asksForReduction(const Question &question);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_LIVESYSTEM_H

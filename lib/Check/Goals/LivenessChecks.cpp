@@ -1,0 +1,637 @@
+//===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
+
+#include "BlindFormulas.h"
+#include "BoundedActions.h"
+#include "LiveSystem.h"
+#include "ProgramGoals.h"
+#include "SourceCertificate.h"
+#include "Starvation.h"
+#include "SystemActions.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/Checker.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/Review.h"
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Lts/LabelSpelling.h"
+#include "tenon/Front/Sema/FormulaExpander.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr const char *ReachesError = "no violation was found, but the system can reach ERROR; see its safety";
+
+/// The network whose steps are looked at: LTSA does not hide what the target itself hides.
+static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
+  if (language.ltsa)
+    system.network.hiding.reset();
+  return system;
+}
+
+static std::vector<std::string> texts(const LabelTable &table, ArrayRef<LabelId> labels) {
+  std::vector<std::string> result;
+  for (LabelId label : labels)
+    result.push_back(table.text(label).str());
+  llvm::sort(result, [](StringRef a, StringRef b) {
+    return (a == "tau") != (b == "tau") ? a == "tau" : compareLabels(a, b) < 0;
+  });
+  return result;
+}
+
+namespace {
+/// Goals that follow each other are often about one system, so what was last worked out about its actions is kept.
+class LastActions {
+public:
+  const LabelSpelling &spellingOf(const Alphabet &alphabet) {
+    if (spelt != alphabet)
+      spelling = LabelSpelling(spelt.emplace(alphabet));
+    return spelling;
+  }
+  const SystemActions &actionsOf(StringRef system, Lowering &lowering) {
+    if (!actions || actions->system != system)
+      actions = std::make_shared<const SystemActions>(system, lowering);
+    return *actions;
+  }
+  const std::vector<std::string> &textsOf(const LabelTable &table, const std::vector<LabelId> &labels) {
+    if (listed != labels)
+      list = texts(table, listed = labels);
+    return list;
+  }
+
+private:
+  std::optional<Alphabet> spelt;
+  LabelSpelling spelling;
+  std::shared_ptr<const SystemActions> actions;
+  std::vector<LabelId> listed;
+  std::vector<std::string> list;
+};
+} // namespace
+
+void Checker::markIfVacuous(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
+                            const FormulaQuestion *formula) {
+  std::vector<LabelId> present;
+  copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
+  if (!options.review || watched.empty() || (!present.empty() && (!formula || result.verdict != Verdict::Holds)))
+    return;
+  if (!present.empty() && !review->neverDoes(result.system, present, &result))
+    return;
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
+  // To ask whether a channel ever carries some value is to look at the channel.
+  bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
+  if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
+    result.setVacuous(actions.describeUnseen(result.property, watched));
+}
+
+//===----------------------------------------------------------------------===//
+// Progress
+//===----------------------------------------------------------------------===//
+
+/// A terminal set without actions violates every other test.
+static bool holdsInDeadlock(const ProgressRequirement &requirement) {
+  return requirement.conditional || (requirement.every && requirement.labels.empty());
+}
+
+/// A deadlock is a terminal set without actions.
+static ProgressSearch violatedBy(const SafetySearch &faults, size_t requirementCount) {
+  ProgressSearch search;
+  search.statistics = faults.statistics;
+  TerminalSet &set = search.sets.emplace_back();
+  set.run.prefix = faults.deadlock->trace;
+  set.states = 1;
+  search.violations.assign(requirementCount, {{0}, 1});
+  return search;
+}
+
+/// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent. Nor can
+/// bounded actions recur, but they are no excuse for a deadlock.
+static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, bool hasDeadlock,
+                                               Lowering &lowering) {
+  std::vector<LabelId> labels = occurring.labels();
+  if (!isProtocol(lowering.theModel(), name))
+    return labels;
+  const SystemModel &data = *lowering.theModel().findSystem(name);
+  DenseSet<LabelId> exempt = hasDeadlock ? DenseSet<LabelId>() : boundedActions(data, lowering);
+  if (std::optional<ProgramSystem> system = lowerSystem(data, lowering))
+    for (const Program &component : system->components)
+      for (LabelId channel : component.channels)
+        for (LabelId label : lowering.overValues(system->visible(channel), occurring))
+          exempt.insert(label);
+  erase_if(labels, [&](LabelId label) { return exempt.contains(label); });
+  return labels;
+}
+
+Task Checker::taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
+  Task task = taskFor(question, std::move(aim), &system.network);
+  // A graph has one component, so the reductions have nothing to add.
+  if (system.graph && (!question.method.engine || asksForReduction(question)))
+    task.method = {&options.engines->direct()};
+  return task;
+}
+
+void Checker::checkProgress(const Question &question, const LiveSystem &whole, ArrayRef<const ProgressTest *> tests,
+                            const Finding *known) {
+  StringRef system = question.system;
+  const SafetySearch *faults = known ? &std::get<SafetySearch>(known->found) : nullptr;
+  bool hasDeadlock = faults && faults->deadlock;
+  LiveSystem seen = watched(whole, lowering.language());
+  const Network &network = seen.network;
+  std::vector<ProgressRequirement> requirements;
+  Alphabet occurring = network.visibleAlphabet();
+  for (const ProgressTest *test : tests)
+    warnOfAbsentLabels(*test, question, occurring);
+  for (const ProgressTest *test : tests)
+    requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
+                            lowering.overValues(test->labels, occurring), false});
+  if (tests.empty())
+    requirements.push_back({false,
+                            {},
+                            recurringByDefault(system, occurring, hasDeadlock, lowering),
+                            true,
+                            isProtocol(lowering.theModel(), system) && known && !hasDeadlock});
+  bool isDecided = hasDeadlock && !lowering.language().ltsa && none_of(requirements, holdsInDeadlock);
+  if (!isDecided && faults && faults->error) {
+    for (size_t i = 0; i < requirements.size(); ++i)
+      addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, SettledByError);
+    return;
+  }
+  const Engine *direct = &options.engines->direct();
+  Task task = taskOn(seen, question, ProgressAim(requirements));
+  bool isExplored = known && known->engine == direct && !known->exceedsOneProcess;
+  if (known && known->exceedsOneProcess)
+    task.method = {};
+  if (isExplored && !hasDeadlock)
+    task.method = {direct};
+  // The default test alone is no reason to explore a product that was left alone so far.
+  constexpr uint64_t PatientStates = uint64_t(1) << 20;
+  task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
+  Finding finding =
+      isDecided ? Finding{.found = violatedBy(std::get<SafetySearch>(known->about(true).found), requirements.size()),
+                          .engine = known->about(true).engine}
+                : decide(task);
+  const auto &search = std::get<ProgressSearch>(finding.found);
+  if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
+    return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
+  std::vector<LabelId> named;
+  for (const ProgressRequirement &requirement : requirements)
+    append_range(named, concat<const LabelId>(requirement.condition, requirement.labels));
+  // The instances of an indexed test share their place.
+  DenseMap<const char *, std::vector<LabelId>> conditions;
+  for (auto [test, requirement] : zip(tests, requirements))
+    append_range(conditions[test->range.Start.getPointer()], requirement.condition);
+  // An indexed goal that is expected to fail fails if one of its instances does.
+  bool anyViolated = any_of(search.violations, [](const auto &violations) { return violations.count != 0; });
+  bool onlyViolated = question.expectation == Expectation::Violated && anyViolated;
+  for (size_t i = 0; i < requirements.size(); ++i) {
+    if (onlyViolated && search.violations[i].count == 0)
+      continue;
+    Answer result = progressResult(seen, requirements[i], search, i);
+    result.system = system.str();
+    result.property = tests.empty() ? "" : tests[i]->name;
+    credit(result, finding);
+    if (!finding.reason.empty())
+      result.reason = finding.reason;
+    if (seen.isReduced())
+      result.method = "reduced";
+    if (isDecided)
+      result.reason = "because of the deadlock";
+    if (options.certify && result.verdict != Verdict::Unknown) {
+      ProgressClaim claim{requirements[i], {}, {}};
+      for (uint32_t set : search.violations[i].sets)
+        claim.sets.push_back(&search.sets[set]);
+      if (claim.sets.empty() || (!isDecided && finding.engine == direct))
+        claim.count = search.violations[i].count;
+      setCertified(result, claim.sets.empty() && finding.certificate
+                               ? finding.certificate(lowering.theBudget())
+                               : certifyProgress(network, claim, lowering.theBudget()));
+    }
+    if (const SystemModel *data = result.certified == true ? lowering.theModel().findSystem(system) : nullptr)
+      noteSourceCheck(
+          result,
+          SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
+    if (question.aim)
+      markIfVacuous(result, named, occurring);
+    if (!tests.empty() && result.verdict == Verdict::Holds && !result.vacuous && (question.aim || isOnlyTarget))
+      markIfVacuous(result, conditions[tests[i]->range.Start.getPointer()], occurring);
+    add(question, std::move(result));
+  }
+}
+
+Answer Checker::progressResult(const LiveSystem &system, const ProgressRequirement &requirement,
+                               const ProgressSearch &search, size_t number) const {
+  Answer result;
+  result.kind = CheckKind::Progress;
+  result.statistics = search.statistics;
+  result.searched = true;
+  const ProgressSearch::Violations &violations = search.violations[number];
+  if (search.limit != Budget::Limit::None) {
+    result.reason = lowering.theBudget().describe(search.limit);
+    return result;
+  }
+  if (violations.count == 0) {
+    result.verdict = search.reachesError ? Verdict::Unknown : Verdict::Holds;
+    result.searched = !search.reachesError;
+    if (search.reachesError)
+      result.reason = ReachesError;
+    return result;
+  }
+  result.verdict = Verdict::Violated;
+  auto &sets = result.evidence.emplace<TerminalSets>();
+  // The terminal sets of a reduced graph are parts of the real ones, so neither their number nor their sizes are known.
+  sets.count = system.isReduced() ? 1 : violations.count;
+  const Network &network = system.network;
+  auto shared = std::make_shared<const Network>(network);
+  for (uint32_t index : ArrayRef(violations.sets).take_front(sets.count)) {
+    const TerminalSet &set = search.sets[index];
+    TerminalSetReport &report = sets.listed.emplace_back();
+    report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
+    system.tidy(report.run);
+    report.states = system.isReduced() ? 0 : set.states;
+    report.actions = lowering.memo<LastActions>().textsOf(*network.table, set.actions);
+    std::vector<LabelId> missing;
+    for (LabelId label : requirement.labels)
+      if (!is_contained(set.actions, label))
+        missing.push_back(label);
+    report.missing = texts(*network.table, set.states == 0 ? set.missing : missing);
+  }
+  result.counterexample = sets.listed.front().run;
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Temporal formulas
+//===----------------------------------------------------------------------===//
+
+/// Where the assertion names the label; at least its own name.
+static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowering &lowering) {
+  DenseMap<LabelId, SMRange> places;
+  LabelId id;
+  if (!assertion.declaration || !lowering.theModel().labels->lookup(label, id))
+    return assertion.name.range;
+  FormulaExpander expander(lowering.theModel(), lowering.theEvaluator());
+  expander.recordPlaces(places);
+  expander.expand(*assertion.declaration, {});
+  SMRange place = places.lookup(id);
+  return place.isValid() ? place : assertion.name.range;
+}
+
+/// `; the system does a[1..2]`, if it has some of these actions with another prefix or index.
+static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
+  std::vector<LabelId> moved;
+  copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
+    return actions.usesOf(label).empty() && !actions.reprefixed(actions.nameOf(label)).empty();
+  });
+  return moved.empty() ? "" : "; " + actions.describeLikely(moved);
+}
+
+void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, StringRef system,
+                                 const Alphabet &occurring) {
+  std::vector<LabelId> labels;
+  collectLabels(question.model, question.formula, labels);
+  llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
+  if (labels.empty() || !warned.insert(assertion.name.text).second)
+    return;
+  std::vector<std::string> absent = texts(*lowering.theModel().labels, labels);
+  absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
+  bool many = absent.size() > 1;
+  const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
+  std::string text = spelling.mostTelling(absent), offer = spelling.suggestion(text);
+  if (offer.empty())
+    offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
+  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
+                                    "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
+                                        assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
+                                        " does not have " + (many ? "them" : "it") + ", or hides " +
+                                        (many ? "them" : "it") + offer);
+}
+
+/// A set of actions none of which occurs says nothing, and gets a warning where it seems to be misspelt. Other absent
+/// actions get a remark if the system has them under another prefix or index, or if a set has no others and the test is
+/// meant for this system.
+void Checker::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring) {
+  const LabelTable &table = *lowering.theModel().labels;
+  auto occurs = [&](LabelId label) {
+    return any_of(lowering.overValues(label, occurring), [&](LabelId value) { return occurring.contains(value); });
+  };
+  auto message = [&](const std::string &action) {
+    return "'" + action + "' of progress test '" + test.name + "' never occurs: " + question.system +
+           " does not have it, or hides it";
+  };
+  for (const std::vector<LabelId> *labels : {&test.condition, &test.labels}) {
+    std::vector<LabelId> absent;
+    copy_if(*labels, std::back_inserter(absent), std::not_fn(occurs));
+    if (absent.empty())
+      continue;
+    bool isEmpty = absent.size() == labels->size();
+    const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
+    std::string text = isEmpty ? spelling.mostTelling(texts(table, absent)) : "";
+    if (isEmpty && !spelling.nearest(text).empty()) {
+      if (warned.insert("progress " + test.name).second)
+        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range, message(text) + spelling.suggestion(text));
+      continue;
+    }
+    if (!options.review || question.expectation == Expectation::Vacuous)
+      continue;
+    const SystemActions &actions = lowering.memo<LastActions>().actionsOf(question.system, lowering);
+    auto moved = find_if(absent, [&](LabelId label) { return !offerFor(label, actions).empty(); });
+    if (moved != absent.end())
+      text = table.text(*moved).str();
+    if ((moved != absent.end() || (isEmpty && (question.aim || isOnlyTarget))) && lowering.isFirstWarningAt(test.range))
+      lowering.theDiagnostics().remark(Warning::AbsentAction, test.range, message(text) + offerFor(absent, actions));
+  }
+}
+
+std::string Checker::whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
+                              const FormulaOverValues *over, const Finding &finding, StringRef name) {
+  auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
+  auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
+    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    constexpr Work LeastWork = 1000 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(LeastWork + 2 * finding.work);
+    Question unasked = asked;
+    unasked.method = {};
+    Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {
+      Task task = taskOn(system, unasked, std::move(aim));
+      task.jobs = 1;
+      return tenon::decide(task, *options.engines, share);
+    });
+    const auto &search = std::get<AcceptanceSearch>(found.found);
+    return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
+  };
+  Alphabet occurring = over ? over->occurring : system.network.visibleAlphabet();
+  // The graph has looked at the conditions already, so one that never changes settles a formula by right.
+  bool hasConditions = any_of(fluentsOf(formula.formula),
+                              [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
+  HeldFormula held{formula, occurring, lowering.theBudget(), !finding.engine && !hasConditions, labelsOf, isViolated};
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
+  if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
+    return actions.describeUnseen(name.str(), absent);
+  return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
+                                                 " has none; `fair weak` also counts the runs that end"
+                                           : "";
+}
+
+void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
+                      const Lasso &run) const {
+  const Model &model = question.model;
+  result.verdict = Verdict::Violated;
+  Run &counterexample = result.counterexample.emplace(system.runAlong(run));
+  counterexample.starving = starvingIn(run, question.formula, model);
+  // The second pass through the cycle: from then on, fluents repeat.
+  std::vector<LabelId> labels;
+  for (const Step &step : run.prefix.steps)
+    labels.push_back(step.label);
+  for (int pass = 0; pass < 2; ++pass)
+    for (const Step &step : run.cycle)
+      labels.push_back(step.label);
+  std::vector<std::vector<uint32_t>> fluents = fluentsAt(model, fluentsOf(question.formula), labels);
+  auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
+    for (auto [number, step] : enumerate(steps))
+      for (uint32_t fluent : fluents[first + number])
+        step.fluents.push_back(model.fluents[fluent].name);
+  };
+  describeFluents(counterexample.trace, 0);
+  if (options.certify)
+    setCertified(result, certifyViolation(system.network, question, run, lowering.theBudget()));
+  describeFluents(counterexample.cycle, run.prefix.size() + run.cycle.size());
+  system.tidy(counterexample);
+}
+
+/// The conditions of the fluents of a formula, or nothing if the system lacks a variable that they name.
+static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
+                                                            const Model &model, DiagnosticEngine &diagnostics) {
+  std::vector<DataExprRef> conditions;
+  for (uint32_t number : fluentsOf(formula))
+    if (const auto &condition = model.fluents[number].condition) {
+      const SystemModel *data = model.findSystem(system), plain{system.str()};
+      if (!conditions.emplace_back(bindCondition(*condition, data ? *data : plain, diagnostics)))
+        return std::nullopt;
+      if (!data) {
+        diagnostics.error(conditions.back()->range,
+                          "a fluent in brackets is about variables, and '" + system + "' has none");
+        return std::nullopt;
+      }
+    }
+  return conditions;
+}
+
+void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
+                           function_ref<std::optional<Network>()> parts) {
+  const Model &model = lowering.theModel();
+  StringRef system = asked.system;
+  // The default checks ask every assertion of every system, also of those that it was not written for.
+  bool isMeant = asked.aim || isOnlyTarget, isWeak = asked.meaning.fair == Choice::Weak;
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  std::optional<std::vector<DataExprRef>> conditions =
+      conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
+  if (!conditions)
+    return;
+  std::optional<LiveSystem> live;
+  if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
+    GraphView view{isWeak ? GraphView::Threads::Fair : GraphView::Threads::Ignored, {}, *conditions};
+    collectLabels(model, *assertion.formula, view.labels);
+    live = graphFor(asked, view, lowering, options, [&](const LiveSystem &reduced) {
+      FormulaOverValues over(*assertion.formula, reduced.network, reduced.graph.get(), lowering);
+      return noticesOthers({over.model, *over.formula}, over.occurring, lowering.theBudget()) == false;
+    });
+  } else if (std::optional<Network> network = parts()) {
+    live = watched(LiveSystem(std::move(*network)), lowering.language());
+    if (isWeak)
+      live->separate(model);
+  }
+  if (!live) {
+    if (lowering.limit() != Budget::Limit::None)
+      addUnknown(asked, CheckKind::Ltl, assertion.name.text, lowering.describeLimit());
+    return;
+  }
+  const Network &network = live->network;
+  std::optional<FormulaOverValues> expanded;
+  if (lowering.hasChannels() || live->graph)
+    expanded.emplace(*assertion.formula, network, live->graph.get(), lowering);
+  Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
+  FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
+                           asked.meaning.fair, false, &live->threads};
+  if (!expectsVacuous(model, system, assertion.name.text))
+    warnOfAbsentLabels(assertion, question, system, occurring);
+  question.byPrefix = isSafety(question.model, question.formula, &occurring);
+  Finding finding = decideFormula(network, question, lowering.theBudget(),
+                                  [&](FormulaAim aim) { return decide(taskOn(*live, asked, std::move(aim))); });
+  const auto &search = std::get<AcceptanceSearch>(finding.found);
+  Answer result;
+  result.statistics = search.statistics;
+  result.searched = search.statistics.states != 0;
+  if (!finding.reason.empty()) {
+    result.reason = finding.reason;
+    result.searched = false;
+  } else if (search.limit != Budget::Limit::None) {
+    result.reason = lowering.theBudget().describe(search.limit);
+  } else if (search.found) {
+    explain(result, *live, question, *search.found);
+  } else if (search.reachesError) {
+    result.searched = false;
+    result.reason = ReachesError;
+  } else {
+    result.verdict = Verdict::Holds;
+  }
+  credit(result, finding);
+  if (live->isReduced())
+    result.method = "reduced";
+  if (options.certify && result.verdict == Verdict::Holds)
+    setCertified(result, certifyFormula(network, question, lowering.theBudget()));
+  result.kind = CheckKind::Ltl;
+  if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
+    noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
+                                .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
+  result.system = system.str();
+  result.property = assertion.name.text.str();
+  if (isMeant && conditions->empty()) {
+    std::vector<LabelId> labels;
+    collectLabels(question.model, question.formula, labels);
+    markIfVacuous(result, labels, occurring, &question);
+  }
+  if (isMeant && options.review && result.verdict == Verdict::Holds && !result.vacuous)
+    if (std::string why = whyBlind(asked, *live, question, expanded ? &*expanded : nullptr, finding, result.property);
+        !why.empty())
+      result.setVacuous(why);
+  add(asked, std::move(result));
+}
+
+//===----------------------------------------------------------------------===//
+// Goals and default checks
+//===----------------------------------------------------------------------===//
+
+/// Terminal sets are what fair choice leads to. `--fair=off` leaves progress alone, but a goal can ask for it.
+static bool isAboutTerminalSets(const Question &question) {
+  return question.meaning.fair != Choice::Weak && (!question.goal || question.goal->fairness != Goal::Fairness::Off);
+}
+
+/// Progress tests as the formula that their actions recur.
+static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRef name) {
+  using Op = TemporalFormula::Op;
+  auto make = [](Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr, std::vector<LabelId> labels = {}) {
+    return std::make_shared<const TemporalFormula>(
+        TemporalFormula{op, std::move(labels), 0, std::move(lhs), std::move(rhs)});
+  };
+  auto recurs = [&](const std::vector<LabelId> &labels) {
+    return make(Op::Always, make(Op::Eventually, make(Op::Action, nullptr, nullptr, labels)));
+  };
+  AssertionModel assertion{{name, tests.front()->range}, false, nullptr, {}};
+  for (const ProgressTest *test : tests) {
+    TemporalFormulaRef own =
+        test->conditional ? make(Op::Implies, recurs(test->condition), recurs(test->labels)) : recurs(test->labels);
+    assertion.formula = assertion.formula ? make(Op::And, assertion.formula, own) : own;
+  }
+  return assertion;
+}
+
+void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  const AssertionModel *assertion = model.findAssertion(question.property);
+  if (assertion && lowering.reportDeferred(assertion->deferredErrors))
+    return;
+  const SystemModel *data = model.findSystem(question.system);
+  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
+    return addUnknown(question, kindOf(question), "", std::move(obstacle));
+  auto parts = [&] { return networkOf(definition); };
+  if (assertion)
+    return checkFormula(question, *assertion, parts);
+  std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
+  if (!tests.empty() && !isAboutTerminalSets(question))
+    return checkFormula(question, assertionOf(tests, question.property), parts);
+  std::optional<LiveSystem> system = takesParts(question, lowering, options)
+                                         ? std::optional<LiveSystem>(parts())
+                                         : graphFor(question, {}, lowering, options);
+  system ? checkProgress(question, *system, tests) : addLimit(question);
+}
+
+void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
+                                const Finding *known) {
+  const Model &model = lowering.theModel();
+  const SystemModel &data = *model.findSystem(question.system);
+  Verdict deadlock = results[0].verdict;
+  bool isUnsafe = results[1].verdict == Verdict::Violated;
+  std::string obstacle = whyInfinite(data);
+  bool isFinite = obstacle.empty(), hasParts = known || (isFinite && takesParts(question, lowering, options));
+  bool wantsWarning = isFinite && options.review && deadlock == Verdict::Holds && !isUnsafe;
+
+  // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
+  constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
+  std::optional<LiveSystem> system, graph;
+  if (wantsWarning || (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty()))) {
+    GraphView view{GraphView::Threads::Stuck};
+    if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
+        hasParts || model.progressTests.empty())
+      view.maxStates = std::max(PatientStates, StatesOfMergedState * visited);
+    Question unasked = question;
+    if (hasParts)
+      unasked.method = {};
+    graph = graphFor(unasked, view, lowering, options);
+  }
+  if (graph && wantsWarning)
+    warnOfStuckThreads(data, *graph);
+  else if (wantsWarning)
+    results[0].notes.emplace_back("stuck threads were not looked for; `check stuckfree " + data.name + ";` does that");
+  if (hasParts)
+    lowering.setLimit(Budget::Limit::None);
+  system = hasParts ? std::optional<LiveSystem>(networkOf(definition)) : std::move(graph);
+
+  Finding explored{SafetySearch()};
+  explored.engine = &options.engines->direct();
+  if (known)
+    explored = *known;
+  else if (isUnsafe)
+    std::get<SafetySearch>(explored.found).error.emplace();
+  else if (system && (hasParts || deadlock != Verdict::Holds))
+    explored = decide(taskOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}));
+  if (!system && isFinite) {
+    obstacle = isUnsafe ? SettledByError : lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
+    lowering.setLimit(Budget::Limit::None);
+  }
+  if (!system && model.progressTests.empty())
+    results[1].notes.push_back(
+        "progress of every action was not checked: " +
+        (obstacle.empty() || (isUnsafe && isFinite) ? "the product was not explored" : obstacle));
+  checkLiveness(question, system, explored, obstacle);
+}
+
+/// The file's progress tests, or the default one, and its assertions.
+void Checker::checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+                            const std::string &obstacle) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  // A formula has a graph of its own.
+  bool takesFormulas = system || (data && whyInfinite(*data).empty() && !takesParts(question, lowering, options));
+  auto check = [&](const AssertionModel &assertion) {
+    bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
+    if (!takesFormulas)
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
+    else if (isSettled && !isSafety(model, *assertion.formula))
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
+    else
+      checkFormula(question, assertion, [&] { return system->network; });
+  };
+  std::vector<const ProgressTest *> tests;
+  for (const ProgressTest &test : model.progressTests)
+    if (isAboutTerminalSets(question))
+      tests.push_back(&test);
+    else
+      check(assertionOf(&test, test.name));
+  // It is the purpose of a controller that some actions do not happen.
+  if (!tests.empty() || (model.progressTests.empty() && (system || !data) && model.specs.empty())) {
+    if (system)
+      checkProgress(question, *system, tests, &known);
+    else
+      for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
+        addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
+  }
+  // Beside a spec, an assertion without temporal operators is the name of a condition.
+  for (const AssertionModel &assertion : model.assertions)
+    if (!assertion.constraint && (model.specs.empty() || !isPropositional(*assertion.formula)))
+      check(assertion);
+}
+
+} // namespace tenon

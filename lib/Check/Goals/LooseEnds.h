@@ -1,0 +1,16 @@
+//===- LooseEnds.h - Compositions that connect too little -----------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_LOOSEENDS_H
+#define TENON_LIB_CHECK_GOALS_LOOSEENDS_H
+
+#include "SystemActions.h"
+
+namespace tenon {
+
+/// Warns of channels that only the environment serves in a system that looks closed, and of different processes that
+/// share no action (docs/warnings.md). `lone` names the actions that have a warning already. Nothing is composed.
+void warnOfLooseEnds(const SystemActions &actions, const llvm::StringSet<> &lone, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_LOOSEENDS_H

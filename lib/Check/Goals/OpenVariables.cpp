@@ -1,0 +1,358 @@
+//===- OpenVariables.cpp - Comparing parts that share variables -----------===//
+
+#include "tenon/Check/Goals/OpenVariables.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/VariableTypes.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// What some components do with a shared variable.
+struct SharedUse {
+  const VariableModel *variable = nullptr;
+  bool isWritten = false;
+};
+using SharedUses = std::map<std::string, SharedUse>;
+
+/// A variable that somebody beside the two sides can get at.
+struct OpenVariable {
+  const VariableModel *model;
+  bool isSeen;    ///< Its values are part of what is compared.
+  bool isChanged; ///< The others may write it.
+
+  ProgramVariable declared() const { return variableOf(model->name, model->type); }
+};
+
+/// One step of the others. It is possible where the variables have the values `before`, and stores those `after`.
+struct OutsideStep {
+  using Values = std::vector<std::pair<const OpenVariable *, DataValue>>;
+  Values before, after;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Which variables are open
+//===----------------------------------------------------------------------===//
+
+static std::vector<const SystemLeaf *> threadsOf(const SystemModel *system) {
+  std::vector<const SystemLeaf *> threads;
+  for (const SystemLeaf &leaf : system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>())
+    if (leaf.component && !leaf.component->isShared && !leaf.component->isBuffer)
+      threads.push_back(&leaf);
+  return threads;
+}
+
+static void addSharedUses(const ComponentModel &component, const Model &model, SharedUses &uses) {
+  if (component.shared.empty())
+    return;
+  for (const VariableModel &variable : component.shared)
+    uses[variable.name].variable = &variable;
+  TermContext terms;
+  std::optional<Diagnostic> unheard;
+  Program program = lowerComponent(component, model, terms, {.problem = &unheard});
+  for (const ProgramTransition &transition : program.transitions)
+    for (const ProgramAction::Store &store : transition.action.stores)
+      if (const ProgramVariable &variable = program.variables[store.variable]; variable.isShared)
+        uses[variable.name].isWritten = true;
+}
+
+static SharedUses sharedUsesOf(ArrayRef<const SystemLeaf *> threads, const Model &model) {
+  SharedUses uses;
+  SmallPtrSet<const ComponentModel *, 8> done;
+  for (const SystemLeaf *leaf : threads)
+    if (done.insert(leaf->component).second)
+      addSharedUses(*leaf->component, model, uses);
+  return uses;
+}
+
+static bool isPartOf(const SystemLeaf &leaf, StringRef definition) {
+  return !leaf.isProperty &&
+         (leaf.definition == definition || any_of(leaf.operations, [&](const LabelOperation *level) {
+            return level->kind == LabelOperation::Kind::Enclose && level->composite->name.text == definition;
+          }));
+}
+
+/// The threads that some composite of the model puts beside a definition, further copies of it included. One copy of
+/// each of `own` does not count.
+static std::vector<const SystemLeaf *> neighborsOf(const SimulationSide &side, ArrayRef<const SystemLeaf *> own) {
+  const Model &model = side.lowering.theModel();
+  std::vector<const SystemLeaf *> neighbors;
+  for (const CompositeModel &composite : model.composites) {
+    const SystemModel *system = model.systemOf(composite);
+    if (!system || none_of(system->leaves, [&](const SystemLeaf &leaf) { return isPartOf(leaf, side.name); }))
+      continue;
+    StringMap<int> copies;
+    for (const SystemLeaf *leaf : own)
+      ++copies[leaf->definition];
+    copy_if(threadsOf(system), std::back_inserter(neighbors),
+            [&](const SystemLeaf *leaf) { return --copies[leaf->definition] < 0; });
+  }
+  return neighbors;
+}
+
+/// A single thread is no whole system. So if two are compared, any other component may be meant to run beside them.
+static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, ArrayRef<const SystemLeaf *> compared) {
+  SharedUses uses;
+  for (const SimulationSide *side : sides)
+    for (const ComponentModel &component : side->lowering.theModel().components)
+      if (none_of(compared, [&](const SystemLeaf *leaf) { return leaf->definition == component.declaredName; }))
+        addSharedUses(component, side->lowering.theModel(), uses);
+  return uses;
+}
+
+static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, const SimulationSide &right) {
+  const SimulationSide *sides[] = {&left, &right};
+  std::vector<const SystemLeaf *> threads[2];
+  SharedUses own[2], beside[2];
+  for (size_t i : {0, 1}) {
+    const Model &model = sides[i]->lowering.theModel();
+    threads[i] = threadsOf(model.findSystem(sides[i]->name));
+    own[i] = sharedUsesOf(threads[i], model);
+  }
+  SharedUses all = own[0];
+  all.insert(own[1].begin(), own[1].end());
+  if (all.empty())
+    return {};
+  // A process that runs beside the threads of the other side watches them, and does not take their place.
+  for (size_t i : {0, 1})
+    beside[i] =
+        sharedUsesOf(neighborsOf(*sides[i], threads[threads[i].empty() ? 1 - i : i]), sides[i]->lowering.theModel());
+  bool areSingle = threads[0].size() == 1 && threads[1].size() == 1;
+  SharedUses elsewhere = areSingle ? usesOfOtherComponents(sides, {threads[0][0], threads[1][0]}) : SharedUses();
+
+  std::vector<OpenVariable> open;
+  for (const auto &[name, use] : all) {
+    bool hasOthers = false, isChanged = false;
+    for (const SharedUses *others : {&beside[0], &beside[1], &elsewhere})
+      if (auto found = others->find(name); found != others->end()) {
+        hasOthers = true;
+        isChanged |= found->second.isWritten;
+      }
+    bool isCommon = own[0].contains(name) && own[1].contains(name);
+    // Like an action, a variable is left out if one side has nothing to do with it.
+    bool concernsBoth = (own[0].contains(name) || beside[0].contains(name) || !threads[0].empty()) &&
+                        (own[1].contains(name) || beside[1].contains(name));
+    if (hasOthers && (concernsBoth || areSingle || isChanged))
+      open.push_back({use.variable, concernsBoth || areSingle, isChanged});
+    else if (!hasOthers && areSingle && isCommon)
+      open.push_back({use.variable, true, true});
+  }
+  return open;
+}
+
+//===----------------------------------------------------------------------===//
+// The steps of the others
+//===----------------------------------------------------------------------===//
+
+/// All valuations of these variables, or nullopt if there are more than `most`.
+static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<const OpenVariable *> variables,
+                                                                    size_t most) {
+  TermContext terms;
+  std::vector<StepInput> fields;
+  for (const OpenVariable *open : variables) {
+    ProgramVariable variable = open->declared();
+    fields.push_back({terms.variable(FirstInput + static_cast<VariableId>(fields.size()), variable.sort), variable.low,
+                      variable.high});
+  }
+  if (countValues(fields) > most)
+    return std::nullopt;
+  std::vector<OutsideStep::Values> all;
+  forEachValue(fields, [&](ArrayRef<DataValue> values) {
+    OutsideStep::Values &valuation = all.emplace_back();
+    for (auto [variable, value] : zip(variables, values))
+      valuation.emplace_back(variable, value);
+  });
+  return all;
+}
+
+/// An `atomic` block can read and write all variables at once, so a step has all values before it and after it.
+static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariable> open) {
+  constexpr size_t MaxSteps = 4096;
+  std::vector<const OpenVariable *> seen, changed;
+  std::vector<OutsideStep> steps;
+  for (const OpenVariable &variable : open) {
+    if (variable.isSeen) {
+      seen.push_back(&variable);
+      if (variable.isChanged)
+        changed.push_back(&variable);
+      continue;
+    }
+    auto values = valuationsOf(&variable, MaxSteps - steps.size());
+    if (!values)
+      return std::nullopt;
+    for (OutsideStep::Values &after : *values)
+      steps.push_back({{}, std::move(after)});
+  }
+  if (seen.empty())
+    return steps;
+  auto befores = valuationsOf(seen, MaxSteps);
+  auto afters = befores ? valuationsOf(changed, MaxSteps / befores->size()) : std::nullopt;
+  if (!afters)
+    return std::nullopt;
+  for (const OutsideStep::Values &before : *befores)
+    for (OutsideStep::Values after : *afters) {
+      erase_if(after, [&](const auto &stored) { return is_contained(before, stored); });
+      steps.push_back({before, std::move(after)});
+    }
+  return steps;
+}
+
+/// `others see n = 1, and set n = 2`
+static std::string describeOutsideStep(const OutsideStep &step) {
+  auto describe = [](const OutsideStep::Values &values) {
+    return join(map_range(values,
+                          [](const auto &entry) {
+                            const VariableModel &variable = *entry.first->model;
+                            return variable.name + " = " + printValue(entry.second, variable.type.named.get());
+                          }),
+                ", ");
+  };
+  if (step.before.empty())
+    return "others set " + describe(step.after);
+  return "others see " + describe(step.before) + (step.after.empty() ? "" : " and set " + describe(step.after));
+}
+
+/// The number of an open variable in a system. If the system does not use it, it gets a provider.
+static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &system) {
+  ProgramVariable variable = open.declared();
+  for (auto [id, known] : enumerate(system.variables)) {
+    if (!system.components[known.component].isShared || known.name != variable.name)
+      continue;
+    if (known.sort != variable.sort || known.low != variable.low || known.high != variable.high)
+      return problem("'" + variable.name + "' has another type in each");
+    return static_cast<VariableId>(id);
+  }
+  if (const std::optional<std::vector<Rational>> &initial = open.model->initial) {
+    DataValue value{variable.sort, *initial};
+    if (variable.sort.kind == SortKind::Array)
+      value.elements.resize(variable.sort.length, initial->front());
+    variable.initial = constantOf(*system.terms, value);
+  }
+  variable.component = static_cast<uint32_t>(system.components.size());
+  Program &provider = system.components.emplace_back();
+  provider.name = "shared " + variable.name;
+  provider.isShared = true;
+  provider.locations.emplace_back().idle = true;
+  system.variables.push_back(std::move(variable));
+  return static_cast<VariableId>(system.variables.size() - 1);
+}
+
+/// Each step becomes an action in which the providers of its variables take part.
+static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps) {
+  TermContext &terms = *system.terms;
+  DenseMap<const OpenVariable *, VariableId> ids;
+  for (const OpenVariable &variable : open)
+    if (Error error = provide(variable, system).moveInto(ids[&variable]))
+      return error;
+  for (const OutsideStep &step : steps) {
+    std::map<uint32_t, ProgramAction> parts;
+    for (const auto &[variable, value] : step.before) {
+      VariableId id = ids[variable];
+      Term &guard = parts[system.variables[id].component].guard;
+      Term test = terms.equal(terms.variable(id, value.sort), constantOf(terms, value));
+      guard = guard ? terms.andOf({guard, test}) : test;
+    }
+    for (const auto &[variable, value] : step.after)
+      parts[system.variables[ids[variable]].component].stores.push_back(
+          {ids[variable], nullptr, constantOf(terms, value)});
+    LabelId label = system.labels->intern(describeOutsideStep(step));
+    for (auto &[number, action] : parts) {
+      action.label = label;
+      action.isCompound = true;
+      system.components[number].transitions.emplace_back().action = std::move(action);
+      system.components[number].events.push_back(label);
+    }
+  }
+  for (Program &program : system.components)
+    llvm::sort(program.events);
+  return Error::success();
+}
+
+/// `values` gets those that the channels carry.
+static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
+                                  ChannelValues &values) {
+  Lowering &lowering = side.lowering;
+  const SystemModel *data = lowering.theModel().findSystem(side.name);
+  std::optional<ProgramSystem> system;
+  if (data) {
+    system = lowerSystem(*data, lowering);
+  } else if (LtsRef alone = lowering.ltsNamed(side.name)) {
+    system.emplace();
+    system->terms = std::make_shared<TermContext>();
+    system->labels = lowering.theModel().labels;
+    system->components.push_back(programOf(*alone, side.name.str()));
+  }
+  if (!system)
+    return problem(lowering.describeLimit());
+  if (Error error = addOutsideSteps(*system, open, steps))
+    return error;
+  return lowerToLts(*system, lowering.theBudget(), &values);
+}
+
+static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
+                                            ArrayRef<OpenVariable> open,
+                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
+  std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
+  if (!steps)
+    return problem("there are too many values to try what those can do");
+  ChannelValues leftValues, rightValues;
+  Expected<Lts> one = besideOthers(left, open, *steps, leftValues);
+  if (!one)
+    return one.takeError();
+  Expected<Lts> other = besideOthers(right, open, *steps, rightValues);
+  if (!other)
+    return other.takeError();
+  // The right side watches all values of its channels, also those that it never sends.
+  Lts watcher = overValues(*other, leftValues, one->alphabet());
+  std::vector<LabelId> watched = watcher.alphabet().labels();
+  for (const auto &[channel, values] : leftValues)
+    if (rightValues.contains(channel))
+      append_range(watched, values);
+  if (LtsRef alone = right.lowering.ltsNamed(right.name))
+    append_range(watched, alone->alphabet().labels());
+  LtsBuilder builder(watcher.alphabet().table());
+  for (LabelId label : watched)
+    builder.addLabel(label);
+  builder.reserveStates(watcher.stateCount());
+  for (StateId state = 0; state < watcher.stateCount(); ++state)
+    for (const Transition &transition : watcher.successors(state))
+      builder.add(state, watcher.alphabet().label(transition.action), transition.target);
+  builder.copyMarks(watcher);
+  return compare(std::make_shared<const Lts>(std::move(*one)),
+                 std::make_shared<const Lts>(builder.build(right.name.str())));
+}
+
+bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {
+  return any_of(openVariablesOf(left, right), std::mem_fn(&OpenVariable::isChanged));
+}
+
+void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
+                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
+  std::vector<OpenVariable> open =
+      result.verdict == Verdict::Holds ? openVariablesOf(left, right) : std::vector<OpenVariable>();
+  if (open.empty())
+    return;
+  std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
+  if (Error error = compareBesideOthers(left, right, open, compare).moveInto(result)) {
+    result.verdict = Verdict::Unknown;
+    result.certified.reset();
+    result.searched = false;
+    result.reason = "it holds as long as no other component uses " + names + ", but " + toString(std::move(error));
+    return;
+  }
+  result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);
+}
+
+} // namespace tenon

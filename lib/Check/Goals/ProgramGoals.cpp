@@ -1,0 +1,82 @@
+//===- ProgramGoals.cpp - Questions about systems with data ---------------===//
+
+#include "ProgramGoals.h"
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isProtocol(const Model &model, StringRef system) {
+  const SystemModel *data = model.findSystem(system);
+  return data && (data->isFlat || any_of(data->leaves, [](const SystemLeaf &leaf) {
+                    return leaf.component && leaf.component->extended.isValid();
+                  }));
+}
+
+namespace {
+struct OutgrownParts {
+  StringMap<bool> bySystem;
+};
+} // namespace
+
+/// By itself a buffer or provider takes every value. So the parts are lowered and the whole is searched in turns that
+/// grow, until one of the two is done.
+static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
+  constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
+  if (!data.isFlat || lowering.hasSmallParts(data, FirstTransitions))
+    return false;
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
+  if (!system)
+    return false;
+  CompiledSteps steps(*system, planSteps(*system, StepPasses::all()), /*stopsAtViolation=*/false);
+  StateSearch whole(steps, {.wantError = false, .wantDeadlock = false}, lowering.theBudget());
+  for (uint64_t most = FirstTransitions; whole.advance(SpeedOfSearch * most) == StateSearch::Status::Paused;)
+    if (lowering.hasSmallParts(data, most *= Growth))
+      return false;
+  return true;
+}
+
+bool hasOutgrownParts(StringRef system, Lowering &lowering) {
+  return lowering.memo<OutgrownParts>().bySystem.lookup(system);
+}
+
+static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
+  if (engine.input != Engine::Input::Network || !whyNotExplicit(data).empty())
+    return false;
+  if (!engine.needsParts())
+    return true;
+  auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
+  if (isNew)
+    known->second = partsOutgrowWhole(data, lowering);
+  return !known->second;
+}
+
+bool takesPrograms(const Question &question, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  if (!data || model.findObserver(question.property))
+    return data != nullptr;
+  if (const Engine *engine = question.method.engine;
+      engine && engine->input != Engine::Input::Source && !engine->alsoReadsPrograms())
+    if (bool wantsPrograms = engine->input == Engine::Input::Programs;
+        wantsPrograms || getsNetwork(*engine, *data, lowering))
+      return wantsPrograms;
+  std::optional<DefinitionRef> property = model.findDefinition(question.property);
+  return !prefersLabels(*data, lowering) && !(property && prefersLabels(*data, lowering, &*property));
+}
+
+std::optional<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
+  const SystemModel &data = *lowering.theModel().findSystem(question.system);
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
+  if (system)
+    system->reading = question.meaning.reading;
+  if (system && !question.property.empty() &&
+      !addMonitor(*system, data, question.property, question.observer(), lowering))
+    return std::nullopt;
+  return system;
+}
+
+} // namespace tenon

@@ -1,0 +1,26 @@
+//===- ProgramGoals.h - Questions about systems with data -----------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H
+#define TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H
+
+#include "tenon/Check/Goals/Engine.h"
+
+namespace tenon {
+
+/// Whether a system uses the constructs of docs/protocols.md. Its default checks are then those that suit a protocol.
+bool isProtocol(const Model &model, llvm::StringRef system);
+
+/// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, for data
+/// whose values a process names, and for the methods that need them.
+bool takesPrograms(const Question &question, Lowering &lowering);
+
+/// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
+bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
+
+/// The system of a question as programs, with the property as their monitor. Returns nullopt at a limit, or after an
+/// error.
+std::optional<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H

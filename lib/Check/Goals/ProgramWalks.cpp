@@ -1,0 +1,303 @@
+//===- ProgramWalks.cpp - Random walks with finite data -------------------===//
+//
+// The cells of a state are a flag, the locations and the numbers of the variables. While the flag is 0, the only rule
+// is the one that chooses the initial values. The parts are the components and the monitor.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/ProgramWalks.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Search/Walkable.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace detail {
+
+class WalkedPrograms final : public Walkable {
+public:
+  WalkedPrograms(const ProgramSystem &system, bool wantsDeadlock, const Budget &budget);
+
+  ArrayRef<uint32_t> enabled() override;
+  uint64_t choices(uint32_t rule) override;
+  bool isDeadlock() override;
+  ArrayRef<uint32_t> partsOf(uint32_t rule) const override { return rules[rule].parts; }
+  uint32_t ownerOf(uint32_t cell) const override { return owners[cell]; }
+  StringRef labelOf(uint32_t rule) const override { return system.labels->text(rules[rule].label); }
+  uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
+
+  ProgramRun runAlong(const Path &path);
+  /// A path through the same states. There is none if it takes more work, or the initial values do not fit into a
+  /// choice.
+  std::optional<Path> pathOf(const ProgramRun &run, Work most);
+
+private:
+  static constexpr uint32_t Start = 0;
+  struct Rule {
+    LabelId label = LabelTable::Tau;
+    SmallVector<uint32_t, 2> parts = {};
+  };
+
+  bool apply(Move move) override;
+  void update();
+  const FiniteStates::Offer *offerOf(uint32_t rule);
+  bool chooseInputs(const FiniteStates::Offer &offer, uint64_t choice);
+  static int64_t pickFrom(uint64_t &choice, SmallDomain domain) {
+    return domain.low + static_cast<int64_t>(pick(choice, domain.size()));
+  }
+
+  const ProgramSystem &system;
+  bool wantsDeadlock;
+  FiniteStates states{system};
+  PlacesOfRest rest{system};
+  std::vector<uint32_t> owners;
+  std::vector<Rule> rules{1};
+  DenseMap<uint64_t, uint32_t> ruleOfName;
+  FiniteStates::Loose now{initialPlace(system), {}}, next;
+  std::vector<FiniteStates::Offer> offers;
+  std::vector<uint32_t> offered{Start}; ///< The rule of each offer.
+  std::vector<DataValue> inputs;        ///< Of the last step.
+};
+
+} // namespace detail
+
+using detail::WalkedPrograms;
+
+WalkedPrograms::WalkedPrograms(const ProgramSystem &system, bool wantsDeadlock, const Budget &budget)
+    : Walkable(budget), system(system), wantsDeadlock(wantsDeadlock), owners{0} {
+  for (uint32_t part = 0; part < now.place.size(); ++part) {
+    owners.push_back(part);
+    count(2000 * programAt(system, part).transitions.size());
+  }
+  RowLayout layout(system.variables);
+  for (auto [id, variable] : enumerate(system.variables))
+    owners.insert(owners.end(), layout.size(id), variable.component);
+  now.row.resize(owners.size() - 1 - now.place.size());
+  addCells(owners.size());
+}
+
+void WalkedPrograms::update() {
+  if (stale.empty())
+    return;
+  for (uint32_t cell : stale)
+    if (cell > now.place.size())
+      now.row[cell - 1 - now.place.size()] = static_cast<int32_t>(state()[cell]);
+    else if (cell > 0)
+      now.place[cell - 1] = state()[cell];
+  stale.clear();
+  offered.assign(state().front() == 0, Start);
+  if (!offered.empty())
+    return offers.clear();
+  count(50 + 2 * owners.size() + 50 * Work(states.offers(now, offers)));
+  for (const FiniteStates::Offer &offer : offers) {
+    auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
+    if (isNew) {
+      rules.push_back({offer.action->label, to_vector<2>(make_first_range(offer.movers))});
+      count(20'000); // The step was compiled.
+    }
+    offered.push_back(known->second);
+  }
+}
+
+ArrayRef<uint32_t> WalkedPrograms::enabled() {
+  update();
+  for (auto [offer, rule] : zip(offers, offered))
+    if (offer.fails && offer.inputs.empty() && !wantsDeadlock)
+      return rule;
+  return offered;
+}
+
+const FiniteStates::Offer *WalkedPrograms::offerOf(uint32_t rule) {
+  update();
+  size_t index = find(offered, rule) - offered.begin();
+  return index < offers.size() ? &offers[index] : nullptr;
+}
+
+uint64_t WalkedPrograms::choices(uint32_t rule) {
+  return rule == Start ? states.initialCount() : countValues(offerOf(rule)->inputs);
+}
+
+/// Tries the choices from this one on, until the offer admits the inputs.
+bool WalkedPrograms::chooseInputs(const FiniteStates::Offer &offer, uint64_t choice) {
+  constexpr uint64_t MaxTries = 64;
+  for (uint64_t i = 0; i < MaxTries; ++i) {
+    uint64_t digits = choice + i;
+    std::optional<std::vector<DataValue>> values =
+        chooseValues(offer.inputs, [&](SmallDomain domain) { return pickFrom(digits, domain); });
+    if (!values)
+      return false;
+    inputs = std::move(*values);
+    for (const DataValue &value : inputs)
+      count(120 + 20 * value.elements.size());
+    if (states.admits(offer, inputs))
+      return true;
+  }
+  return false;
+}
+
+bool WalkedPrograms::isDeadlock() {
+  constexpr uint64_t FewInputs = uint64_t(1) << 16;
+  if (!wantsDeadlock || state().front() == 0)
+    return false;
+  update();
+  // A step with too many inputs to try them all may be possible.
+  auto isOpen = [](const FiniteStates::Offer &offer) {
+    return !offer.isFiltered || countValues(offer.inputs) > FewInputs;
+  };
+  if (any_of(offers, isOpen))
+    return false;
+  bool isPossible = false;
+  for (const FiniteStates::Offer &offer : offers)
+    if (!isPossible)
+      forEachValue(offer.inputs, [&](ArrayRef<DataValue> values) {
+        count(isPossible ? 5 : 50);
+        isPossible = isPossible || states.admits(offer, values);
+      });
+  return !isPossible && !rest.contains(now.place);
+}
+
+bool WalkedPrograms::apply(Move move) {
+  if (move.rule == Start) {
+    count(300 + 100 * owners.size());
+    if (state().front() != 0 || !states.start([&](SmallDomain domain) { return pickFrom(move.choice, domain); }, next))
+      return false;
+  } else {
+    const FiniteStates::Offer *offer = offerOf(move.rule);
+    if (!offer || !chooseInputs(*offer, move.choice))
+      return false;
+    count(150 + 6 * owners.size());
+    if (!states.follow(*offer, inputs, next))
+      return false;
+  }
+  bool isViolated = isViolation(system, next.place);
+  if (isViolated && wantsDeadlock)
+    return false;
+  uint32_t cell = 0;
+  set(cell++, 1);
+  for (Location location : next.place)
+    set(cell++, location);
+  for (int64_t number : next.row)
+    set(cell++, static_cast<uint32_t>(number));
+  if (isViolated)
+    fail();
+  return true;
+}
+
+/// Locations have no order. Numbers often count, but a large difference says no more than a small one.
+uint32_t WalkedPrograms::distance(uint32_t cell, uint32_t from, uint32_t to) {
+  constexpr uint32_t Far = 16;
+  return cell <= now.place.size() ? from != to : std::min({from - to, to - from, Far});
+}
+
+ProgramRun WalkedPrograms::runAlong(const Path &path) {
+  restart();
+  take(path.front());
+  std::vector<DataValue> values;
+  RowLayout layout(system.variables);
+  for (auto [id, variable] : enumerate(system.variables)) {
+    if (variable.initial)
+      continue;
+    DataValue &value = values.emplace_back(layout.valueOf(id, next.row));
+    if (SmallDomain domain = states.domain(id); !states.isLive(next.place, id))
+      value.elements.assign(value.elements.size(),
+                            Rational(DynamicAPInt(std::clamp<int64_t>(0, domain.low, domain.high))));
+  }
+  TraceFormula formula(system);
+  std::vector<SystemStep> steps;
+  for (Move move : drop_begin(path)) {
+    uint32_t position = offerOf(move.rule)->position;
+    formula.push(steps.emplace_back(std::move(stepsFrom(system, now.place)[position])));
+    take(move);
+    append_range(values, inputs);
+  }
+  return runOf(system, steps, formula, values);
+}
+
+std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work most) {
+  if (states.initialCount() > RandomChoice)
+    return std::nullopt;
+  Path path{{Start, 0}};
+  for (VariableId id = system.variables.size(); id-- > 0;)
+    if (SmallDomain domain = states.domain(id); !system.variables[id].initial && states.isLive(now.place, id))
+      for (const Rational &number : reverse(run.initialValues[id].elements))
+        path[0].choice = path[0].choice * domain.size() + (static_cast<int64_t>(number.numerator) - domain.low);
+  RowLayout layout(system.variables);
+  auto arrives = [&](Move move, const ConcreteState &wanted) {
+    if (!take(move))
+      return false;
+    count(100 * owners.size());
+    bool isThere = next.place == wanted.place;
+    for (VariableId id = 0; isThere && !hasFailed() && id < system.variables.size(); ++id)
+      isThere = !states.isLive(next.place, id) || layout.valueOf(id, next.row).elements == wanted.values[id].elements;
+    isThere ? path.push_back(move) : undo();
+    return isThere;
+  };
+  if (!take(path.front()))
+    return std::nullopt;
+  for (auto [move, step] : zip(run.moves, run.replay.steps)) {
+    update();
+    size_t length = path.size();
+    for (uint32_t rule : std::vector(offered))
+      if (path.size() == length && is_contained(partsOf(rule), move.movers.front().first))
+        for (uint64_t choice = 0; choice < choices(rule) && work() < most && goesOn(); ++choice)
+          if (arrives({rule, choice}, step.after))
+            break;
+    if (path.size() == length)
+      return std::nullopt;
+    if (hasFailed())
+      break;
+  }
+  return path;
+}
+
+/// A step with data costs as much as many of a network.
+static constexpr Work RunShorteningWork = 3 * ShorteningWork;
+
+ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget) {
+  WalkedPrograms walked(system, isDeadlock, budget);
+  std::optional<Walkable::Path> path = walked.pathOf(run, RunShorteningWork);
+  if (path)
+    path = shortenPath(walked, *path, RunShorteningWork);
+  bool isShorter = path && path->size() <= run.moves.size(); // Its first move only chooses the initial values.
+  size_t components = system.components.size();
+  walked.count(isShorter ? path->size() * components * (2000 + 20 * components) : 0);
+  return walked.report() == Budget::Limit::None && isShorter ? walked.runAlong(*path) : std::move(run);
+}
+
+struct ProgramWalks::Walks {
+  Budget own;
+  WalkedPrograms system;
+  Walker walker;
+
+  Walks(const ProgramSystem &programs, bool wantsDeadlock, uint64_t seed, const Budget &budget)
+      : system(programs, wantsDeadlock, own), walker(system, seed) {
+    own.inherit(budget);
+    own.onProgress = budget.onProgress;
+  }
+};
+
+ProgramWalks::ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget)
+    : walks(std::make_unique<Walks>(system, wantsDeadlock, seed, budget)) {}
+ProgramWalks::~ProgramWalks() = default;
+
+std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire, const Budget *shortening) {
+  if (!walks->walker.run(until, mayTire)) {
+    walks->system.report();
+    return std::nullopt;
+  }
+  if (shortening) {
+    walks->system.report();
+    walks->own.inherit(*shortening);
+  }
+  return walks->system.runAlong(shortenPath(walks->system, walks->walker.path(), RunShorteningWork));
+}
+
+const WalkCounts &ProgramWalks::counts() const {
+  return walks->walker.counts();
+}
+
+} // namespace tenon

@@ -1,0 +1,346 @@
+//===- Review.cpp - What a verdict alone would hide -----------------------===//
+//
+// The alphabets decide most vacuous goals. If the system has an action of the property but may never reach it, a
+// bounded search looks for that action. If the search ends undecided, or the action is hidden, the verdict stands.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Review.h"
+
+#include "LoneActions.h"
+#include "LooseEnds.h"
+#include "ProgramGoals.h"
+#include "ShortNames.h"
+#include "UnaskedFaults.h"
+#include "UnsetVariables.h"
+
+#include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A property, with its actions as the system names them.
+struct Review::Watcher {
+  std::string name;
+  SMRange place;
+  bool isComposed = false;  ///< It is part of the system, and so does by itself what no process has.
+  bool looksAtData = false; ///< It has a constraint to test before any action.
+  std::vector<LabelId> allowed = {}, forbidden = {};
+};
+
+/// A system that results are about.
+struct Review::Subject {
+  Subject(StringRef system, Lowering &lowering) : actions(system, lowering) {}
+  SystemActions actions;
+  std::vector<Watcher> watchers;
+  StringSet<> lone;
+  bool hasActiveWatcher = false;
+  bool isSearched = false, hasUncheckedError = false;
+  StringMap<std::string> shortNames;
+};
+
+Review::Review(Lowering &lowering, const CheckOptions &options) : lowering(lowering), options(options) {}
+Review::~Review() = default;
+
+Review::Subject &Review::subjectOf(StringRef system) {
+  std::unique_ptr<Subject> &subject = subjects[system.str()];
+  if (subject)
+    return *subject;
+  subject = std::make_unique<Subject>(system, lowering);
+  const SystemActions &actions = subject->actions;
+  subject->lone = warnOfLoneActions(
+      actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
+  warnOfLooseEnds(actions, subject->lone, lowering);
+  for (const Participant &who : actions.participants) {
+    if (!who.isProperty || !actions.hasProcesses())
+      continue;
+    Watcher &watcher = subject->watchers.emplace_back(Watcher{who.leaf.definition, {}, /*isComposed=*/true});
+    for (const Participant::Part &part : who.parts) {
+      (part.isDone ? watcher.allowed : watcher.forbidden).push_back(part.label);
+      if (!actions.usesOf(part.label).empty())
+        continue;
+      subject->hasActiveWatcher = true;
+      subject->lone.insert(actions.nameOf(part.label));
+      if (!watcher.place.isValid())
+        watcher.place = placeOfAction(who, part.written, lowering.theModel());
+    }
+    if (watcher.place.isValid() && lowering.isFirstWarningAt(watcher.place))
+      warnOfAbsentActions(watcher, actions);
+  }
+  return *subject;
+}
+
+void Review::warnOfUnasked(const Question &question, Answer *result) {
+  StringRef system = question.system;
+  Subject &subject = subjectOf(system);
+  // A property by itself reaches ERROR by design.
+  if (!std::exchange(subject.isSearched, true) && lowering.limit() == Budget::Limit::None &&
+      !all_of(subject.actions.participants, std::mem_fn(&Participant::isProperty))) {
+    warnOfMaskedFaults(system, result, lowering, options);
+    subject.hasUncheckedError = question.goal && warnOfUncheckedError(system, result, lowering, options);
+    lowering.setLimit(Budget::Limit::None); // Later goals are not to suffer from a limit that was met here.
+  }
+  if (subject.hasUncheckedError && result && result->kind == CheckKind::Deadlock && result->verdict == Verdict::Holds &&
+      result->reason.empty())
+    result->reason = EndsInError;
+}
+
+//===----------------------------------------------------------------------===//
+// Properties that look at nothing
+//===----------------------------------------------------------------------===//
+
+/// Formulas and progress tests have no alphabet of their own; LivenessChecks.cpp looks at their actions.
+std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
+  const Model &model = lowering.theModel();
+  Watcher watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
+  if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.place.isValid())
+    watcher.place = process->name.range; // The command line has named it.
+  std::vector<LabelId> alphabet;
+  DenseSet<LabelId> allowed;
+  const SystemModel *system = model.findSystem(question.system);
+  if (const ObserverModel *unbound = model.findObserver(watcher.name); unbound && system) {
+    auto observer =
+        question.observer() ? question.observer() : bindObserver(*unbound, *system, model, lowering.theDiagnostics());
+    if (!observer)
+      return std::nullopt;
+    alphabet = observer->alphabet;
+    for (const ObserverState &state : observer->states)
+      for (const ObserverTransition &transition : state.transitions) {
+        watcher.looksAtData |= transition.constraint && &state == &observer->states.front();
+        if (!state.rejecting && transition.target != ErrorTarget && !observer->states[transition.target].rejecting)
+          allowed.insert(transition.labels.begin(), transition.labels.end());
+      }
+  } else if (std::optional<DefinitionRef> definition = model.findDefinition(watcher.name)) {
+    LtsRef property = lowering.lts(*definition);
+    if (!property)
+      return std::nullopt;
+    alphabet = property->alphabet().labels();
+    allowed = labelsDoneBy(*property, /*isProperty=*/true);
+  }
+  for (LabelId label : alphabet)
+    (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
+  return watcher;
+}
+
+void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions) {
+  std::vector<LabelId> absent = watcher.allowed;
+  // That a forbidden action never comes is what was wanted, unless it comes under a similar name.
+  copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
+    StringRef name = actions.nameOf(label);
+    return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
+           !actions.respelt(name).empty() || !actions.reprefixed(name).empty();
+  });
+  erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
+  if (absent.empty())
+    return;
+  std::string labels = actions.describe(absent), likely = actions.describeLikely(absent);
+  if (absent.size() == 1)
+    labels = "'" + labels + "'";
+  std::string text = watcher.isComposed
+                         ? "in " + actions.system + ", only the property " + watcher.name + " has " + labels +
+                               ", so it does " + (absent.size() > 1 ? "them" : "that") + " alone"
+                         : labels + (isTarget(watcher.name) ? "" : " of property '" + watcher.name + "'") + " never " +
+                               (absent.size() > 1 ? "occur" : "occurs") + " in " + actions.system;
+  lowering.theDiagnostics().warning(Warning::AbsentAction, watcher.place, likely.empty() ? text : text + "; " + likely);
+}
+
+static LtsRef withoutErrors(const Lts &lts) {
+  LtsBuilder builder(lts.alphabet());
+  builder.reserveStates(lts.stateCount());
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &transition : lts.successors(state))
+      if (transition.target != ErrorState)
+        builder.addAction(state, transition.action, transition.target);
+  return std::make_shared<const Lts>(builder.build(lts.name()));
+}
+
+bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
+  constexpr uint64_t FewStates = 10'000, FewSets = 100;
+  const Model &model = lowering.theModel();
+  if (any_of(labels, [&](LabelId label) { return model.labels->text(label).contains('#'); }))
+    return false; // No search sees what is hidden.
+  bool isAsked = result && expectsVacuous(model, name, result->property);
+  auto forbidding = [&](ArrayRef<LabelId> forbidden) {
+    LtsBuilder builder(model.labels);
+    StateId start = builder.addState();
+    for (LabelId label : forbidden)
+      builder.add(start, label, ErrorState);
+    return std::make_shared<const Lts>(builder.build("NEVER"));
+  };
+  if (result && result->answeredBy
+          ? result->isAboutPrograms
+          : (!result || result->kind == CheckKind::Repair) && takesPrograms({options, name}, lowering)) {
+    std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
+    if (!system)
+      return false;
+    system->monitor = monitorOf(*forbidding(labels), *system->terms);
+    followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
+    Task task{.aim = SafetyAim(), .programs = &*system, .maxSets = isAsked ? 0 : FewSets};
+    return decide(task, *options.engines, lowering.theBudget()).verdict() == Verdict::Holds;
+  }
+  const SystemModel *data = model.findSystem(name);
+  std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
+  if (!network)
+    return false;
+  Alphabet occurring = network->alphabet();
+  std::vector<LabelId> wanted = lowering.overValues(labels, occurring);
+  erase_if(wanted, [&](LabelId label) { return !occurring.contains(label); });
+  if (wanted.empty())
+    return true;
+  LtsRef never = network->overRules(forbidding(wanted));
+  wanted = never->alphabet().labels();
+  for (Component &component : network->components)
+    // Without a verdict, ERROR may be reached in other ways, which would end the search.
+    if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
+      component.lts = withoutErrors(*component.lts);
+  network->components.push_back({"NEVER", never});
+  const Engine *direct = &options.engines->direct(), *winner = result ? result->answeredBy : nullptr;
+  Task task{.aim = SafetyAim(), .network = &*network, .method = {direct}};
+  task.maxStates = std::max(FewStates, winner == direct ? result->statistics.states : 0);
+  Finding finding = decide(task, *options.engines, lowering.theBudget());
+  task.maxStates = 0;
+  if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
+    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(2 * result->work + options.engines->schedule().firstRound);
+    task.method = {winner};
+    finding = decide(task, *options.engines, share);
+  }
+  task.method = {};
+  task.jobs = options.jobs;
+  if (finding.limit == Budget::Limit::States && isAsked)
+    finding = decide(task, *options.engines, lowering.theBudget());
+  return finding.verdict() == Verdict::Holds;
+}
+
+void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions) {
+  if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData)
+    return;
+  std::vector<LabelId> done;
+  copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
+  // An action that the system never reaches by itself may wait for a value that others store.
+  bool isClosed = result.kind != CheckKind::Refinement ||
+                  !areChangedByOthers({lowering, result.system}, {lowering, result.property});
+  if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
+    result.setVacuous(actions.describeUnseen(watcher.name, watcher.allowed));
+}
+
+//===----------------------------------------------------------------------===//
+// Deadlocks behind properties
+//===----------------------------------------------------------------------===//
+
+/// A property hides a deadlock by steps of its own, or by ending the run in ERROR before it gets there.
+std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
+  if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
+    return std::nullopt;
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  // Nobody has asked for this search, so it is kept in proportion to the `seconds` of the one that was asked for.
+  constexpr double LeastSeconds = 2, Factor = 10;
+  Budget budget;
+  budget.inherit(lowering.theBudget());
+  budget.limitTo(LeastSeconds + Factor * seconds);
+  Lowering unwatched = lowering.withoutProperties(unheard, budget);
+  CheckOptions unreviewed = options;
+  unreviewed.review = false;
+  std::vector<Answer> found =
+      Checker(unwatched, unreviewed).ask({options, subject.actions.system, Goal::Kind::DeadlockFree});
+  if (found.empty() || found.front().verdict == Verdict::Holds)
+    return std::nullopt;
+  for (const Watcher &watcher : subject.watchers)
+    if (!is_contained(found.front().without, watcher.name))
+      found.front().without.push_back(watcher.name);
+  return std::move(found.front());
+}
+
+//===----------------------------------------------------------------------===//
+// Results
+//===----------------------------------------------------------------------===//
+
+void Review::annotate(Answer &result, Subject &subject) {
+  if (!result.counterexample)
+    return;
+  // The engines for data call components as properties do, which is short already.
+  if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
+      result.engine.empty() && !result.isAboutPrograms)
+    if (std::optional<Network> network = lowering.networkNamed(result.system)) {
+      std::vector<StringRef> names{result.property};
+      for (const Component &component : network->components)
+        names.emplace_back(component.name);
+      subject.shortNames = shortNames(names);
+    }
+  std::vector<Run *> runs = result.runs();
+  for (Run *run : runs)
+    for (const Run::Leaf &leaf : run->leaves)
+      if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
+        run->shortNames[leaf.name] = known->second;
+  for (Run *run : runs)
+    for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle)) {
+      StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
+      step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?(")));
+      for (const std::string &mover : step.movers)
+        if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
+          run->shortNames[mover] = known->second;
+    }
+}
+
+void Review::run(std::vector<Answer> &results, const Question &question) {
+  if (results.empty() || lowering.theDiagnostics().hasErrors())
+    return;
+  if (question.aim == Goal::Kind::Simulates)
+    warnAbout(question.property);
+  if (!question.isAboutClosedSystem())
+    return;
+  Subject &subject = subjectOf(results.front().system);
+  if (subject.actions.participants.empty())
+    return;
+  // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
+  bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
+  if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
+    markIfVacuous(results.front(), *watcher, subject.actions);
+    // An observer gets this warning when it is bound to the system.
+    if (question.aim != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
+        !lowering.theModel().findObserver(watcher->name))
+      warnOfAbsentActions(*watcher, subject.actions);
+  }
+  bool mayReachError = true;
+  for (Answer &result : results)
+    if (result.kind == CheckKind::Safety) {
+      mayReachError = result.verdict != Verdict::Holds;
+      for (const Watcher &watcher : subject.watchers)
+        if (question.aim != Goal::Kind::ErrorFree)
+          markIfVacuous(result, watcher, subject.actions);
+    }
+  if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
+    if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
+      std::string names = join(hidden->without, ", ");
+      if (hidden->verdict == Verdict::Unknown) {
+        first.reason = "a short search did not decide whether it also holds without " + names;
+      } else {
+        first.reason = "but only because of " + names;
+        hidden->expectation = first.expectation;
+        if (first.expectation == Expectation::Violated) // The deadlock that was expected is there.
+          first.expectation = Expectation::None;
+        results.push_back(std::move(*hidden)); // It comes last, so that the others keep their places in the JSON.
+      }
+    }
+  warnOfUnasked(question, &results.front());
+  for (Answer &result : results) {
+    annotate(result, subject);
+    if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)
+      remarkOnUnsetVariables(result, lowering, options);
+    if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)
+      continue;
+    if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None) {
+      result.verdict = Verdict::Unknown;
+      result.reason = "it holds, but whether it is vacuous is open: " + lowering.theBudget().describe(limit);
+    }
+  }
+}
+
+} // namespace tenon

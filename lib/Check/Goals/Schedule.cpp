@@ -1,0 +1,480 @@
+//===- Schedule.cpp - Engines take turns ----------------------------------===//
+
+#include "Contestant.h"
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/Search/Walk.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <cmath>
+#include <list>
+#include <numeric>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+using detail::Contestant;
+using Limit = Budget::Limit;
+
+std::string describeProgress(const SearchProgress &progress) {
+  if (!progress.text.empty() || progress.states == 0)
+    return progress.text;
+  return std::to_string(progress.states) + (progress.states == 1 ? " state" : " states") + " searched to depth " +
+         std::to_string(progress.depth);
+}
+
+/// Shortens the traces of a finding, and says whether they are runs of the network.
+bool polish(Finding &finding, const Task &task, const Budget &budget) {
+  auto *search = std::get_if<SafetySearch>(&finding.found);
+  const Network *network = finding.network ? finding.network.get() : task.network;
+  if (!search || !network)
+    return true;
+  for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
+    if (*fault)
+      *fault = shortenTrace(*network, **fault, budget);
+  return (!search->error || canReplayTo(*network, search->error->trace, ReplayOutcome::Error)) &&
+         (!search->deadlock || canReplayTo(*network, search->deadlock->trace, ReplayOutcome::Deadlock));
+}
+
+/// What a finding leaves open of its aim, where ERROR and deadlock are wanted together.
+SafetyAim openAfter(const Finding &finding, SafetyAim asked, SafetyAim wanted) {
+  const auto &search = std::get<SafetySearch>(finding.found);
+  bool isComplete = finding.limit == Limit::None, isOver = wanted.stopAtFirst && (search.error || search.deadlock);
+  wanted.wantError &= !isOver && !search.error && !(isComplete && asked.wantError);
+  wanted.wantDeadlock &= !isOver && !search.deadlock && !(isComplete && asked.wantDeadlock);
+  return wanted;
+}
+
+bool wantsBoth(const Task &task) {
+  const auto *aim = std::get_if<SafetyAim>(&task.aim);
+  return task.network && aim && aim->wantError && aim->wantDeadlock;
+}
+
+/// Whether a finding settles its task, or a part of it.
+bool isDecisive(const Finding &finding) {
+  return finding.limit == Limit::None ||
+         (std::holds_alternative<SafetySearch>(finding.found) && finding.verdict() == Verdict::Violated);
+}
+
+/// One run of the schedule. The host, which is the direct search if that applies, runs in the calling thread, and the
+/// rounds take place while it waits in Budget::spend().
+class Tournament {
+public:
+  Tournament(Task given, const Engine &first, const Budget &limits)
+      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), host(&first),
+        termCount(task.programs ? task.programs->terms->size() : 0) {
+    venue.onProgress = [this] { showProgress(); };
+  }
+
+  /// It fails if the host meets an obstacle, and with the InternalError of any engine.
+  Expected<Finding> run();
+
+private:
+  /// The direct search needs at least this much for a state.
+  static constexpr double WorkOfState = 100;
+  /// While the direct search runs, the others end when the process has this share of the memory.
+  static constexpr double SpareMemory = 0.5;
+
+  Expected<Finding> contest();
+  bool settles(Finding &finding, SafetyAim asked);
+  Finding conclude(Finding finding) const;
+  bool hostMayGoOn(Work work);
+  bool isLarge() const;
+  Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
+  double workOfStates(double count) const;
+  double need() const;
+  bool isWaiting(const Turn &turn) const { return turn.suits && !isHopeless && !turn.suits(task); }
+  bool isRoundDue() const;
+  void enter(double memoryShare);
+  void enter(const Turn &turn, Task own);
+  void lowerParts();
+  double weightOf(const Contestant &contestant) const;
+  bool playRound();
+  bool mayWin(const Contestant &contestant) const;
+  void dismissAll();
+  std::vector<Attempt> attempts() const;
+  void showProgress() const;
+
+  Task task;
+  const Schedule &schedule;
+  const Budget &budget;
+  const Engine *host;
+  size_t termCount; ///< Those that the host makes depend on its threads, so the others do not get them.
+  std::shared_ptr<const Network> parts;
+  Work loweringWork = schedule.firstRound; ///< What the next attempt to get `parts` may take.
+  double contestantsMemory = 0;
+  SearchProgress hostProgress;
+  Work hostWork = 0, totalWork = 0;
+  const std::vector<Turn> &turns = schedule.turns;
+  Work clock = 0;       ///< The sum of the rounds of this contest.
+  double reachable = 0; ///< The system has at least so many states.
+  bool isOpening = true, isHopeless = false;
+  /// The direct search keeps one fault to itself while it looks for the other. So it is stopped once, when the system
+  /// turns out to be large and it is still cheap to begin again.
+  enum class Halt { Needless, Due, Now } halt = Halt::Needless;
+  std::optional<Finding> winner, uncertified, earlier;
+  SafetyAim winnersAim;
+  std::string internalError; ///< That of a contestant. It ends the contest.
+  detail::Venue venue;
+  std::list<Contestant> contestants;
+};
+
+std::vector<Attempt> Tournament::attempts() const {
+  std::vector<Attempt> all{{host->title().str(), describeProgress(hostProgress)}};
+  for (const Contestant &contestant : contestants)
+    all.push_back({contestant.turn.engine->title().str(), describeProgress(contestant.progress)});
+  erase_if(all, [](const Attempt &attempt) { return attempt.progress.empty(); });
+  return all;
+}
+
+void Tournament::showProgress() const {
+  if (!budget.onProgress)
+    return;
+  SearchProgress progress = hostProgress;
+  if (!contestants.empty())
+    progress.text = join(map_range(attempts(), [](const Attempt &a) { return a.engine + ": " + a.progress; }), "\n");
+  budget.progress(progress);
+}
+
+void Tournament::enter(double memoryShare) {
+  contestantsMemory = memoryShare;
+  for (const Turn &turn : turns)
+    enter(turn, task);
+}
+
+void Tournament::enter(const Turn &turn, Task own) {
+  own.maxStates = 0;
+  own.jobs = 1;
+  auto *aim = std::get_if<SafetyAim>(&own.aim);
+  bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
+  if (ignoresMonitor)
+    aim->wantError = false;
+  if (parts && turn.engine->needsParts()) {
+    own.network = parts.get();
+    own.programs = nullptr;
+  }
+  // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
+  if (wantsBoth(own) && !turn.engine->obstacle(own).empty())
+    aim->wantDeadlock = false;
+  if (turn.engine == task.method.engine || !turn.engine->obstacle(own).empty())
+    return;
+  std::shared_ptr<ProgramSystem> programs;
+  if (own.programs) {
+    programs = std::make_shared<ProgramSystem>(*own.programs);
+    programs->terms = std::make_shared<TermContext>(programs->terms, termCount);
+    if (ignoresMonitor)
+      programs->monitor.reset();
+    own.programs = programs.get();
+  }
+  Contestant &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
+  contestant.network = programs ? nullptr : parts;
+  contestant.programs = programs;
+}
+
+/// Lowering changes the table of labels, so it takes place between rounds. It gets about a third of their work.
+void Tournament::lowerParts() {
+  constexpr unsigned Growth = 4;
+  if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.hopelessWork)
+    return;
+  std::optional<Network> network = task.lowerParts(loweringWork);
+  clock += std::exchange(loweringWork, Growth * loweringWork);
+  if (!network)
+    return;
+  parts = std::make_shared<const Network>(std::move(*network));
+  for (const Turn &turn : turns)
+    if (turn.engine->needsParts())
+      enter(turn, task);
+}
+
+void Tournament::dismissAll() {
+  // A contestant may still tell of its progress, which reads the list.
+  std::list<Contestant> leaving;
+  std::lock_guard lock(venue.mutex);
+  leaving.swap(contestants);
+}
+
+/// What the direct search would need for so many states. In a search for liveness, the cost of its states so far
+/// depends on the jobs.
+double Tournament::workOfStates(double count) const {
+  bool isKnown = std::holds_alternative<SafetyAim>(task.aim) && hostProgress.states != 0;
+  return count * std::max(WorkOfState, isKnown ? double(hostWork) / double(hostProgress.states) : 0);
+}
+
+/// Few states of programs can have very many transitions.
+bool Tournament::isLarge() const {
+  return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
+         (task.programs && hostWork > schedule.evenWork);
+}
+
+/// The work that the direct search is known to need.
+double Tournament::need() const {
+  double known = workOfStates(task.programs ? reachable / schedule.savedByPasses : reachable);
+  if (task.maxStates != 0)
+    known = std::min(known, double(task.maxStates) * WorkOfState * schedule.greatestLead);
+  return std::max(double(hostWork), known);
+}
+
+bool Tournament::isRoundDue() const {
+  double needed = need(), lead = schedule.greatestLead;
+  if (task.programs && none_of(turns, [&](const Turn &turn) { return turn.suits && turn.suits(task); }))
+    lead = std::min(lead, std::max(schedule.modestShare, needed / double(2 * schedule.hopelessWork)));
+  double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
+  return double(nextClock()) <= std::min(allowed, double(hostWork) * lead);
+}
+
+/// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
+bool Tournament::mayWin(const Contestant &contestant) const {
+  const std::optional<Finding> &finding = contestant.finding;
+  if (winner || !finding || !isDecisive(*finding))
+    return false;
+  const auto *answer = std::get_if<Answer>(&finding->found);
+  return !task.needsCertificate || finding->certificate || (answer && answer->certified) ||
+         finding->verdict() != Verdict::Holds;
+}
+
+/// Whoever has covered the most states gains the most, if those are more than the direct search has.
+double Tournament::weightOf(const Contestant &contestant) const {
+  if (contestant.hasEnded() || isWaiting(contestant.turn))
+    return 0;
+  if (contestant.turn.onlyRefutes)
+    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
+  bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
+  return leads ? 2 : 1;
+}
+
+/// Returns whether there is anybody left who could prove the task.
+bool Tournament::playRound() {
+  lowerParts();
+  isHopeless |= need() > double(schedule.hopelessWork);
+  Work round = nextClock() - clock;
+  clock += round;
+  std::unique_lock lock(venue.mutex);
+  std::vector<double> weights;
+  for (const Contestant &contestant : contestants)
+    weights.push_back(weightOf(contestant));
+  double unit = double(round) / std::max(1.0, std::accumulate(weights.begin(), weights.end(), 0.0));
+  auto weight = weights.begin();
+  auto isRunning = std::mem_fn(&Contestant::isRunning);
+  auto first = contestants.end(); // Of those who have decided.
+  for (auto next = contestants.begin();;) {
+    first = find_if(contestants, [&](const Contestant &contestant) { return mayWin(contestant); });
+    if (first == contestants.end() && next != first && std::cmp_less(count_if(contestants, isRunning), task.jobs)) {
+      next->resume(static_cast<Work>(unit * *weight++), lock);
+      ++next;
+    } else if (std::any_of(contestants.begin(), first, isRunning)) {
+      venue.change.wait(lock);
+    } else {
+      break;
+    }
+  }
+  // Those after the winner may or may not have had their turn.
+  for (Contestant &contestant : make_range(contestants.begin(), first)) {
+    reachable = std::max(reachable, contestant.progress.reachable);
+    if (internalError.empty())
+      internalError = contestant.internalError;
+    if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task))
+      uncertified = contestant.finding;
+  }
+  if (first == contestants.end())
+    return internalError.empty() &&
+           any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
+  reachable = std::max(reachable, first->progress.reachable);
+  winner = std::exchange(first->finding, std::nullopt);
+  if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
+    winnersAim = *aim;
+  // Those after it may be in the middle of their turns, so they cannot go on in the same way each time.
+  std::list<Contestant> leaving;
+  leaving.splice(leaving.end(), contestants, first, contestants.end());
+  lock.unlock();
+  return false;
+}
+
+bool Tournament::hostMayGoOn(Work work) {
+  hostWork += work;
+  if (halt == Halt::Due && isLarge()) {
+    halt = Halt::Now;
+    return false;
+  }
+  // A host that has words in the place of counts has its answer, and only improves on it.
+  if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) || !hostProgress.text.empty())
+    return true;
+  if (std::exchange(isOpening, false))
+    enter(SpareMemory);
+  // A winner waits until somebody has shown that the system is large.
+  auto isOver = [this] { return (winner && isLarge()) || !internalError.empty(); };
+  while (!isOver() && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
+    playRound();
+  return !isOver();
+}
+
+/// Runs the engines until one has settled something.
+Expected<Finding> Tournament::contest() {
+  clock = hostWork = 0;
+  hostProgress = {};
+  isOpening = true;
+  winner.reset();
+  Budget own;
+  own.inherit(budget);
+  own.onProofProgress = budget.onProofProgress;
+  own.onWork = [this](Work work) { return hostMayGoOn(work); };
+  own.onProgress = [this](const SearchProgress &progress) {
+    hostProgress = progress;
+    showProgress();
+  };
+  Expected<Finding> attempt = host->attempt(task, own);
+  if (!attempt) {
+    dismissAll();
+    return attempt;
+  }
+  Finding finding = std::move(*attempt);
+  totalWork += hostWork;
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found))
+    hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
+  // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
+  // short, so then they get only the work that they would have got beside it.
+  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge())) {
+    isHopeless = true;
+    Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
+    dismissAll();
+    enter(1);
+    while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
+      ;
+  }
+  totalWork += clock;
+  if (!winner && finding.limit != Limit::None && !contestants.empty())
+    finding.attempts = attempts();
+  dismissAll();
+  if (!internalError.empty())
+    return make_error<InternalError>(internalError);
+  return finding;
+}
+
+/// Takes from the aim what a finding has settled, and says whether that is all.
+bool Tournament::settles(Finding &finding, SafetyAim asked) {
+  auto &aim = std::get<SafetyAim>(task.aim);
+  SafetyAim open = openAfter(finding, asked, aim);
+  if (!open.wantError && !open.wantDeadlock) {
+    finding.limit = Limit::None;
+    return true;
+  }
+  if (open.wantError != aim.wantError || open.wantDeadlock != aim.wantDeadlock)
+    earlier = finding;
+  aim = open;
+  return false;
+}
+
+Finding Tournament::conclude(Finding finding) const {
+  finding.work = totalWork;
+  if (!earlier)
+    return finding;
+  finding.earlier = std::make_shared<const Finding>(*earlier);
+  finding.isDeadlockEarlier = !std::get<SafetyAim>(task.aim).wantDeadlock;
+  auto fault = finding.isDeadlockEarlier ? &SafetySearch::deadlock : &SafetySearch::error;
+  std::get<SafetySearch>(finding.found).*fault = std::get<SafetySearch>(earlier->found).*fault;
+  return finding;
+}
+
+Expected<Finding> Tournament::run() {
+  if (wantsBoth(task) && any_of(task.network->components, [](const Component &c) { return c.lts->hasError(); }))
+    halt = Halt::Due;
+  for (;;) {
+    Expected<Finding> attempt = contest();
+    if (!attempt)
+      return attempt;
+    Finding own = std::move(*attempt);
+    if (own.limit == Limit::None)
+      return conclude(std::move(own));
+    if (winner && !polish(*winner, task, budget))
+      return winner->engine->wrongTrace();
+    if (!wantsBoth(task))
+      return conclude(winner ? *winner : uncertified ? *uncertified : own);
+    // The runs of the direct search are shortest, so what it has found comes first.
+    if (settles(own, std::get<SafetyAim>(task.aim)))
+      return conclude(std::move(own));
+    if (winner && settles(*winner, winnersAim))
+      return conclude(std::move(*winner));
+    if (std::exchange(halt, Halt::Needless) != Halt::Now && !winner)
+      return conclude(std::move(own));
+  }
+}
+
+/// Runs the engine that the task names.
+Expected<Finding> runAlone(const Task &task, const Budget &budget) {
+  Work spent = 0;
+  std::string progress;
+  Budget own;
+  own.inherit(budget);
+  own.onProofProgress = budget.onProofProgress;
+  own.onWork = [&](Work work) {
+    spent += work;
+    return true;
+  };
+  own.onProgress = [&](const SearchProgress &now) {
+    progress = now.text;
+    budget.progress(now);
+  };
+  Expected<Finding> finding = task.method.engine->attempt(task, own);
+  if (!finding)
+    return finding;
+  finding->work = spent;
+  if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
+    finding->attempts = {{task.method.engine->name.str(), progress}};
+  if (finding->isRough && !polish(*finding, task, budget))
+    return task.method.engine->wrongTrace();
+  return finding;
+}
+
+/// Turns an InternalError into a finding that fits the task and decides nothing. An obstacle stays as it is.
+Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
+  if (!attempt.errorIsA<InternalError>())
+    return attempt;
+  Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = toString(attempt.takeError())};
+  if (task.programs)
+    finding.found.emplace<Answer>().reason = finding.reason;
+  else if (std::holds_alternative<SafetyAim>(task.aim))
+    finding.found.emplace<SafetySearch>().limit = finding.limit;
+  else if (std::holds_alternative<FormulaAim>(task.aim))
+    finding.found.emplace<AcceptanceSearch>().limit = finding.limit;
+  else {
+    auto &search = finding.found.emplace<ProgressSearch>();
+    search.limit = finding.limit;
+    search.violations.resize(std::get<ProgressAim>(task.aim).size());
+  }
+  return finding;
+}
+
+/// The host is the first engine without a turn that takes the task. The last one for each form of a system takes all.
+Finding followSchedule(const Task &task, const Budget &budget) {
+  for (const Engine &host : task.engines->engines()) {
+    if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host) ||
+        !host.obstacle(task).empty())
+      continue;
+    if (std::optional<Finding> finding = expectedToStdOptional(unlessMistaken(
+            host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, budget).run(), task, host)))
+      return std::move(*finding);
+  }
+  llvm_unreachable("some engine takes every task");
+}
+
+} // namespace
+
+Finding decide(const Task &given, const EngineTable &table, const Budget &budget) {
+  Task task = given;
+  task.engines = &table;
+  if (task.programs && task.method.engine && task.method.engine->input == Engine::Input::Programs)
+    task.method.engine = nullptr;
+  if (!task.method.engine)
+    return followSchedule(task, budget);
+  Expected<Finding> attempt = unlessMistaken(runAlone(task, budget), task, *task.method.engine);
+  if (attempt)
+    return std::move(*attempt);
+  Finding finding = followSchedule(task, budget);
+  finding.notes.push_back(task.method.engine->refusal(attempt.takeError()));
+  return finding;
+}
+
+} // namespace tenon

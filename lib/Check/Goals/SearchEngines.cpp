@@ -1,0 +1,422 @@
+//===- SearchEngines.cpp - The searches of a network, as engines ----------===//
+
+#include "tenon/Check/Goals/SearchEngines.h"
+
+#include "ProgramGoals.h"
+
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Search/Compositional.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr const char *NoticesOthers = "the formula notices steps that it does not name";
+
+template <typename Search> static bool isConclusive(const Search &search) {
+  return search.limit == Budget::Limit::None && !search.reachesError;
+}
+
+/// Adds what a search or projection has cost to `total`, and says whether the question is still open.
+template <typename Search, typename Part> static bool goesOnAfter(Search &total, const Part &part) {
+  total.statistics.states += part.statistics.states;
+  total.statistics.transitions += part.statistics.transitions;
+  total.limit = part.limit;
+  return total.limit == Budget::Limit::None;
+}
+
+/// One of several projections that share a limit of states. If there is none, `total` says why.
+template <typename Search>
+static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &network, ArrayRef<LabelId> seen,
+                                                  uint64_t maxStates, const Budget &budget) {
+  uint64_t left = maxStates == 0 ? 0 : maxStates - std::min(maxStates - 1, total.statistics.states);
+  ProjectedNetwork projection = project(network, seen, left, budget);
+  total.reachesError = goesOnAfter(total, projection) && projection.network.components.front().lts->hasError();
+  return isConclusive(total) ? std::optional(std::move(projection)) : std::nullopt;
+}
+
+//===----------------------------------------------------------------------===//
+// Progress
+//===----------------------------------------------------------------------===//
+
+/// `numbers` gets what the states of each component were called before.
+static Network startingAt(Network network, ArrayRef<StateId> states, std::vector<std::vector<StateId>> &numbers) {
+  for (auto [component, start] : zip(network.components, states))
+    component.lts = std::make_shared<const Lts>(Lts(*component.lts).reachableFrom(start, numbers.emplace_back()));
+  return network;
+}
+
+/// Lists a set of a reduced system, whose run is one of the network, and in which `seen` were looked for. If few states
+/// can follow that run, a whole terminal set of the network takes its place.
+static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
+                          const ProgressRequirement &requirement, const Budget &budget) {
+  constexpr uint64_t QuickStates = uint64_t(1) << 16;
+  static_assert(QuickStates > MaxCertifiedConfigurations, "certificates are about whole sets");
+  std::vector<std::vector<StateId>> numbers;
+  ProgressSearch rest = searchProgress(startingAt(network, set.run.entry, numbers), requirement, budget, {QuickStates});
+  if (rest.limit == Budget::Limit::None) {
+    Trace prefix = std::move(set.run.prefix);
+    set = std::move(rest.sets.front());
+    for (Step &step : concat<Step>(set.run.prefix.steps, set.run.cycle))
+      for (auto [mover, target] : zip(step.movers, step.targets))
+        target = numbers[mover][target];
+    append_range(prefix.steps, set.run.prefix.steps);
+    set.run = {std::move(prefix), std::move(set.run.cycle)};
+  } else {
+    set.states = 0;
+    copy_if(seen, std::back_inserter(set.missing), [&](LabelId label) { return !is_contained(set.actions, label); });
+    llvm::erase(set.actions, LabelTable::Tau);
+    for (const Step &step : set.run.cycle)
+      if (!is_contained(set.actions, step.label))
+        set.actions.push_back(step.label);
+  }
+  result.violations.back() = {{static_cast<uint32_t>(result.sets.size())}, 1};
+  result.sets.push_back(std::move(set));
+}
+
+/// To see all labels at once is to hide nothing, so each is asked for with those of the smallest component that has it.
+static std::vector<ProgressRequirement> partsOf(const ProgressRequirement &requirement, const Network &network) {
+  if (!requirement.every || requirement.labels.empty())
+    return {requirement};
+  std::vector<ProgressRequirement> parts(network.components.size(), {false, {}, {}, true, requirement.mayStop});
+  for (LabelId label : requirement.labels) {
+    auto size = [&](const Component &c) {
+      return c.lts->alphabet().contains(label) ? c.lts->alphabet().size() : UINT32_MAX;
+    };
+    parts[std::ranges::min_element(network.components, {}, size) - network.components.begin()].labels.push_back(label);
+  }
+  std::erase_if(parts, [](const ProgressRequirement &part) { return part.labels.empty(); });
+  return parts;
+}
+
+static ProgressSearch projectedProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
+                                        uint64_t maxStates, const Budget &budget) {
+  ProgressSearch result;
+  for (const ProgressRequirement &requirement : requirements) {
+    result.violations.emplace_back();
+    for (const ProgressRequirement &part : partsOf(requirement, network)) {
+      if (!isConclusive(result) || result.violations.back().count != 0)
+        break;
+      std::vector<LabelId> seen = part.labels;
+      append_range(seen, part.condition);
+      std::optional<ProjectedNetwork> projection = projectFor(result, network, seen, maxStates, budget);
+      if (!projection)
+        break;
+      ProgressSearch small = searchProgress(projection->network, part, budget);
+      if (!goesOnAfter(result, small) || small.sets.empty())
+        continue;
+      if (std::optional<Lasso> run = projection->lift(small.sets.front().run))
+        listViolation(result, {std::move(*run), small.sets.front().actions}, part.labels, network, requirement, budget);
+      else
+        result.limit = budget.causeOfFailure();
+    }
+  }
+  return result;
+}
+
+static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressRequirement> requirements,
+                                      const LivenessOptions &options, const Budget &budget) {
+  ProgressSearch search = searchProgress(network, requirements, budget, options);
+  if (!isConclusive(search))
+    return search;
+  ProgressSearch result;
+  result.statistics = search.statistics;
+  for (auto [requirement, violations] : zip(requirements, search.violations)) {
+    result.violations.emplace_back();
+    if (violations.count != 0)
+      listViolation(result, search.sets[violations.sets.front()], requirement.labels, network, requirement, budget);
+  }
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas about finite runs
+//===----------------------------------------------------------------------===//
+
+/// `monitor` is the number of the component that watches, or of the observer.
+static AcceptanceSearch badPrefixOf(const SafetySearch &search, uint32_t monitor) {
+  AcceptanceSearch result{{}, search.error && search.error->culprit != monitor, search.limit, search.statistics};
+  if (search.error) {
+    result.found = {search.error->trace, {}};
+    for (Step &step : result.found->prefix.steps)
+      llvm::erase(step.movers, monitor);
+  }
+  return result;
+}
+
+Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
+                                           function_ref<SafetySearch(const Network &)> searchError) {
+  LtsRef property = asProperty(monitor);
+  if (!property)
+    return problem(NoticesOthers);
+  network.components.push_back({"", network.overRules(property)});
+  return badPrefixOf(searchError(network), network.components.size() - 1);
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas about infinite runs
+//===----------------------------------------------------------------------===//
+
+/// Formulas that all hold if and only if this one does. Each names fewer labels, so that more can be hidden.
+static void addConjuncts(const TemporalFormula &formula, bool isAlways, std::vector<TemporalFormula> &conjuncts) {
+  using Op = TemporalFormula::Op;
+  if (formula.op == Op::Always || formula.op == Op::And) {
+    for (const TemporalFormulaRef &operand : {formula.lhs, formula.rhs})
+      if (operand)
+        addConjuncts(*operand, isAlways || formula.op == Op::Always, conjuncts);
+  } else if (isAlways) {
+    conjuncts.push_back({Op::Always, {}, 0, std::make_shared<TemporalFormula>(formula), nullptr});
+  } else {
+    conjuncts.push_back(formula);
+  }
+}
+
+/// The automaton of the runs that violate a formula, as the search needs it for the question's kind of choice.
+static std::optional<BuchiAutomaton> violationsOf(const TemporalFormula &formula, const FormulaQuestion &question,
+                                                  const Alphabet &occurring, const Budget &budget) {
+  std::optional<BuchiAutomaton> automaton = buchiAutomaton(question.model, formula, budget, {true, &occurring});
+  return automaton && !automaton->isEmpty() && question.choice == Choice::Fair ? limitDeterministic(*automaton, budget)
+                                                                               : automaton;
+}
+
+static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
+                                        const FormulaQuestion &question, const LivenessOptions &options,
+                                        const Budget &budget) {
+  network.observer = {"", std::make_shared<const Lts>(violations.lts), question.choice != Choice::Arbitrary};
+  return question.choice == Choice::Weak
+             ? searchFairCycle(network, violations.accepting, *question.threads, budget, options)
+             : searchAcceptance(network, violations.accepting, question.choice, budget, options);
+}
+
+/// By stubborn sets if the options say so, and else by projections.
+static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
+                                                  const LivenessOptions &options, const Budget &budget) {
+  Alphabet occurring = network.visibleAlphabet();
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(question.formula, false, conjuncts);
+  AcceptanceSearch result;
+  // An observer that has seen enough ends the search, maybe before an ERROR that the direct one would meet.
+  if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
+    SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
+    result.reachesError = goesOnAfter(result, safety) && safety.error;
+  }
+  for (const TemporalFormula &conjunct : conjuncts) {
+    std::optional<BuchiAutomaton> bad = violationsOf(conjunct, question, occurring, budget),
+                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
+    std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt;
+    if (!notices)
+      return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
+    if (*notices)
+      return createStringError(NoticesOthers);
+    std::optional<ProjectedNetwork> projection;
+    if (!options.partialOrder)
+      projection = projectFor(result, network, bad->lts.alphabet().labels(), options.maxStates, budget);
+    if (!isConclusive(result))
+      break;
+    AcceptanceSearch part =
+        searchViolation(projection ? projection->network : network, *bad, question, options, budget);
+    result.reachesError = part.reachesError;
+    if (goesOnAfter(result, part) && part.found) {
+      result.found = projection ? projection->lift(*part.found) : part.found;
+      result.limit = result.found ? Budget::Limit::None : budget.causeOfFailure();
+    }
+    if (result.found || !isConclusive(result))
+      break;
+  }
+  return result;
+}
+
+/// Steps of the observer alone, at the end of a run, say no more than one of them.
+static Lasso withoutRests(const Lasso &source) {
+  auto isRest = [](const Step &step) { return step.movers.empty(); };
+  Lasso run = source;
+  if (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()) && run.cycle.empty())
+    run.cycle.emplace_back();
+  if (!run.cycle.empty() && isRest(run.cycle.front()))
+    run.cycle.resize(1);
+  while (!run.prefix.steps.empty() && isRest(run.prefix.steps.back()))
+    run.prefix.steps.pop_back();
+  return run;
+}
+
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget) {
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(question.formula, false, conjuncts);
+  for (const TemporalFormula &conjunct : conjuncts) {
+    std::optional<BuchiAutomaton> bad = buchiAutomaton(question.model, conjunct, budget, {true, &occurring}),
+                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
+    if (std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt; notices != false)
+      return notices;
+  }
+  return false;
+}
+
+Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                      function_ref<Finding(FormulaAim)> search) {
+  Alphabet occurring = network.visibleAlphabet();
+  FormulaAim aim{question};
+  if (question.byPrefix) {
+    if (std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget, &occurring))
+      aim.monitor = std::make_shared<const Lts>(std::move(*monitor));
+  } else if (std::optional<BuchiAutomaton> violations = violationsOf(question.formula, question, occurring, budget)) {
+    aim.violations = std::make_shared<const BuchiAutomaton>(std::move(*violations));
+  }
+  if (!aim.monitor && !aim.violations)
+    return {AcceptanceSearch{{}, false, budget.causeOfFailure(), {}}, budget.causeOfFailure()};
+  if (aim.monitor ? !aim.monitor->hasError() : aim.violations->isEmpty())
+    return {AcceptanceSearch()};
+  Finding finding = search(aim);
+  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
+    run = withoutRests(*run);
+  return finding;
+}
+
+//===----------------------------------------------------------------------===//
+// The engines
+//===----------------------------------------------------------------------===//
+
+std::string whyNoNetwork(const Task &task) {
+  const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
+  std::string why = data ? whyNotExplicit(*data) : "";
+  if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
+    return "the property has constraints on data";
+  if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
+    return "a component by itself is larger than the whole system";
+  return why.empty() ? "the question is not about transition systems" : why;
+}
+
+namespace {
+
+class SearchEngine : public Engine {
+public:
+  enum class Technique { Direct, Reduced, Compositional };
+
+  SearchEngine(StringRef name, StringRef summary, Technique technique, SearchOptions options)
+      : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
+
+  bool needsParts() const override { return technique == Technique::Compositional; }
+  bool alsoReadsPrograms() const override {
+    return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
+  }
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.network)
+      return searchOfPrograms(task) ? "" : whyNoNetwork(task);
+    bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
+    if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
+      return "";
+    if (const auto *aim = std::get_if<FormulaAim>(&task.aim);
+        aim && aim->violations && aim->question.choice == Choice::Weak)
+      return "weak fairness depends on steps that it leaves out";
+    if (technique == Technique::Reduced && !options.reductions.partialOrder)
+      return "partial order is off";
+    return task.network->priority                          ? "the system has action priority"
+           : task.network->components.empty() && !isSafety ? "the system has no components"
+                                                           : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!task.network)
+      return searchOfPrograms(task)->run(task, budget);
+    if (technique == Technique::Compositional && task.maxStates != 0)
+      return runForWorkOfStates(task, budget);
+    const Network &network = *task.network;
+    if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
+      return safety(network, *aim, task, budget);
+    LivenessOptions how{task.maxStates, task.jobs, technique == Technique::Reduced};
+    if (const auto *aim = std::get_if<ProgressAim>(&task.aim))
+      return conclude(technique == Technique::Direct    ? searchProgress(network, *aim, budget, how)
+                      : technique == Technique::Reduced ? reducedProgress(network, *aim, how, budget)
+                                                        : projectedProgress(network, *aim, task.maxStates, budget));
+    const auto &aim = std::get<FormulaAim>(task.aim);
+    Expected<AcceptanceSearch> search = aim.monitor ? badPrefix(network, aim, task, budget)
+                                        : technique == Technique::Direct
+                                            ? searchViolation(network, *aim.violations, aim.question, how, budget)
+                                            : searchConjuncts(network, aim.question, how, budget);
+    return search ? conclude(std::move(*search)) : search.takeError();
+  }
+
+private:
+  /// The engine that does the work if this one is named for programs.
+  const Engine *searchOfPrograms(const Task &task) const {
+    const Engine *search = task.method.engine == this && task.engines ? task.engines->searchOfPrograms() : nullptr;
+    return alsoReadsPrograms() && search && search->obstacle(task).empty() ? search : nullptr;
+  }
+
+  /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
+  Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
+    Budget share;
+    share.inherit(budget);
+    share.onProgress = budget.onProgress;
+    share.limitWork(SaturatingMultiply(std::exchange(task.maxStates, 0), WorkOfLimitedState));
+    return run(task, share);
+  }
+
+  /// The reductions do not keep what comes after ERROR apart from what comes beside it.
+  template <typename Search> Expected<Finding> conclude(Search search) const {
+    if (search.reachesError && technique != Technique::Direct)
+      return problem("the system can reach ERROR");
+    Budget::Limit limit = search.limit;
+    return Finding{std::move(search), limit};
+  }
+
+  Finding safety(const Network &network, const SafetyAim &aim, const Task &task, const Budget &budget) const {
+    SafetyOptions how{aim.wantError, aim.wantDeadlock, aim.stopAtFirst, task.maxStates, task.jobs, options.compress};
+    Finding finding;
+    auto &search = finding.found.emplace<SafetySearch>();
+    if (technique == Technique::Compositional) {
+      search = cantFail(searchCompositional(network, how, budget));
+    } else if (technique == Technique::Reduced) {
+      ReducedSearch reduced = searchReduced(network, how, budget, options.reductions);
+      if (task.method.engine == this)
+        finding.notes = std::move(reduced.notes);
+      search = std::move(reduced);
+    } else if (options.sharedSearch) {
+      constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.
+      search = options.sharedSearch(network, how, budget);
+      finding.exceedsOneProcess =
+          search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
+    } else {
+      search = searchSafety(network, how, budget);
+    }
+    finding.limit = search.limit;
+    return finding;
+  }
+
+  Expected<AcceptanceSearch> badPrefix(Network network, const FormulaAim &aim, const Task &task,
+                                       const Budget &budget) const {
+    auto search = [&](const Network &watched) {
+      return std::get<SafetySearch>(safety(watched, {}, task, budget).found);
+    };
+    if (technique != Technique::Direct)
+      return searchBadPrefix(std::move(network), *aim.monitor, search);
+    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
+    AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
+    return result.reachesError ? searchObserverError(network, budget) : result; // The formula may fail later.
+  }
+
+  Technique technique;
+  SearchOptions options;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> directEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("direct",
+                                        "visit all reachable states; traces to a deadlock or ERROR are shortest",
+                                        SearchEngine::Technique::Direct, std::move(options));
+}
+
+std::unique_ptr<Engine> reducedEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("reduced", "skip states by partial-order and symmetry reduction",
+                                        SearchEngine::Technique::Reduced, std::move(options));
+}
+
+std::unique_ptr<Engine> compositionalEngine(SearchOptions options) {
+  return std::make_unique<SearchEngine>("compositional", "compose and minimize, two parts at a time",
+                                        SearchEngine::Technique::Compositional, std::move(options));
+}
+
+} // namespace tenon

@@ -1,0 +1,195 @@
+//===- SourceGraph.cpp - Liveness in the states of the source -------------===//
+
+#include "SourceCertificate.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The states of the interpreter, in the form that lowerToGraph() gives to those of the translation.
+struct SourceCertifier::Graph : SystemGraph {
+  /// The manual does not say at which step an initial value is chosen, nor what a step that fails is called. A formula
+  /// may see both, so it can contradict an answer only if the graph has neither.
+  bool isExact = true;
+};
+
+namespace {
+
+class SourceGraphBuilder {
+public:
+  SourceGraphBuilder(std::vector<reference::Expansion> states, size_t leaves, const Alphabet &occurring)
+      : states(std::move(states)), leaves(leaves), occurring(occurring), labels(*occurring.table()),
+        builder(occurring.table()) {}
+
+  /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With `restsAtCrashes`, a
+  /// run may stay where nothing but crashes can happen.
+  SystemGraph build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes);
+
+private:
+  /// A state that only chooses a value stands for those that it leads to.
+  SmallVector<StateId, 1> chosenFrom(reference::State state) const;
+  LabelId ruleOf(const reference::Step &step, const BitVector &before, const BitVector &after);
+  LabelId changeOf(LabelId plain, const BitVector &started, const BitVector &ended);
+
+  std::vector<reference::Expansion> states;
+  size_t leaves;
+  const Alphabet &occurring;
+  LabelTable &labels;
+  LtsBuilder builder;
+  SystemGraph graph;
+  std::map<std::vector<uint32_t>, LabelId> rules, changes;
+};
+
+} // namespace
+
+SmallVector<StateId, 1> SourceGraphBuilder::chosenFrom(reference::State state) const {
+  if (state == ErrorState || states[state].choices.empty())
+    return {state};
+  SmallVector<StateId, 1> all;
+  for (reference::State choice : states[state].choices)
+    append_range(all, chosenFrom(choice));
+  return all;
+}
+
+LabelId SourceGraphBuilder::changeOf(LabelId plain, const BitVector &started, const BitVector &ended) {
+  std::vector<uint32_t> key{plain};
+  for (unsigned i = 0; i < started.size(); ++i)
+    key.push_back(2 * uint32_t{started[i]} + uint32_t{ended[i]});
+  auto [entry, isNew] = changes.try_emplace(std::move(key));
+  if (isNew) {
+    entry->second = labels.intern("#change" + std::to_string(changes.size()));
+    graph.changes.push_back({entry->second, plain, started, ended});
+    builder.addLabel(entry->second);
+  }
+  return entry->second;
+}
+
+LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector &before, const BitVector &after) {
+  LabelId seen = step.isHidden || step.label.empty() ? LabelTable::Tau : labels.intern(step.label);
+  if (before != after)
+    seen = changeOf(seen, BitVector(after).reset(before), BitVector(before).reset(after));
+  std::vector<uint32_t> key{seen, uint32_t{step.isCrash}, static_cast<uint32_t>(step.movers.size())};
+  append_range(key, concat<const uint32_t>(step.movers, step.actors));
+  auto [entry, isNew] = rules.try_emplace(std::move(key));
+  if (!isNew)
+    return entry->second;
+  LabelId rule = entry->second = labels.intern("#rule" + std::to_string(rules.size()));
+  auto setOf = [&](ArrayRef<uint32_t> threads) {
+    BitVector set(leaves);
+    for (uint32_t thread : threads)
+      set.set(thread);
+    return set;
+  };
+  graph.network.seenAs[rule] = seen;
+  graph.threads.byRule[rule] = {setOf(step.movers), setOf(step.movers), setOf(step.actors), step.isCrash};
+  return rule;
+}
+
+SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes) {
+  builder.reserveStates(states.size());
+  StateId start = builder.addState(), harmless = builder.addState();
+  // A formula takes what is outside of the alphabet for a constant.
+  for (LabelId label : occurring.labels())
+    if (!labels.text(label).contains('#'))
+      builder.add(harmless, label, harmless);
+  BitVector nothing(conditions);
+  for (unsigned i = 0; i < conditions; ++i) {
+    changeOf(LabelTable::Tau, BitVector(nothing).set(i), nothing);
+    changeOf(LabelTable::Tau, nothing, BitVector(nothing).set(i));
+  }
+  for (StateId first : chosenFrom(0))
+    builder.add(start, ruleOf({}, nothing, states[first].conditions), first);
+  std::vector<BitVector> resting;
+  for (auto [from, state] : enumerate(states)) {
+    for (const reference::Step &step : state.steps)
+      for (StateId to : chosenFrom(step.target))
+        builder.add(from, ruleOf(step, state.conditions, to == ErrorState ? state.conditions : states[to].conditions),
+                    to == ErrorState && errorIsHarmless ? harmless : to);
+    if (state.steps.empty() && !state.mayBeDeadlock)
+      builder.setIdle(from);
+    if (restsAtCrashes && !state.steps.empty() && all_of(state.steps, std::mem_fn(&reference::Step::isCrash)))
+      builder.add(from, ruleOf({}, nothing, nothing), from);
+    resting.push_back(state.resting);
+  }
+  bool beginsSilently = conditions != 0 || !states.front().choices.empty();
+  std::vector<StateId> order;
+  Lts whole = builder.build("source", LtsBuilder::Keep::All).reachableFrom(beginsSilently ? start : 0, order);
+  graph.network.table = occurring.table();
+  graph.network.components.push_back({"source", std::make_shared<const Lts>(std::move(whole))});
+  graph.threads.names.resize(leaves);
+  graph.threads.mayRest = [resting = std::move(resting), order = std::move(order)](uint32_t thread,
+                                                                                   ArrayRef<StateId> now) {
+    return order[now.front()] >= resting.size() || resting[order[now.front()]][thread];
+  };
+  return std::move(graph);
+}
+
+std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &answer, const Alphabet &occurring,
+                                                               std::vector<reference::Condition> conditions) const {
+  size_t conditionCount = conditions.size();
+  std::unique_ptr<reference::System> source;
+  if (errorToBool(interpret(system, lowering, {.conditions = std::move(conditions)}).moveInto(source)) ||
+      source->initial() == ErrorState)
+    return std::nullopt;
+  std::vector<reference::Expansion> states;
+  bool isExact = true;
+  auto visit = [&](reference::State, const reference::Expansion &state) {
+    states.push_back(state);
+    isExact &= state.choices.empty() &&
+               none_of(state.steps, [](const reference::Step &step) { return step.target == ErrorState; });
+    return !state.isPartial && none_of(state.steps, std::mem_fn(&reference::Step::isDoubtful));
+  };
+  if (reference::explore(*source, maxStates, lowering.theBudget(), visit) != reference::Explored::All)
+    return std::nullopt;
+  // ERROR keeps a progress test from holding, but it is no violation of it.
+  bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
+  bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
+  return Graph{SourceGraphBuilder(std::move(states), system.leaves.size(), occurring)
+                   .build(conditionCount, errorIsHarmless, restsAtCrashes),
+               isExact};
+}
+
+static std::optional<bool> agrees(const Answer &answer, std::optional<bool> holds) {
+  return holds ? std::optional(*holds == (answer.verdict == Verdict::Holds)) : std::nullopt;
+}
+
+std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
+                                                     const Alphabet &occurring) const {
+  if (!mayHaveRun(answer))
+    return false;
+  std::optional<Graph> graph = graphOf(answer, occurring);
+  return graph ? agrees(answer, tenon::certifyProgress(graph->network, {requirement, {}, 0}, lowering.theBudget()))
+               : std::nullopt;
+}
+
+std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
+  if (!mayHaveRun(answer))
+    return false;
+  Alphabet none(lowering.theModel().labels, {});
+  std::optional<Graph> graph = graphOf(answer, none);
+  return graph ? agrees(answer, tenon::certifyStuck(graph->network, graph->threads, {}, lowering.theBudget()))
+               : std::nullopt;
+}
+
+std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const TemporalFormula &formula, bool byPrefix,
+                                                    const Alphabet &occurring) const {
+  if (!mayHaveRun(answer))
+    return false;
+  const Model &model = lowering.theModel();
+  std::vector<reference::Condition> conditions;
+  for (uint32_t number : fluentsOf(formula))
+    if (model.fluents[number].condition)
+      conditions.push_back(reference::conditionOf(model.fluents[number], model));
+  std::optional<Graph> graph = graphOf(answer, occurring, std::move(conditions));
+  if (!graph)
+    return std::nullopt;
+  FormulaOverValues over(formula, graph->network, &*graph, lowering);
+  FormulaQuestion asked{over.model, *over.formula, question.meaning.fair, byPrefix, &graph->threads};
+  std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
+  return isRight == false && !graph->isExact ? std::nullopt : isRight;
+}
+
+} // namespace tenon

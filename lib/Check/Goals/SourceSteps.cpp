@@ -1,0 +1,65 @@
+//===- SourceSteps.cpp - Steps of programs, as in the source --------------===//
+
+#include "tenon/Check/Goals/SourceSteps.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/LabelMaps.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
+                                                       reference::SystemOptions options) {
+  options.processOf = [&lowering](const SystemLeaf &leaf) { return lowering.process(leaf); };
+  return reference::System::create(lowering.theModel(), system, std::move(options));
+}
+
+SourceVariables::SourceVariables(const ProgramSystem &system) {
+  for (auto [id, variable] : enumerate(system.variables)) {
+    bool isShared = system.components[variable.component].isShared;
+    if (!variable.isScratch)
+      byDeclaration[{isShared ? std::nullopt : std::optional(variable.component), variable.range.Start.getPointer()}]
+          .push_back(static_cast<VariableId>(id));
+  }
+}
+
+std::optional<VariableId> SourceVariables::find(const reference::Slot &slot) const {
+  auto members = byDeclaration.find({slot.leaf, slot.declaration.getPointer()});
+  if (members == byDeclaration.end() || slot.member >= members->second.size())
+    return std::nullopt;
+  return members->second[slot.member];
+}
+
+const Rational *SourceVariables::valueIn(ArrayRef<DataValue> values, const reference::Slot &slot) const {
+  std::optional<VariableId> id = find(slot);
+  return id && slot.element < values[*id].elements.size() ? &values[*id].elements[slot.element] : nullptr;
+}
+
+reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &from,
+                               ArrayRef<DataValue> inputs) {
+  reference::SeenStep seen;
+  size_t leaves = system.components.size();
+  seen.fails = is_contained(ArrayRef(step.target).take_front(leaves), ErrorLocation);
+  for (const DataValue &input : inputs)
+    append_range(seen.inputs, input.elements);
+  for (auto mover : step.movers)
+    if (mover.first < leaves && !system.components[mover.first].isShared && !transitionAt(system, mover).isBystander)
+      seen.leaves.push_back(mover.first);
+  llvm::sort(seen.leaves);
+  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  if (seen.fails || system.visible(action.label) == LabelTable::Tau)
+    return seen;
+  LabelId label = system.visible(action.label);
+  if (action.communicates()) {
+    auto valueOf = [&](VariableId id) { return id < FirstInput ? from.values[id] : inputs[id - FirstInput]; };
+    std::vector<DataValue> message;
+    for (Term value : step.message)
+      message.push_back(evaluate(value, valueOf));
+    label = valueLabel(*system.labels, action, message);
+  }
+  seen.label = nameOfRule(system.labels->text(label));
+  return seen;
+}
+
+} // namespace tenon

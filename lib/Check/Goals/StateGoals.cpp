@@ -1,0 +1,152 @@
+//===- StateGoals.cpp - Invariants, targets and freedom from ERROR --------===//
+//
+// These goals are questions about safety to the engines (Sema/Conditions.h, Lower/Targets.h). This file asks them, and
+// puts the answers back into the words of the goal.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Checker::translate(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  const ObserverModel *observer = model.findObserver(question.property);
+  if (observer && question.isAboutClosedSystem() && !model.hasData(question.system)) {
+    lowering.theDiagnostics().error(observer->range,
+                                    "'" + question.system + "' has no components, and so no variables to look at");
+    return;
+  }
+  if (question.aim == Goal::Kind::Reaches)
+    return checkReaches(question, definition);
+  if (observer && observer->isInvariant && question.isAboutClosedSystem())
+    return checkInvariant(question, definition);
+  dispatch(question, definition);
+  if (!question.aim)
+    checkDefaultInvariants(question, definition);
+  // A rule has made up a property, and has blamed the system for reaching ERROR without it.
+  if (question.aim == Goal::Kind::ErrorFree && !results.empty() && results.back().counterexample &&
+      results.back().answeredBy && results.back().answeredBy->input == Engine::Input::Source) {
+    Answer &result = results.back();
+    if (result.counterexample->network)
+      unwatch(result, definition);
+    result.property = result.counterexample->culprit;
+    result.reason.clear();
+  }
+}
+
+Answer *Checker::askWatched(const Question &question, std::optional<DefinitionRef> definition) {
+  size_t before = results.size();
+  dispatch(question, definition);
+  if (results.size() == before || !results.back().counterexample)
+    return results.size() == before ? nullptr : &results.back();
+  // A rule sees variables through probes, whose run is none of the system.
+  const Model &model = lowering.theModel();
+  bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
+  if (!isProbed)
+    unwatch(results.back(), definition);
+  // Only the programs tell an action that leads to ERROR from one that fails before it is done.
+  const Run &run = *results.back().counterexample;
+  if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
+    return &results.back();
+  Question exact = question;
+  exact.method = {options.engines->searchOfPrograms()};
+  Answer first = std::move(results.back());
+  results.pop_back();
+  Answer *second = askWatched(exact, definition);
+  assert(!(isProbed && second && second->verdict == Verdict::Holds) && "probes show only states that are reached");
+  if (second && second->counterexample) {
+    first.counterexample = std::move(second->counterexample);
+    first.certified = second->certified;
+    first.reason = second->reason;
+    first.seconds += second->seconds;
+    *second = std::move(first);
+  }
+  return second;
+}
+
+void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
+  Run &run = *result.counterexample;
+  if (run.network) {
+    Network own = *run.network;
+    own.components.erase(own.components.begin());
+    // The search may have been one without failures, or one of the product.
+    if (std::optional<Network> written = networkOf(definition);
+        written && std::ranges::equal(written->components, own.components, {}, &Component::name, &Component::name) &&
+        written->priority.has_value() == own.priority.has_value())
+      own = std::move(*written);
+    run = unwatchedRun(run, std::move(own));
+  } else if (auto system = lowerSystem(*lowering.theModel().findSystem(result.system), lowering)) {
+    run = unwatchedRun(run, std::make_shared<const ProgramSystem>(std::move(*system)));
+  }
+  if (run.condition)
+    result.reason.clear();
+  locate(&run, lowering);
+}
+
+//===----------------------------------------------------------------------===//
+// Invariants
+//===----------------------------------------------------------------------===//
+
+void Checker::checkInvariant(const Question &question, std::optional<DefinitionRef> definition) {
+  if (Answer *result = askWatched(question, definition); result && result->kind != CheckKind::Repair)
+    result->kind = CheckKind::Invariant;
+}
+
+void Checker::checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition) {
+  for (const ObserverModel *invariant :
+       invariantsOf(question.system, lowering.theModel(), lowering.theDiagnostics().sourceManager())) {
+    if (results.empty())
+      return;
+    Question asked = question;
+    asked.aim = Goal::Kind::Satisfies;
+    asked.property = invariant->name;
+    checkInvariant(asked, definition);
+    if (const Answer &result = results.back();
+        result.kind == CheckKind::Invariant && result.counterexample && !result.counterexample->condition) {
+      results.pop_back();
+      addUnknown(asked, CheckKind::Invariant, "",
+                 "not searched to the end, because the system can reach ERROR; see its safety");
+    }
+  }
+}
+
+void Checker::requireInvariantsToFit(ArrayRef<std::optional<DefinitionRef>> systems) {
+  const Model &model = lowering.theModel();
+  std::vector<StringRef> names;
+  for (const std::optional<DefinitionRef> &system : systems)
+    names.push_back(system ? model.definitionName(*system) : "DEFAULT");
+  for (const ObserverModel &observer : model.observers)
+    if (observer.isInvariant)
+      checkFitsAny(observer, names, model, lowering.theDiagnostics());
+}
+
+//===----------------------------------------------------------------------===//
+// Targets
+//===----------------------------------------------------------------------===//
+
+void Checker::checkReaches(const Question &question, std::optional<DefinitionRef> definition) {
+  if (!askWatched(question, definition))
+    return;
+  Answer &result = results.back();
+  result.kind = CheckKind::Reachability;
+  result.property = StringRef(question.property).drop_front(TargetPrefix.size());
+  if (result.verdict == Verdict::Violated) {
+    result.verdict = Verdict::Holds;
+    result.reason.clear();
+  } else if (result.verdict == Verdict::Holds) {
+    result.verdict = Verdict::Violated;
+    result.reason = "no run gets there";
+  } else if (StringRef rest = result.reason; rest.consume_front("it holds")) {
+    result.reason = "no run gets there" + rest.str();
+  } else if (rest.consume_front("it is violated")) {
+    result.reason = "some run gets there" + rest.str();
+  }
+}
+
+} // namespace tenon

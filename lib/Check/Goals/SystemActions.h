@@ -1,0 +1,71 @@
+//===- SystemActions.h - The actions of a system, and those like them -----===//
+
+#ifndef TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H
+#define TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H
+
+#include "tenon/Core/Lts/LabelSpelling.h"
+#include "tenon/Lower/Participants.h"
+#include "tenon/Support/LabelSets.h"
+
+#include "llvm/ADT/MapVector.h"
+
+namespace tenon {
+
+/// The participants of a system, looked up by the actions that they take part in.
+class SystemActions {
+public:
+  /// A participant with one of its actions.
+  struct Use {
+    const Participant *who = nullptr;
+    const Participant::Part *part = nullptr;
+  };
+  using Uses = llvm::SmallVector<Use, 2>;
+
+  SystemActions(llvm::StringRef system, Lowering &lowering);
+  SystemActions(const SystemActions &) = delete;
+  SystemActions &operator=(const SystemActions &) = delete;
+
+  const std::string system;
+  const std::vector<Participant> participants;
+
+  /// Whether there is something beside properties.
+  bool hasProcesses() const { return !uses.empty(); }
+  /// The text of a label, hidden or not.
+  llvm::StringRef nameOf(LabelId label) const { return table.text(label).split('#').first; }
+  /// The processes and components that have a label, or the channel that it is a value of. Properties do not count.
+  llvm::ArrayRef<Use> usesOf(LabelId label) const;
+  bool isDone(LabelId label) const;
+
+  // Each of these finds labels of processes that resemble a name. They find none if there are more than 50,000.
+  bool isCompared() const { return !byName.empty(); }
+  llvm::ArrayRef<LabelId> named(llvm::StringRef name) const;
+  std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(llvm::StringRef name) const;
+  /// With a prefix or an index more, or less.
+  std::vector<LabelId> reprefixed(llvm::StringRef name) const;
+  /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
+  std::vector<LabelId> meantBy(LabelId absent) const;
+  /// With one number that is larger or smaller by one.
+  std::vector<LabelId> shifted(llvm::StringRef name) const;
+
+  /// `p[1..2].enter`, shortened if it would fill more than a line.
+  std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
+  /// `the system does p[1..2].enter`, for labels that it does not have; empty if nothing resembles them.
+  std::string describeLikely(llvm::ArrayRef<LabelId> absent) const;
+  /// Why a property has seen nothing: `MUTEX watches enter, but the system does p[1..2].enter`.
+  std::string describeUnseen(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
+
+private:
+  const LabelTable &table;
+  llvm::MapVector<LabelId, Uses> uses;
+  llvm::DenseSet<LabelId> channels;
+  LabelSpelling spelling;
+  llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
+  mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< By their last names. It is filled when it is first needed.
+};
+
+/// A label without its numbers: `p.enter` for `p.1.enter`.
+std::string withoutIndices(llvm::StringRef label);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H

@@ -1,0 +1,23 @@
+//===- UnaskedFaults.h - Faults that no check asks about ------------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H
+#define TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H
+
+#include "tenon/Check/Goals/Checker.h"
+
+namespace tenon {
+
+/// Warns if a composite within `system` is used only under priorities, and reaches ERROR or a deadlock without them.
+/// `checked` is a result about the system, or null.
+void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options);
+
+/// Warns, and returns true, if `system` has goals, none of which asks for safety, and can reach ERROR.
+bool warnOfUncheckedError(llvm::StringRef system, const Answer *checked, Lowering &lowering,
+                          const CheckOptions &options);
+
+/// The trace of a run on one line, for a note of a warning.
+std::string traceNote(const Run &run);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H

@@ -1,0 +1,115 @@
+//===- WalkEngine.cpp - Random walks, as an engine ------------------------===//
+
+#include "tenon/Check/Goals/WalkEngine.h"
+
+#include "tenon/Check/Goals/ProgramWalks.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Lower/Lower.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class WalkEngine : public Engine {
+public:
+  explicit WalkEngine(uint64_t seed)
+      : Engine("walk", "take random runs; this finds deep violations, but proves nothing", Input::Network), seed(seed) {
+  }
+
+  bool alsoReadsPrograms() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (task.programs)
+      return FiniteStates::canEnumerate(*task.programs) ? "" : "the data is not finite";
+    if (!task.network)
+      return "the question is not about transition systems";
+    const auto *formula = std::get_if<FormulaAim>(&task.aim);
+    const auto *safety = std::get_if<SafetyAim>(&task.aim);
+    if (!safety)
+      return formula && formula->monitor ? "" : "no finite run can refute liveness";
+    auto hasError = [](const Component &component) { return component.lts->hasError(); };
+    return safety->wantDeadlock || any_of(task.network->components, hasError) ? "" : "no component has a step to ERROR";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    constexpr Work Patience = 3000 * WorkPerMillisecond;
+    bool isNamed = task.method.engine == this;
+    WalkOptions how{seed, isNamed ? Patience : UINT64_MAX, isNamed};
+    if (task.maxStates != 0)
+      how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+    if (task.programs)
+      return walkPrograms(task, how, budget);
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (!aim)
+      return badPrefix(*task.network, std::get<FormulaAim>(task.aim), how, budget);
+    WalkSearch search =
+        searchByWalks(*task.network, {aim->wantError, aim->wantDeadlock, aim->stopAtFirst}, how, budget);
+    Finding finding = ending(search.limit, search.counts, how);
+    finding.isRough = true;
+    finding.found = SafetySearch(std::move(search));
+    return finding;
+  }
+
+private:
+  static Finding ending(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
+    Finding finding{{}, limit};
+    if (how.mayTire && limit == Budget::Limit::States)
+      finding.reason =
+          counts.text() + " found no violation, but walks cannot prove that there is none; --seed gives other walks";
+    return finding;
+  }
+
+  static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
+    network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
+    WalkSearch search = searchByWalks(network, {.wantDeadlock = false}, how, budget);
+    // The monitor can fail, even if no step of this system has the label for that.
+    if (!search.error && search.limit == Budget::Limit::None)
+      search.limit = Budget::Limit::States;
+    Finding finding = ending(search.limit, search.counts, how);
+    auto &result = finding.found.emplace<AcceptanceSearch>();
+    result.limit = search.limit;
+    result.statistics = search.statistics;
+    if (search.error)
+      result.found = {shortenTrace(network, *search.error, budget).trace, {}};
+    return finding;
+  }
+
+  Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
+    const ProgramSystem &system = *task.programs;
+    bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+    ProgramWalks walks(system, isDeadlock, seed, budget);
+    // Who has found a fault has won, so shortening its run is no part of a turn.
+    bool takesTurns = task.lowering && task.method.engine != this;
+    std::optional<ProgramRun> found =
+        walks.run(how.maxWork, how.mayTire, takesTurns ? &task.lowering->theBudget() : nullptr);
+    Answer result;
+    result.method = name;
+    result.statistics = walks.counts().statistics();
+    if (!found) {
+      Budget::Limit limit = budget.exceeded();
+      Finding finding = ending(limit == Budget::Limit::None ? Budget::Limit::States : limit, walks.counts(), how);
+      result.reason = finding.reason.empty() ? budget.describe(limit) : finding.reason;
+      finding.found = std::move(result);
+      return finding;
+    }
+    if (!replays(*found, isDeadlock))
+      return wrongTrace();
+    result.verdict = Verdict::Violated;
+    result.counterexample = runOf(system, *found);
+    if (task.certify)
+      result.certified = true;
+    return Finding{std::move(result)};
+  }
+
+  uint64_t seed;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> walkEngine(uint64_t seed) {
+  return std::make_unique<WalkEngine>(seed);
+}
+
+} // namespace tenon

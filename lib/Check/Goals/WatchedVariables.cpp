@@ -1,0 +1,179 @@
+//===- WatchedVariables.cpp - Variables that stand where actions must -----===//
+
+#include "WatchedVariables.h"
+
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/FormulaExpander.h"
+#include "tenon/Lower/Participants.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class WatchedVariables {
+public:
+  WatchedVariables(const SystemModel &system, Lowering &lowering)
+      : system(system), lowering(lowering), model(lowering.theModel()) {
+    for (const SystemLeaf &leaf : system.leaves)
+      if (leaf.component)
+        addVariables(leaf);
+  }
+
+  bool run(const Question &question) {
+    isReached = isTarget(question.property);
+    if (!question.aim) {
+      for (const AssertionModel &assertion : model.assertions)
+        if (!assertion.constraint)
+          checkFormula(assertion);
+    } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
+      checkFormula(*assertion);
+    }
+    auto checkTest = [&](const ProgressTest &test) {
+      for (LabelId label : concat<const LabelId>(test.condition, test.labels))
+        check(label, [&] { return test.range; });
+    };
+    if (question.aim)
+      for_each(make_pointee_range(model.findProgressTests(question.property)), checkTest);
+    else
+      for_each(model.progressTests, checkTest);
+    if (question.observer())
+      checkObserver(*question.observer());
+    else if (question.aim && model.findDefinition(question.property))
+      checkProperties(question.property);
+    if (any_of(system.leaves, isWatcher))
+      checkProperties(system.name);
+    return !reported.empty();
+  }
+
+private:
+  struct Owned {
+    const SystemLeaf *leaf;
+    const VariableModel *variable;
+  };
+
+  static bool isWatcher(const SystemLeaf &leaf) { return leaf.isProperty || leaf.kind == DefinitionKind::Constraint; }
+  /// A record has a variable for each member, and all of them begin with its name.
+  static std::string nameOf(const VariableModel &variable) { return variable.name.substr(0, variable.name.find('.')); }
+
+  void addVariables(const SystemLeaf &leaf) {
+    std::string prefix = leaf.prefix.empty() ? "" : leaf.prefix + ".";
+    std::vector<std::string> owners{prefix};
+    if (!leaf.component->isBuffer && !leaf.component->isShared)
+      owners.insert(owners.end(), {prefix + leaf.component->declaredName + ".", ""});
+    for (const std::string &owner : owners)
+      for (const VariableModel &variable : leaf.component->variables)
+        if (variable.declared)
+          variables.try_emplace(owner + nameOf(variable), Owned{&leaf, &variable});
+  }
+
+  /// Whether the rest of a label can be a part or a value of a variable.
+  static bool canFollow(const DataType &type, StringRef rest) {
+    return type.isArray() || type.isCompound() || rest.ltrim("-0123456789").empty() || rest == "true" ||
+           rest == "false" || (type.named && type.named->find(rest));
+  }
+
+  bool hasAction(const Participant &participant, StringRef name) const {
+    return !isWatcher(participant.leaf) && any_of(participant.parts, [&](const Participant::Part &part) {
+      StringRef action = model.labels->text(part.label).split('#').first;
+      std::optional<uint32_t> channel = model.findChannel(part.written);
+      return isLabelPrefix(name, action) || (channel && isLabelPrefix(action, name) &&
+                                             model.channels[*channel].valuesNamed(name.substr(action.size() + 1)));
+    });
+  }
+
+  /// One formula can be asked of several systems, of which only some have the action.
+  bool isAction(StringRef name) {
+    auto isIn = [&](StringRef definition) {
+      auto [entry, isNew] = participants.try_emplace(definition);
+      if (isNew)
+        entry->second = participantsOf(definition, lowering);
+      return any_of(entry->second, [&](const Participant &participant) { return hasAction(participant, name); });
+    };
+    // Without participants, as when the budget has ended, nothing is known about the actions.
+    return isIn(system.name) || participants[system.name].empty() ||
+           any_of(model.definitions, [&](const DefinitionRef &other) { return isIn(model.definitionName(other)); });
+  }
+
+  void check(LabelId label, function_ref<SMRange()> place) {
+    StringRef text = model.labels->text(label);
+    for (size_t end = text.size(); end != StringRef::npos; end = text.take_front(end).rfind('.'))
+      if (auto found = variables.find(text.take_front(end));
+          found != variables.end() && !reported.contains(found->second.variable) &&
+          canFollow(*found->second.variable->declared, text.substr(end + 1)) && !isAction(found->getKey()))
+        return report(found->second, place());
+  }
+
+  void report(const Owned &owned, SMRange place) {
+    reported.insert(owned.variable);
+    std::string name = nameOf(*owned.variable);
+    bool isShared = owned.leaf->component->isShared;
+    std::string what = isShared ? "a shared variable" : "a variable of '" + owned.leaf->name + "'";
+    Diagnostic &error =
+        lowering.theDiagnostics().error(place, "'" + name + "' is " + what + ", but only actions can be named here");
+    std::string test = (isShared ? "" : owned.leaf->name + ".") + name +
+                       (owned.variable->declared->isArray() ? "[…]" : "") +
+                       (owned.variable->declared->kind == DataType::Kind::Bool ? "" : " == …");
+    if (!owned.leaf->component->isBuffer)
+      error.note(owned.variable->range, "it is declared here");
+    if (owned.variable->isLocal)
+      error.note("declare it at the top of the component, where a condition can see it, or do an action where it "
+                 "changes, as in `atomic { enter; " +
+                 name + " = …; }`");
+    else if (isReached)
+      error.note("a condition stands in brackets: `reaches [" + test + "]`");
+    else
+      error
+          .note("a formula can use `fluent F = [" + test + "]`, and `invariant I = " + test +
+                ";` says that it always holds")
+          .note("a `property` can test it in a constraint: `[" + test + "] -> ERROR`");
+  }
+
+  void checkFormula(const AssertionModel &assertion) {
+    std::vector<LabelId> labels;
+    collectLabels(model, *assertion.formula, labels);
+    for (LabelId label : labels)
+      check(label, [&] {
+        DenseMap<LabelId, SMRange> places;
+        FormulaExpander expander(model, lowering.theEvaluator());
+        expander.recordPlaces(places);
+        expander.expand(*assertion.declaration, {});
+        return places.lookup(label);
+      });
+  }
+
+  void checkObserver(const BoundObserver &observer) {
+    for (const ObserverState &state : observer.states)
+      for (const ObserverTransition &transition : state.transitions)
+        for (LabelId label : transition.labels)
+          check(label, [&] { return transition.range; });
+    for (LabelId label : observer.alphabet)
+      check(label, [&] { return observer.range; });
+  }
+
+  void checkProperties(StringRef definition) {
+    for (const Participant &participant : participantsOf(definition, lowering))
+      if (isWatcher(participant.leaf))
+        for (const Participant::Part &part : participant.parts)
+          check(part.label, [&] { return placeOfAction(participant, part.written, model); });
+  }
+
+  const SystemModel &system;
+  Lowering &lowering;
+  const Model &model;
+  bool isReached = false;
+  StringMap<Owned> variables; ///< A variable is here under each label that could be meant for it.
+  StringMap<std::vector<Participant>> participants;
+  DenseSet<const VariableModel *> reported;
+};
+
+} // namespace
+
+bool refuseWatchedVariables(const Question &question, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  return data && WatchedVariables(*data, lowering).run(question);
+}
+
+} // namespace tenon

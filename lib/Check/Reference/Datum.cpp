@@ -1,0 +1,211 @@
+//===- Datum.cpp - Plain values and their types ---------------------------===//
+
+#include "tenon/Check/Reference/Datum.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+const Type &intType() {
+  static const Type Int{Type::Kind::Int};
+  return Int;
+}
+
+const Type &realType() {
+  static const Type Real{Type::Kind::Real};
+  return Real;
+}
+
+const Type &boolType() {
+  static const Type Bool{Type::Kind::Bool, std::pair(Integer(0), Integer(1))};
+  return Bool;
+}
+
+Datum Datum::filled(const Type &type, Kind kind) {
+  Datum result{type.isCompound() ? Kind::Parts : kind, &type};
+  for (size_t i = 0; i < type.partCount(); ++i)
+    result.parts.push_back(filled(type.part(i), kind));
+  if (kind == Kind::Number && type.bounds)
+    result.number = std::clamp(Integer(0), type.bounds->first, type.bounds->second);
+  return result;
+}
+
+bool Datum::has(Kind sought) const {
+  return kind == sought || any_of(parts, [&](const Datum &part) { return part.has(sought); });
+}
+
+std::string Datum::text() const {
+  if (kind == Kind::Label)
+    return label.str();
+  if (kind == Kind::Parts) {
+    std::string all;
+    for (const Datum &part : parts)
+      if (std::string own = part.text(); !own.empty())
+        all += (all.empty() ? "" : ".") + own;
+    return all;
+  }
+  if (kind != Kind::Number)
+    return "undefined";
+  if (type->kind == Type::Kind::Bool)
+    return isTrue(number) ? "true" : "false";
+  if (type->kind == Type::Kind::Enum)
+    return type->members[static_cast<int64_t>(number.numerator)].str();
+  return printInteger(number.numerator) + (number.denominator == 1 ? "" : "/" + printInteger(number.denominator));
+}
+
+void Datum::appendScalars(std::vector<Datum *> &scalars) {
+  if (kind != Kind::Parts)
+    scalars.push_back(this);
+  for (Datum &part : parts)
+    part.appendScalars(scalars);
+}
+
+//===----------------------------------------------------------------------===//
+// Conversions
+//===----------------------------------------------------------------------===//
+
+static size_t depthOf(const Datum &value) {
+  return value.parts.empty() ? 0 : 1 + depthOf(value.parts.front());
+}
+
+static size_t depthOf(const Type &type) {
+  return type.parts.empty() ? 0 : 1 + depthOf(*type.parts.front());
+}
+
+std::optional<Datum> convert(const Datum &value, const Type &type) {
+  if (value.kind == Datum::Kind::Undefined)
+    return Datum::filled(type, Datum::Kind::Undefined);
+  if (type.isCompound()) {
+    bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
+    // An undefined item has no parts, and so can make its list look like one element of the array.
+    if (!isForAll && value.parts.size() != type.partCount())
+      return Datum::filled(type, Datum::Kind::Undefined);
+    Datum result{Datum::Kind::Parts, &type};
+    for (size_t i = 0; i < type.partCount(); ++i) {
+      std::optional<Datum> part = convert(isForAll ? value : value.parts[i], type.part(i));
+      if (!part)
+        return std::nullopt;
+      result.parts.push_back(std::move(*part));
+    }
+    return result;
+  }
+  Rational number = value.number;
+  if (value.kind == Datum::Kind::Label)
+    number = Integer(find(type.members, value.label) - type.members.begin());
+  if (type.bounds && (number.numerator < type.bounds->first || number.numerator > type.bounds->second))
+    return std::nullopt;
+  return Datum::ofNumber(number, type);
+}
+
+Datum wrap(const Rational &number, const Type &type) {
+  if (type.kind == Type::Kind::Bits)
+    return Datum::ofNumber(moduloPowerOfTwo(number.numerator, type.size), type);
+  return Datum::ofNumber(number, type.kind == Type::Kind::Int ? intType() : type);
+}
+
+const Type *commonType(const Type *left, const Type *right) {
+  return !left || (right && left->kind == Type::Kind::Int) ? right : left;
+}
+
+//===----------------------------------------------------------------------===//
+// Operators
+//===----------------------------------------------------------------------===//
+
+Datum apply(ast::UnaryOperator op, const Datum &operand) {
+  if (operand.kind == Datum::Kind::Undefined)
+    return operand;
+  switch (op) {
+  case ast::UnaryOperator::Plus:
+    return operand;
+  case ast::UnaryOperator::Minus:
+    return wrap(-operand.number, *operand.type);
+  case ast::UnaryOperator::Not:
+    return Datum::ofBool(!isTrue(operand.number));
+  case ast::UnaryOperator::Complement:
+    return wrap(-operand.number - Rational(Integer(1)), *operand.type);
+  }
+  llvm_unreachable("all operators are covered");
+}
+
+static bool areEqual(const Datum &left, const Datum &right) {
+  if (left.kind == Datum::Kind::Parts)
+    return std::ranges::equal(left.parts, right.parts, areEqual);
+  if (left.kind == Datum::Kind::Label || right.kind == Datum::Kind::Label)
+    return left.text() == right.text();
+  return left.number == right.number;
+}
+
+static Datum power(const Datum &base, Integer exponent) {
+  Datum result = wrap(Integer(1), *base.type), square = base;
+  for (; exponent != 0; exponent /= 2) {
+    if (exponent % 2 != 0)
+      result = wrap(result.number * square.number, *base.type);
+    if (exponent > 1)
+      square = wrap(square.number * square.number, *base.type);
+  }
+  return result;
+}
+
+/// "A shift by N or more gives 0."
+static Datum shift(bool isLeft, const Datum &value, const Integer &distance, const Type &type) {
+  if (type.kind == Type::Kind::Bits && distance >= static_cast<int64_t>(type.size))
+    return wrap({}, type);
+  Integer factor = powerOfTwo(static_cast<unsigned>(static_cast<int64_t>(distance)));
+  return wrap(isLeft ? value.number.numerator * factor : floorDiv(value.number.numerator, factor), type);
+}
+
+std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  using Op = ast::BinaryOperator;
+  if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
+    return Datum();
+  const Rational &a = left.number, &b = right.number;
+  const Type *type = commonType(left.type, right.type);
+  switch (op) {
+  case Op::Or:
+    return Datum::ofBool(isTrue(a) || isTrue(b));
+  case Op::And:
+    return Datum::ofBool(isTrue(a) && isTrue(b));
+  case Op::BitOr:
+    return wrap(bitwise(TermOp::BitOr, a.numerator, b.numerator), *type);
+  case Op::BitXor:
+    return wrap(bitwise(TermOp::BitXor, a.numerator, b.numerator), *type);
+  case Op::BitAnd:
+    return wrap(bitwise(TermOp::BitAnd, a.numerator, b.numerator), *type);
+  case Op::Equal:
+    return Datum::ofBool(areEqual(left, right));
+  case Op::NotEqual:
+    return Datum::ofBool(!areEqual(left, right));
+  case Op::Less:
+    return Datum::ofBool(a < b);
+  case Op::LessEqual:
+    return Datum::ofBool(!(b < a));
+  case Op::Greater:
+    return Datum::ofBool(b < a);
+  case Op::GreaterEqual:
+    return Datum::ofBool(!(a < b));
+  case Op::ShiftLeft:
+  case Op::ShiftRight:
+    return shift(op == Op::ShiftLeft, left, b.numerator, *type);
+  case Op::Add:
+    return wrap(a + b, *type);
+  case Op::Subtract:
+    return wrap(a - b, *type);
+  case Op::Multiply:
+    return wrap(a * b, *type);
+  case Op::Divide: // "-7/2 == -3", and reals are exact.
+    if (b.numerator == 0)
+      return std::nullopt;
+    return wrap(type->kind == Type::Kind::Real ? a / b : truncatingQuotient(a.numerator, b.numerator), *type);
+  case Op::Remainder: // "-7%2 == -1"
+    if (b.numerator == 0)
+      return std::nullopt;
+    return wrap(truncatingRemainder(a.numerator, b.numerator), *type);
+  case Op::Power:
+    return power(left, b.numerator);
+  }
+  llvm_unreachable("all operators are covered");
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,94 @@
+//===- Leaves.h - What the parts of a system can do -----------------------===//
+//
+// Components, buffers and processes look alike to the system: in each state they make offers, and say what comes of an
+// offer once its partner is known.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_LEAVES_H
+#define TENON_LIB_CHECK_REFERENCE_LEAVES_H
+
+#include "Machine.h"
+
+#include "tenon/Core/Lts/RestRule.h"
+
+#include <deque>
+
+namespace tenon::reference {
+
+/// Numbers threads, so that a state of the system is a row of numbers.
+class ThreadStore {
+public:
+  uint32_t numberOf(Thread thread);
+  Thread &operator[](uint32_t number) { return threads[number]; }
+
+private:
+  llvm::StringMap<uint32_t> numbers;
+  std::deque<Thread> threads;
+};
+
+/// What has become of a leaf after a step.
+struct Outcome {
+  uint32_t state = ErrorState;
+  bool hasFailed = false; ///< It is in ERROR without having finished the step.
+  bool isDoubtful = false;
+  Datum result = {};                      ///< That of an operation.
+  std::shared_ptr<Variables> shared = {}; ///< They are null unless it has written one.
+  bool hasReadShared = false;
+  std::vector<llvm::SMRange> ran = {};
+};
+
+struct Outcomes {
+  std::vector<Outcome> all = {};
+  std::optional<Cell> missing = {}; ///< As in Ways.
+  bool isBlocked = false;
+  bool mayWait = false; ///< An undefined value has decided whether it goes on.
+};
+
+struct Offer {
+  enum class Kind { Alone, Action, Write, Read, Call, Answer };
+  Kind kind = Kind::Alone;
+  llvm::StringRef label = {};  ///< It is empty for a step that is taken alone, and if an index is undefined.
+  Datum message = {};          ///< What is written, or the arguments. It is Undefined if the step has failed before.
+  const Type *takes = nullptr; ///< The values that a Read can store, or the parameters of an operation.
+  const Type *gives = nullptr; ///< The result of an operation, if it has one.
+  bool assigns = false;        ///< The operation has an assignment to a variable of its provider.
+  /// It gets the value that is read, the arguments or the result.
+  std::function<Outcomes(const Datum &)> finish = {};
+};
+
+/// A leaf in one state.
+struct Prospect {
+  std::vector<Offer> offers = {};
+  std::optional<Cell> missing = {};
+  bool hasEnded = false, isIdle = false, accepts = true;
+};
+
+/// What a leaf can see of the others.
+struct Scene {
+  std::shared_ptr<Variables> shared;
+  const Surroundings *surroundings = nullptr;
+  bool notesStatements = false;
+};
+
+class Leaf {
+public:
+  virtual ~Leaf() = default;
+  /// It may be ErrorState.
+  virtual Outcome start(const Scene &scene) = 0;
+  virtual Prospect prospectOf(uint32_t state, const Scene &scene) = 0;
+  /// What the rule of rest has to know. Its labels are the leaf's own. With `isSure`, it has only what the leaf gets to
+  /// whatever the values of its variables are.
+  virtual RestProfile profile(bool isSure, const Scene &scene) = 0;
+  /// The states of a process have no thread.
+  virtual bool hasThreads() const { return true; }
+};
+
+/// A component, or a property or observer with data. `hasAccept` says that it accepts only at its marks.
+std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store);
+std::unique_ptr<Leaf> bufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store);
+std::unique_ptr<Leaf> processLeaf(LtsRef lts);
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_LEAVES_H

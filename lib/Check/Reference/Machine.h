@@ -1,0 +1,252 @@
+//===- Machine.h - One component on its way through one step --------------===//
+//
+// This is docs/data.md as code. A machine works on the innermost frame of its thread, again and again, until the step
+// is over or needs a partner. Where the manual leaves a choice, the machine is copied.
+//
+// One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
+// (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), labels and sets (Labels.cpp), names and types
+// (Names.cpp), and what can be told without running (Forms.cpp).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_MACHINE_H
+#define TENON_LIB_CHECK_REFERENCE_MACHINE_H
+
+#include "Definitions.h"
+
+namespace tenon::reference {
+
+class Machine;
+
+/// What a step needs a partner for.
+struct Communication {
+  enum class Kind { Action, Write, Read, Call };
+  Kind kind = Kind::Action;
+  Datum label;                 ///< It is Undefined if one of its indices is.
+  Datum message = {};          ///< The value that is written, or the arguments.
+  const Type *takes = nullptr; ///< The type of the variable that a Read fills.
+};
+
+/// All that can come of running a machine.
+struct Ways {
+  std::vector<Machine> done;    ///< They have finished the step, or have failed in it.
+  std::vector<Machine> waiting; ///< They have got as far as their communication.
+  std::optional<Cell> missing;  ///< The run needs this initial value. If there is one, nothing else counts.
+  bool isBlocked = false;       ///< On some way, it has to wait.
+  bool isIdle = false;          ///< The step begins at an idle place.
+  bool hasStopped = false;      ///< The thread is at STOP.
+  bool accepts = false;         ///< It begins at an `accept`.
+};
+
+/// The variables of other components, which properties and conditions look at.
+class Surroundings {
+public:
+  virtual ~Surroundings() = default;
+  /// The variable at the top of the component that `key` names, such as `t.0`, and the number of that component.
+  virtual std::optional<std::pair<Variable *, uint32_t>> find(llvm::StringRef key, llvm::StringRef name) const = 0;
+};
+
+class Machine {
+public:
+  Machine(const Instance &instance, Thread thread = {}, std::shared_ptr<Variables> shared = nullptr)
+      : thread(std::move(thread)), shared(std::move(shared)), instance(&instance) {}
+
+  /// Gives the thread its variables, and takes it to where its first step begins.
+  void start();
+  /// Runs the next step of the thread up to its communication, or to its end if it has none.
+  Ways step() &&;
+  /// Runs the rest of a step after its communication, which has given it this value.
+  Ways resume(Datum value) const;
+  /// Runs an operation for a caller. Each machine that is done has its result.
+  Ways answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
+  /// Evaluates a condition in one step. Each machine that is done has its result.
+  Ways test(const ast::Expr &condition) &&;
+
+  /// The value of an expression without variables.
+  Datum compute(const ast::Expr &e) const;
+  /// The values that an index takes.
+  std::vector<Datum> valuesOf(const ast::IndexSpec &index) const;
+  /// What a function or an operation does, if it is called within the calls `around`.
+  Effects effectsOf(const ast::FunctionStatement &function,
+                    llvm::ArrayRef<const ast::FunctionStatement *> around = {}) const;
+  /// A variable as its declaration makes it before the first step.
+  Variable initially(const ast::TypeName &type, const ast::Declarator &item) const;
+  /// The types of the parameters of a function or an operation, as those of a record.
+  const Type &parametersOf(const ast::FunctionStatement &function) const;
+  /// Null for `void`.
+  const Type *resultOf(const ast::FunctionStatement &function) const;
+
+  Thread thread;
+  std::shared_ptr<Variables> shared; ///< A write replaces the list, which others may still be looking at.
+  const Surroundings *surroundings = nullptr;
+  /// It knows the value of no variable, and so takes every way that constants leave open.
+  bool isBlind = false;
+  bool notesStatements = false;
+
+  Communication communication; ///< What it waits for.
+  Datum result;                ///< Of answer() and test().
+  bool hasFailed = false;      ///< The step goes to ERROR.
+  bool entersError = false;    ///< The step is complete, and the local process after it is ERROR.
+  /// An undefined value has decided on its way. If it has failed, it `isDoubtful` where that has decided on its
+  /// partner.
+  bool hasGuessed = false, isDoubtful = false;
+  bool hasReadShared = false, hasWrittenShared = false;
+  std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
+
+private:
+  enum class Status { Running, Done, Waiting, Blocked };
+  using Path = llvm::SmallVector<ast::PathStep, 4>;
+  /// A variable or a part of one. It has no value if an index is outside of its array.
+  struct Place {
+    Variable *variable = nullptr;
+    Cell cell = {};
+    const Type *type = nullptr;
+    bool exists = true;
+  };
+
+  // Machine.cpp
+  Ways runAll() &&;
+  void advance();
+  Frame &push(Frame::Node node);
+  void pop();
+  void drop();
+  void yield(Datum value);
+  void note(const Frame &frame);
+  size_t choose(size_t count);
+  bool holds(const Datum &condition);
+  bool waitsUntil(const Datum &condition);
+  Datum fail();
+  bool isAtomic() const;
+  bool isWithinStep() const;
+  bool isIdle() const;
+  bool leadsToStep();
+  bool beginsStep();
+  bool beginsAccess();
+  void endStep();
+  void useMarks();
+  void markDoubts(Ways &ways) const;
+  std::optional<Datum> communicate(Communication wanted);
+
+  // Statements.cpp
+  void run(Frame &frame, const ast::ComponentDefinition &component);
+  void run(Frame &frame, const ast::Statement &statement);
+  void run(Frame &frame, const ast::SimpleStatement &simple);
+  void run(Frame &frame, const ast::Declaration &declaration);
+  void sequence(Frame &frame, llvm::ArrayRef<const ast::Statement *> items);
+  std::optional<bool> decide(Frame &frame, const ast::Expr &condition);
+  void branch(Frame &frame, const ast::IfStatement &statement);
+  void loop(Frame &frame, const ast::LoopStatement &statement);
+  bool goesRound(Frame &frame, const ast::LoopStatement &statement);
+  void select(Frame &frame, const ast::SelectStatement &statement);
+  void jump(const ast::JumpStatement &statement);
+  void claim(Frame &frame, const ast::ClaimStatement &statement);
+  void retest(Ways &ways) const;
+  void when(Frame &frame, const ast::WhenStatement &statement);
+  void idle(Frame &frame, const ast::IdleStatement &statement);
+  void assign(Frame &frame, const ast::SimpleStatement &simple);
+  void send(Frame &frame, const ast::SimpleStatement &simple);
+  void receive(Frame &frame, const ast::SimpleStatement &simple);
+  void act(Frame &frame, const ast::SimpleStatement &simple);
+
+  // Automata.cpp
+  void run(Frame &frame, const ast::LocalProcess &local);
+  void run(Frame &frame, const ast::ProcessBody &body);
+  void run(Frame &frame, const ast::Alternative &alternative);
+  void run(Frame &frame, const ast::Action &action);
+  void goTo(const ast::ReferenceBody &reference);
+  void leaveMarks();
+  void stop();
+  void otherwise(Frame &frame);
+  const ast::Expr *constraintOf(const ast::Action &action) const;
+
+  // Expressions.cpp
+  void evaluate(const ast::Expr &e, const Type *expected = nullptr);
+  void run(Frame &frame, const ast::Expr &e);
+  void read(Frame &frame, const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps);
+  void binary(Frame &frame, const ast::BinaryExpr &e);
+  bool isWithinQuantifier() const;
+  void conditional(Frame &frame, const ast::ConditionalExpr &e);
+  void list(Frame &frame, const ast::ListExpr &e);
+  void quantifier(Frame &frame, const ast::QuantifierExpr &e);
+  void conversion(Frame &frame, const ast::CallExpr &e);
+  void macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e);
+
+  // Calls.cpp
+  void call(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
+  void run(Frame &frame, const ast::FunctionStatement &function);
+  void giveBack(Frame &frame, const ast::ReturnStatement &statement);
+  const Frame *activation() const;
+  bool mayMeetMark() const;
+  void noteBranch(const ast::Expr &condition, const Effects &dependent);
+  void enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
+             llvm::ArrayRef<const ast::Expr *> arguments);
+  llvm::SmallVector<bool, 4> constantsAmong(llvm::ArrayRef<const ast::Expr *> arguments,
+                                            const ast::FunctionStatement &function) const;
+  llvm::SmallVector<const ast::FunctionStatement *, 4> callers() const;
+  const ast::FunctionStatement *functionAt(const ast::LabelElement &callee) const;
+
+  // Labels.cpp
+  void run(Frame &frame, const ast::LabelElement &label);
+  bool standsForSeveral(const ast::IndexSpec &index) const;
+  std::vector<Datum> valuesOf(const ast::LabelPart &part) const;
+  std::vector<Datum> membersOf(const ast::LabelSet &set) const;
+  void expand(llvm::ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const;
+  Datum joined(const Datum &before, const Datum &after) const;
+
+  // Names.cpp
+  Machine inner() const;
+  const Variable *find(llvm::StringRef name, Frame::Sight sight = Frame::Sight::All) const;
+  uint32_t visibleCount() const;
+  const Variable *findShared(llvm::StringRef name) const;
+  static Path pathOf(const ast::LabelElement &place);
+  bool hasIndices(Frame &frame, llvm::ArrayRef<ast::PathStep> steps, size_t first);
+  Place locate(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
+  Place rootOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> &steps, llvm::ArrayRef<Datum> &indices) const;
+  bool isShared(const ast::Identifier &root) const { return !surroundings && !find(root.name); }
+  std::optional<Datum> load(const Place &place);
+  void store(const Place &place, const Datum &value);
+  Datum fitted(const Datum &value, const Type &type);
+  const Type &typeOf(const ast::TypeName &name, llvm::ArrayRef<const ast::Expr *> sizes = {}) const;
+  const Type &namedType(llvm::StringRef name) const;
+  const Type *typeOf(const ast::Expr &e) const;
+  const Type *typeOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps) const;
+
+  // Forms.cpp
+  class EffectFinder;
+  std::optional<Datum> constant(const ast::Expr &e, const Type *expected = nullptr) const;
+  bool isPlain(const ast::Expr &e) const;
+  bool isPlain(const ast::LabelElement &label) const;
+  Effects effectsOf(const ast::Expr &e) const;
+
+  Definitions &file() const { return *instance->file; }
+
+  const Instance *instance;
+  const Machine *outer = nullptr; ///< The machine for which this one computes a constant.
+  Status status = Status::Running;
+  Ways *found = nullptr;
+  std::vector<Machine> *others = nullptr; ///< The copies that have yet to run.
+  llvm::StringSet<> *guesses = nullptr;   ///< The places at which one of them has guessed.
+  std::optional<size_t> decision;         ///< This copy takes another way than the machine that it was made of.
+  std::optional<Datum> received;
+  size_t floor = 0; ///< The frames of the thread up to this one are not its concern.
+
+  bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
+  bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
+  bool hasChosen = false;       ///< It has taken a branch of a `select`.
+  bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
+  bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
+  bool isAnswering = false;     ///< It runs an operation.
+  bool isRetest = false;        ///< It tests the condition of an `assume` once more.
+  bool wantsConstant = false;   ///< It gives up at the first variable.
+  bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
+  llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.
+};
+
+/// The function that a call means within the calls of `callers`, the innermost last. It is null for an operation.
+const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
+                                             llvm::ArrayRef<const ast::FunctionStatement *> callers,
+                                             const Instance &instance);
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_MACHINE_H

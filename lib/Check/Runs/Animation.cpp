@@ -1,0 +1,501 @@
+//===- Animation.cpp - Systems stepped through by hand --------------------===//
+
+#include "tenon/Check/Runs/Animation.h"
+
+#include "Recorder.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Search/ComposedStates.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/DynamicAPInt.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Expected<std::vector<size_t>> Animation::follow(const Run &run) {
+  goBack(0);
+  if (Error problem = beginAs(run))
+    return problem;
+  std::vector<size_t> numbers;
+  size_t number = 0;
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    if (!takeAs(step))
+      return createStringError("step " + std::to_string(number + 1) + " of the run, '" + step.shown() +
+                               "', is not possible");
+    numbers.resize(trace().size(), number++);
+  }
+  return numbers;
+}
+
+namespace {
+
+/// What both kinds of animation have: the steps so far.
+class RecordedAnimation : public Animation {
+public:
+  explicit RecordedAnimation(Recorder start) : recorder(std::move(start)) {}
+
+  void goBack(size_t count) override {
+    recorder.goBack(count);
+    taken.resize(count);
+    watched.resize(std::min(watched.size(), count + 1));
+    erase_if(broken, [&](const Breach &breach) { return breach.steps > count; });
+  }
+  void watch(std::vector<Watcher> given) override {
+    watchers = std::move(given);
+    rewatch();
+  }
+  const std::vector<Breach> &breaches() const override { return broken; }
+  const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
+  const std::vector<Choice> &choices() const override { return taken; }
+  Run run() const override { return recorder.endedBy(ending()); }
+
+  std::string outcome() const override {
+    auto isAtEnd = [](const auto &component) { return component.second == "END"; };
+    switch (ending()) {
+    case Run::Ending::Error:
+      return "ERROR of " + run().culprit;
+    case Run::Ending::Ended:
+      return any_of(states(), isAtEnd) ? "END" : "idle";
+    case Run::Ending::Deadlock:
+      return "deadlock";
+    case Run::Ending::Open:
+      break;
+    }
+    return "";
+  }
+
+protected:
+  virtual Run::Ending ending() const = 0;
+
+  /// Has the watchers begin again, in the present state.
+  void rewatch() {
+    watched.clear();
+    broken.clear();
+    advanceWatchers();
+  }
+
+  /// Has the watchers follow the step that was recorded last, if there is one.
+  void advanceWatchers() {
+    const ConcreteState &now = recorder.state();
+    Watched next{now, {}};
+    for (auto [number, watcher] : enumerate(watchers)) {
+      Watcher::Standing &standing = next.standings.emplace_back();
+      if (watcher.programs && !recorder.run().programs)
+        continue;
+      standing = watched.empty()
+                     ? watcher.begin(now)
+                     : watcher.follow(watched.back().standings[number], watched.back().state, trace().back(), now);
+      if (!watcher.isViolated(standing, now) || std::ranges::count(broken, watcher.name, &Breach::property) != 0)
+        continue;
+      broken.push_back({watcher.name, trace().size(), std::nullopt});
+      if (const Monitor *monitor = watcher.programs ? &*watcher.programs->monitor : nullptr;
+          monitor && monitor->role == Monitor::Role::Invariant)
+        broken.back().condition = conditionOf(*monitor, monitor->program.transitions.front(), recorder);
+    }
+    if (!watchers.empty())
+      watched.push_back(std::move(next));
+  }
+
+  Recorder recorder;
+  std::vector<Choice> taken;
+
+private:
+  struct Watched {
+    ConcreteState state;
+    std::vector<Watcher::Standing> standings;
+  };
+  std::vector<Watcher> watchers;
+  std::vector<Watched> watched; ///< At the beginning, and after each step.
+  std::vector<Breach> broken;
+};
+
+//===----------------------------------------------------------------------===//
+// Transition systems
+//===----------------------------------------------------------------------===//
+
+class NetworkAnimation final : public RecordedAnimation {
+public:
+  NetworkAnimation(const std::shared_ptr<const Network> &source, Lowering *origin)
+      : RecordedAnimation(Recorder(source)), network(*source), lowering(origin), interpreter(network) {}
+
+  std::vector<Move> moves() const override {
+    std::vector<Move> result;
+    for (const Interpreter::Move &move : possibleMoves()) {
+      Move &described = result.emplace_back();
+      described.action = network.table->text(move.label).str();
+      described.hiddenAction = network.hiddenName(move.visibleLabel);
+      for (uint32_t mover : move.movers)
+        if (!providesShared(network.components[mover]))
+          described.movers.push_back(network.components[mover].name);
+      described.leadsToError = isInError(move.target);
+    }
+    return result;
+  }
+
+  Error take(size_t number, StringRef value) override {
+    if (!value.empty())
+      return createStringError("this action takes no value");
+    taken.push_back({number, "", moves()[number]});
+    Interpreter::Move move = possibleMoves()[number];
+    Step step{move.label, move.visibleLabel, move.movers};
+    for (uint32_t mover : move.movers)
+      step.targets.push_back(move.target[mover]);
+    recorder.add(step);
+    advanceWatchers();
+    return Error::success();
+  }
+
+  std::vector<std::pair<std::string, std::string>> states() const override {
+    std::vector<std::pair<std::string, std::string>> result;
+    for (auto [component, state] : zip(network.components, recorder.configuration()))
+      result.emplace_back(component.name, describe(component, state));
+    return result;
+  }
+
+  std::vector<std::pair<std::string, std::string>> statesWithParts() const override {
+    std::vector<std::pair<std::string, std::string>> result;
+    for (auto [component, state] : zip(network.components, recorder.configuration()))
+      result.emplace_back(component.name, describeWithParts(component, state));
+    return result;
+  }
+
+  std::vector<Valuation> values() const override { return {}; }
+  std::vector<Valuation> initialChoices() const override { return {}; }
+  Error setInitial(StringRef, StringRef) override { return createStringError("the system has no variables"); }
+
+private:
+  Run::Ending ending() const override { return endingOf(interpreter.outcome(recorder.configuration())); }
+
+  static std::string describe(const Component &component, StateId state) {
+    return state == ErrorState ? "ERROR" : component.lts->end() == state ? "END" : std::to_string(state);
+  }
+
+  std::string describeWithParts(const Component &component, StateId state) const {
+    constexpr uint64_t MaxStates = 100000; // More take long.
+    std::string text = describe(component, state);
+    if (!lowering || state == ErrorState)
+      return text;
+    if (std::vector<std::string> names = namesOfStates(*component.lts, *lowering); !names.empty())
+      return names[state];
+    std::shared_ptr<const Network> parts = lowering->partsOf(*component.lts);
+    std::optional<ComposedStates> composed =
+        parts ? composedStates(*component.lts, *parts, MaxStates, Budget()) : std::nullopt;
+    if (!composed)
+      return text;
+    const StateId *part = composed->componentStates.data() + state * parts->components.size();
+    for (const Component &inner : parts->components)
+      text +=
+          (&inner == &parts->components.front() ? " (" : ", ") + inner.name + ": " + describeWithParts(inner, *part++);
+    return text + ")";
+  }
+
+  /// In the order of their labels.
+  std::vector<Interpreter::Move> possibleMoves() const {
+    std::vector<Interpreter::Move> result = interpreter.moves(recorder.configuration());
+    stable_sort(result, [&](const Interpreter::Move &a, const Interpreter::Move &b) {
+      return compareLabels(network.table->text(network.labelOf(a.visibleLabel)),
+                           network.table->text(network.labelOf(b.visibleLabel))) < 0;
+    });
+    return result;
+  }
+
+  Error beginAs(const Run &run) override {
+    ArrayRef<Component> own = run.network ? run.partOf(network) : ArrayRef<Component>();
+    if (!run.network || own.size() != network.components.size())
+      return createStringError("the run is not one of these transition systems");
+    offset = static_cast<uint32_t>(own.begin() - run.network->components.data());
+    return Error::success();
+  }
+
+  bool takeAs(const Run::Step &step) override {
+    Configuration target = recorder.configuration();
+    SmallVector<uint32_t, 2> movers;
+    for (auto [mover, state] : zip(step.inNetwork.movers, step.inNetwork.targets))
+      if (mover >= offset && mover - offset < target.size())
+        target[movers.emplace_back(mover - offset)] = state;
+    for (auto [number, move] : enumerate(possibleMoves()))
+      if (move.visibleLabel == step.inNetwork.visibleLabel && move.movers == movers && move.target == target)
+        return !errorToBool(take(number, ""));
+    return movers.empty();
+  }
+
+  const Network &network; ///< The recorder keeps it.
+  Lowering *lowering;
+  Interpreter interpreter;
+  uint32_t offset = 0; ///< Where the components begin in the run that is followed.
+};
+
+//===----------------------------------------------------------------------===//
+// Systems with data
+//===----------------------------------------------------------------------===//
+
+std::optional<Rational> parseNumber(StringRef text) {
+  auto parseInteger = [](StringRef digits) -> std::optional<DynamicAPInt> {
+    bool isNegative = digits.consume_front("-");
+    if (digits.empty() || !all_of(digits, isDigit))
+      return std::nullopt;
+    DynamicAPInt number(0);
+    for (char digit : digits)
+      number = number * 10 + (digit - '0');
+    return isNegative ? -number : number;
+  };
+  auto [whole, fraction] = text.split('/');
+  std::optional<DynamicAPInt> denominator = DynamicAPInt(1);
+  if (!fraction.empty()) {
+    denominator = parseInteger(fraction);
+  } else if (text.contains('.')) {
+    StringRef digits;
+    std::tie(whole, digits) = text.split('.');
+    SmallString<32> joined(whole);
+    joined += digits;
+    for (size_t i = 0; i < digits.size(); ++i)
+      *denominator *= 10;
+    std::optional<DynamicAPInt> numerator = digits.empty() ? std::nullopt : parseInteger(joined);
+    return numerator ? std::optional(Rational(*numerator, *denominator)) : std::nullopt;
+  }
+  std::optional<DynamicAPInt> numerator = parseInteger(whole);
+  if (!numerator || !denominator || *denominator == 0)
+    return std::nullopt;
+  return Rational(*numerator, *denominator);
+}
+
+Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType *enumeration) {
+  text = text.trim();
+  DataValue value{sort, {}};
+  if (sort.kind == SortKind::Array) {
+    StringRef inner = text;
+    if (!inner.consume_front("{") || !inner.consume_back("}"))
+      return createStringError("an array is written {1, 2, ...}");
+    for (StringRef element : split(inner, ',')) {
+      Expected<DataValue> parsed = parseValue(sort.elementSort(), element, enumeration);
+      if (!parsed)
+        return parsed.takeError();
+      value.elements.push_back(parsed->scalar());
+    }
+    if (value.elements.size() != sort.length)
+      return createStringError("the array has " + std::to_string(sort.length) + " elements");
+    return value;
+  }
+  if (enumeration) {
+    std::optional<uint32_t> member = enumeration->find(text.ltrim('\''));
+    if (!member)
+      return createStringError("'" + text.str() + "' is none of " + join(enumeration->members, ", "));
+    value.elements.emplace_back(DynamicAPInt(*member));
+    return value;
+  }
+  if (sort.kind == SortKind::Bool) {
+    if (text != "true" && text != "false")
+      return createStringError("'" + text.str() + "' is neither true nor false");
+    value.elements.emplace_back(DynamicAPInt(text == "true"));
+    return value;
+  }
+  std::optional<Rational> number = parseNumber(text);
+  if (!number)
+    return createStringError("'" + text.str() + "' is no number");
+  if (sort.kind != SortKind::Real && number->denominator != 1)
+    return createStringError("'" + text.str() + "' is no integer");
+  value.elements.push_back(*number);
+  return value;
+}
+
+class ProgramAnimation final : public RecordedAnimation {
+public:
+  ProgramAnimation(const std::shared_ptr<const ProgramSystem> &source, EnablingCondition enabling)
+      : RecordedAnimation(Recorder(source, leastInitialState(*source).values)), system(*source),
+        enabling(std::move(enabling)) {}
+
+  std::vector<Move> moves() const override {
+    std::vector<Move> result;
+    for (const SystemStep &step : possibleSteps())
+      result.push_back(describe(step));
+    return result;
+  }
+
+  Error take(size_t number, StringRef text) override {
+    SystemStep step = possibleSteps()[number];
+    std::vector<DataValue> inputs;
+    for (const StepInput &input : step.inputs)
+      inputs.push_back(leastValue(input.type()));
+    if (isInput(step)) {
+      if (text.empty())
+        return createStringError("a value is needed: " + std::to_string(number + 1) + " VALUE");
+      if (Error problem = parseInputs(step, text).moveInto(inputs))
+        return problem;
+    } else if (!text.empty()) {
+      return createStringError("this action takes no value");
+    }
+    return takeWith(number, step, inputs);
+  }
+
+  std::vector<std::pair<std::string, std::string>> states() const override {
+    std::vector<std::pair<std::string, std::string>> result;
+    for (auto [component, location] : zip(system.components, recorder.state().place))
+      if (!component.isShared)
+        result.emplace_back(component.name, location == ErrorLocation           ? "ERROR"
+                                            : component.locations[location].end ? "END"
+                                                                                : component.locations[location].name);
+    return result;
+  }
+
+  std::vector<Valuation> values() const override { return recorder.values(); }
+
+  std::vector<Valuation> initialChoices() const override {
+    std::vector<Valuation> result;
+    for (auto [variable, value] : zip(system.variables, recorder.run().initialValues))
+      if (!variable.initial)
+        result.push_back(value);
+    return result;
+  }
+
+  Error setInitial(StringRef name, StringRef text) override {
+    auto found = find_if(system.variables, [&](const ProgramVariable &variable) { return variable.name == name; });
+    if (found == system.variables.end())
+      return createStringError("there is no variable '" + name.str() + "'");
+    if (found->initial)
+      return createStringError("'" + name.str() + "' has an initial value");
+    if (!taken.empty())
+      return createStringError("variables are set before the first step; 'reset' goes there");
+    Expected<DataValue> value = parseValue(found->sort, text, found->enumeration.get());
+    if (!value)
+      return value.takeError();
+    std::vector<DataValue> initial = recorder.state().values;
+    initial[static_cast<size_t>(found - system.variables.begin())] = std::move(*value);
+    return beginWith(std::move(initial)) ? Error::success()
+                                         : createStringError("'" + name.str() + "' cannot be " + text.str());
+  }
+
+private:
+  bool beginWith(std::vector<DataValue> initial) {
+    if (!isInitialValuation(system, initial))
+      return false;
+    recorder = Recorder(recorder.run().programs, std::move(initial));
+    rewatch();
+    return true;
+  }
+
+  Run::Ending ending() const override {
+    const Place &place = recorder.state().place;
+    return is_contained(place, ErrorLocation) ? Run::Ending::Error
+           : !possibleSteps().empty()         ? Run::Ending::Open
+           : rest.contains(place)             ? Run::Ending::Ended
+                                              : Run::Ending::Deadlock;
+  }
+
+  Move describe(const SystemStep &step) const {
+    const ConcreteState &now = recorder.state();
+    return {describeStep(system, step),
+            "",
+            moversOf(system, step, now.place),
+            isInput(step),
+            is_contained(step.target, ErrorLocation),
+            step.inputs.empty() ? describeMessage(system, step, messageOf(now, step, {})) : ""};
+  }
+
+  bool isPossible(const SystemStep &step) const {
+    constexpr uint64_t FewValues = 64;
+    const ConcreteState &now = recorder.state();
+    if (countValues(step.inputs) > FewValues)
+      return holdsIn(now, !mentionsInputs(step.guard) ? step.guard : enabling ? enabling(step) : nullptr);
+    bool isFound = false;
+    forEachValue(step.inputs,
+                 [&](ArrayRef<DataValue> inputs) { isFound = isFound || holdsIn(now, step.guard, inputs); });
+    return isFound;
+  }
+
+  std::vector<SystemStep> possibleSteps() const {
+    const Place &place = recorder.state().place;
+    if (is_contained(place, ErrorLocation))
+      return {};
+    std::vector<SystemStep> possible = stepsFrom(system, place);
+    erase_if(possible, [&](const SystemStep &step) { return !isPossible(step); });
+    return possible;
+  }
+
+  /// Whether the user has to choose. A read that fails whatever is sent does not ask.
+  static bool isInput(const SystemStep &step) {
+    return !step.inputs.empty() &&
+           (!step.updates.empty() || mentionsInputs(step.guard) || !is_contained(step.target, ErrorLocation));
+  }
+
+  const NamedType *enumerationOf(const SystemStep &step, size_t input) const {
+    const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+    return action.message ? action.message->scalars[input + (action.kind == ActionKind::Write ? action.sent.size() : 0)]
+                                .named.get()
+                          : nullptr;
+  }
+
+  /// Several values have commas between them. Brackets around them are for the eye.
+  Expected<std::vector<DataValue>> parseInputs(const SystemStep &step, StringRef text) const {
+    SmallVector<StringRef, 4> parts{text};
+    if (transitionAt(system, step.movers.front()).action.message) {
+      parts.clear();
+      SplitString(text, parts, " \t,{}()");
+    }
+    if (parts.size() != step.inputs.size())
+      return createStringError("this action takes " + Twine(step.inputs.size()) +
+                               (step.inputs.size() == 1 ? " value" : " values"));
+    std::vector<DataValue> values;
+    for (auto [i, part] : enumerate(parts))
+      if (Error problem =
+              parseValue(step.inputs[i].name->sort(), part, enumerationOf(step, i)).moveInto(values.emplace_back()))
+        return problem;
+    return values;
+  }
+
+  Error takeWith(size_t number, const SystemStep &step, ArrayRef<DataValue> inputs) {
+    Expected<ConcreteState> after = replayMove(system, recorder.state(), moveOf(system, step, inputs));
+    if (!after)
+      return after.takeError();
+    if (after->place != step.target)
+      return createStringError("with this value it is another of the moves");
+    std::vector<std::string> texts;
+    for (auto [i, value] : enumerate(inputs))
+      texts.push_back(printValue(value, enumerationOf(step, i)));
+    taken.push_back({number, isInput(step) ? join(texts, ", ") : "", describe(step)});
+    recorder.add(step, inputs, std::move(*after));
+    advanceWatchers();
+    return Error::success();
+  }
+
+  Error beginAs(const Run &run) override {
+    std::vector<DataValue> initial;
+    for (const Valuation &valuation : run.initialValues)
+      initial.push_back(valuation.value);
+    if (!run.programs || initial.size() != system.variables.size() || !beginWith(std::move(initial)))
+      return createStringError("the run is not one of these programs");
+    return Error::success();
+  }
+
+  bool takeAs(const Run::Step &wanted) override {
+    ConcreteMove move = wanted.inPrograms;
+    erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
+    for (auto [number, step] : enumerate(possibleSteps()))
+      if (step.movers == move.movers &&
+          !errorToBool(takeWith(number, step, ArrayRef(move.inputs).take_front(step.inputs.size()))))
+        return true;
+    return move.movers.empty();
+  }
+
+  const ProgramSystem &system; ///< The recorder keeps it.
+  PlacesOfRest rest{system};
+  EnablingCondition enabling;
+};
+
+} // namespace
+
+std::unique_ptr<Animation> animate(Network network, Lowering *lowering) {
+  return std::make_unique<NetworkAnimation>(std::make_shared<const Network>(std::move(network)), lowering);
+}
+
+std::unique_ptr<Animation> animate(ProgramSystem system, EnablingCondition enabling) {
+  system.monitor.reset();
+  return std::make_unique<ProgramAnimation>(std::make_shared<const ProgramSystem>(std::move(system)),
+                                            std::move(enabling));
+}
+
+} // namespace tenon

@@ -1,0 +1,148 @@
+//===- Exchange.cpp - Who does what to whom in a step ---------------------===//
+
+#include "tenon/Check/Runs/Exchange.h"
+
+#include "Recorder.h"
+
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Core/Program/MessageText.h"
+#include "tenon/Support/LabelMaps.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A buffer gives away the message at some position only if it has more than so many, so its guard tells the position.
+static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t, uint32_t> buffer,
+                                ConcreteState state) {
+  auto length = find_if(system.variables, [&](const ProgramVariable &one) { return one.component == buffer.first; });
+  Rational &count = state.values[static_cast<size_t>(length - system.variables.begin())].elements.front();
+  uint32_t position = 0;
+  for (count = DynamicAPInt(1); count < *length->high && !holdsIn(state, transitionAt(system, buffer).action.guard);
+       count.numerator += 1)
+    ++position;
+  return position;
+}
+
+/// `or crash` is the place both of these transitions and of the END that they lead to.
+static bool isCrash(const Program &program, const ProgramTransition &transition) {
+  return transition.action.label != LabelTable::Tau && transition.to != ErrorLocation && transition.range.isValid() &&
+         program.locations[transition.to].end && program.locations[transition.to].range.Start == transition.range.Start;
+}
+
+static void describeCommunication(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
+                                  ArrayRef<DataValue> message, Exchange &exchange) {
+  const ProgramTransition &first = transitionAt(system, step.movers.front());
+  bool changesPartner = false;
+  for (auto mover : step.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    if (transition.action.kind == ActionKind::Write)
+      exchange.from = mover.first;
+    if (transition.action.kind != ActionKind::Read)
+      continue;
+    exchange.to = mover.first;
+    exchange.fate = transition.remark.str();
+    changesPartner = !transition.action.stores.empty();
+  }
+  if (first.action.isAccess()) {
+    exchange.kind = changesPartner ? Exchange::Kind::Write : Exchange::Kind::Read;
+    exchange.text = describeStep(system, step);
+    exchange.result = sharedReadsOf(system, step, before);
+    exchange.isHidden = false;
+    return;
+  }
+  // Values that cannot be computed are shown as they are written.
+  MessageText passed =
+      step.delivery == Delivery::Undefined ? MessageText{first.text, {}} : messageTextOf(first.action, message);
+  std::string name = nameOfRule(system.labels->text(first.action.label));
+  exchange.kind = first.action.isOperation() ? Exchange::Kind::Call : Exchange::Kind::Message;
+  exchange.result = passed.result;
+  if (first.action.isOperation()) {
+    exchange.text = name + "(" + passed.values + ")";
+  } else if (exchange.from && programAt(system, *exchange.from).isBuffer) {
+    exchange.text = programAt(system, *exchange.from).name + "?" + passed.values;
+    exchange.position = positionGivenBy(system, step.movers.front(), before);
+  } else {
+    exchange.text = name + (exchange.from ? "!" : "?") + passed.values;
+  }
+}
+
+Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
+                    ArrayRef<DataValue> message) {
+  Exchange exchange;
+  for (auto mover : step.movers)
+    if (!transitionAt(system, mover).isBystander) {
+      exchange.lanes.push_back(mover.first);
+      exchange.transitions.push_back(mover.second);
+    }
+  auto monitor = static_cast<uint32_t>(system.components.size());
+  if (system.monitor && step.target[monitor] == ErrorLocation && before.place[monitor] != ErrorLocation &&
+      !is_contained(exchange.lanes, monitor))
+    exchange.lanes.push_back(monitor);
+  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  exchange.isHidden = binary_search(system.hidden, action.label);
+  if (action.communicates()) {
+    describeCommunication(system, step, before, message, exchange);
+  } else if (action.label == LabelTable::Tau) {
+    exchange.text = describeStep(system, step);
+  } else {
+    exchange.kind = Exchange::Kind::Action;
+    exchange.text = nameOfRule(system.labels->text(action.label));
+    for (auto mover : step.movers)
+      if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
+        exchange.kind = Exchange::Kind::Crash;
+  }
+  return exchange;
+}
+
+std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
+  constexpr size_t KeptPlaces = 1000;
+  const ProgramSystem &system = *run.programs;
+  ConcreteState now{initialPlace(system), {}};
+  for (const Valuation &valuation : run.initialValues)
+    now.values.push_back(valuation.value);
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  std::vector<std::optional<Exchange>> exchanges;
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    std::optional<Exchange> &exchange = exchanges.emplace_back();
+    const ConcreteMove &move = step.inPrograms;
+    if (move.movers.empty())
+      continue;
+    if (stepsAt.size() > KeptPlaces)
+      stepsAt.clear();
+    auto [known, isNew] = stepsAt.try_emplace(now.place);
+    if (isNew)
+      known->second = stepsFrom(system, now.place);
+    for (const SystemStep &candidate : known->second)
+      if (auto after = candidate.movers == move.movers ? successorOf(now, candidate, move.inputs) : std::nullopt) {
+        exchange = exchangeOf(system, candidate, now, messageOf(now, candidate, move.inputs));
+        now = std::move(*after);
+        break;
+      }
+  }
+  return exchanges;
+}
+
+json::Value toJSON(const Exchange &exchange) {
+  static constexpr const char *Kinds[] = {"local", "action", "message", "call", "read", "write", "crash"};
+  json::Object object{{"kind", Kinds[static_cast<size_t>(exchange.kind)]},
+                      {"text", utf8(exchange.text)},
+                      {"lanes", json::Array(exchange.lanes)}};
+  if (!exchange.transitions.empty())
+    object["transitions"] = json::Array(exchange.transitions);
+  if (!exchange.result.empty())
+    object["result"] = utf8(exchange.result);
+  if (exchange.from)
+    object["from"] = *exchange.from;
+  if (exchange.to)
+    object["to"] = *exchange.to;
+  if (!exchange.fate.empty())
+    object["fate"] = exchange.fate;
+  if (exchange.position != 0)
+    object["position"] = exchange.position;
+  if (exchange.isHidden)
+    object["hidden"] = true;
+  return json::Value(std::move(object));
+}
+
+} // namespace tenon

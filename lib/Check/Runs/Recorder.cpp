@@ -1,0 +1,428 @@
+//===- Recorder.cpp - A run in the making ---------------------------------===//
+
+#include "Recorder.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+DataValue valueIn(const ConcreteState &state, ArrayRef<DataValue> inputs, Term term) {
+  return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
+}
+
+bool holdsIn(const ConcreteState &state, Term condition, ArrayRef<DataValue> inputs) {
+  return !condition || valueIn(state, inputs, condition).scalar() != Rational();
+}
+
+std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, ArrayRef<DataValue> inputs) {
+  std::vector<DataValue> message;
+  for (Term value : step.message)
+    message.push_back(valueIn(state, inputs, value));
+  return message;
+}
+
+std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,
+                                         ArrayRef<DataValue> inputs) {
+  if (!holdsIn(state, step.guard, inputs))
+    return std::nullopt;
+  ConcreteState next{step.target, state.values};
+  for (const SystemStep::Update &update : step.updates)
+    next.values[update.variable] = valueIn(state, inputs, update.value);
+  return next;
+}
+
+ConcreteState leastInitialState(const ProgramSystem &system) {
+  ConcreteState state{initialPlace(system), {}};
+  for (const ProgramVariable &variable : system.variables)
+    state.values.push_back(variable.initial ? valueIn(state, {}, variable.initial) : leastValue(variable));
+  return state;
+}
+
+std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from) {
+  std::vector<std::string> names;
+  for (auto mover : step.movers)
+    if (!transitionAt(system, mover).isBystander && !programAt(system, mover.first).isShared)
+      names.push_back(programAt(system, mover.first).name);
+  // A monitor that does not list what happens falls into ERROR without a transition.
+  if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
+      !is_contained(names, system.monitor->program.name))
+    names.push_back(system.monitor->program.name);
+  return names;
+}
+
+bool providesShared(const Component &component) {
+  const ComponentOrigin *origin = component.origin.get();
+  return origin && origin->leaf && origin->system->components[*origin->leaf].isShared;
+}
+
+Recorder::Recorder(std::shared_ptr<const Network> network) : states(network->components.size(), Lts::initial()) {
+  std::shared_ptr<const ProgramSystem> programs;
+  for (auto [number, component] : enumerate(network->components))
+    if (const ComponentOrigin *origin = component.origin.get()) {
+      programs = origin->system;
+      componentOf.resize(origin->leaf ? componentOf.size() + 1 : programs->components.size(), number);
+    }
+  recorded.network = std::move(network);
+  if (!programs || componentOf.size() != programs->components.size())
+    return;
+  recorded.programs = programs;
+  begin(leastInitialState(*programs).values);
+}
+
+Recorder::Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues) {
+  recorded.programs = std::move(programs);
+  begin(std::move(initialValues));
+}
+
+void Recorder::begin(std::vector<DataValue> initialValues) {
+  now = {initialPlace(*recorded.programs), std::move(initialValues)};
+  recorded.initialValues = values();
+  last.reset();
+}
+
+Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const {
+  ArrayRef<ProgramVariable> variables = recorded.programs->variables;
+  const ProgramVariable &variable = variables[id];
+  const Program &owner = programAt(*recorded.programs, variable.component);
+  Valuation result{variable.name, state.values[id], variable.enumeration, owner.isLibrary};
+  result.isScratch = variable.isScratch;
+  if (!owner.isBuffer)
+    return result;
+  result.isInner = variable.name == owner.name + ".twice"; // The step says that it has duplicated its message.
+  VariableId length = id;
+  while (length > 0 && variables[length - 1].component == variable.component)
+    --length;
+  auto count = [](const Rational &number) { return static_cast<size_t>(static_cast<int64_t>(number.numerator)); };
+  result.filled =
+      divideCeil(result.value.elements.size() * count(state.values[length].scalar()), count(*variables[length].high));
+  return result;
+}
+
+std::vector<Valuation> Recorder::values() const {
+  std::vector<Valuation> all;
+  for (VariableId id = 0; recorded.programs && id < now.values.size(); ++id)
+    all.push_back(valuationOf(id, now));
+  return all;
+}
+
+std::string Recorder::nameOf(uint32_t program) const {
+  const Component *component = recorded.network ? &recorded.network->components[componentOf[program]] : nullptr;
+  return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
+}
+
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
+  constexpr size_t FewReads = 4;
+  std::vector<Term> used{step.guard};
+  for (const SystemStep::Update &update : step.updates)
+    used.push_back(update.value);
+  SetVector<std::string, std::vector<std::string>, std::set<std::string>> reads;
+  for (Term term : used)
+    for (Term part : subtermsOf(term)) {
+      Term whole = part->op() == TermOp::Select ? part->operand(0) : part;
+      if (whole->op() != TermOp::Variable || part->sort().kind == SortKind::Array || mentionsInputs(part) ||
+          !system.variables[whole->variable()].isShared)
+        continue;
+      const ProgramVariable &variable = system.variables[whole->variable()];
+      std::string name = variable.name;
+      if (whole != part) {
+        DataValue index = valueIn(state, {}, part->operand(1));
+        if (index.scalar().numerator < 0 || index.scalar().numerator >= static_cast<int64_t>(variable.sort.length))
+          continue;
+        name += "[" + printValue(index) + "]";
+      }
+      reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.enumeration.get()));
+    }
+  return join(reads.getArrayRef().take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
+}
+
+/// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
+/// those that change or that it assigns on every path.
+void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described) {
+  const ProgramSystem &system = *recorded.programs;
+  described.inPrograms = moveOf(system, step, inputs);
+  described.text = describeMessage(system, step, messageOf(now, step, inputs));
+  if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
+    std::string reads = sharedReadsOf(system, step, now);
+    described.text = describeStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
+  }
+  if (transitionAt(system, step.movers.front()).action.isAccess())
+    described.hiddenAction.clear();
+  std::set<VariableId> set;
+  for (auto mover : step.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    const Program &program = programAt(system, mover.first);
+    if (transition.range.isValid() && !program.isShared)
+      described.statements.push_back(
+          {nameOf(mover.first),
+           {transition.range},
+           program.isLibrary || program.isBuffer || mover.first == system.components.size()});
+    for (const ProgramAction::Store &store : transition.action.stores)
+      if (!step.updates.empty() && !system.variables[store.variable].isScratch &&
+          (!transition.action.isCompound || now.values[store.variable] != after.values[store.variable] ||
+           !is_contained(variablesOf(store.value), store.variable)))
+        set.insert(store.variable);
+  }
+  for (VariableId id : set)
+    described.values.push_back(valuationOf(id, after));
+  for (auto [program, location] : enumerate(after.place))
+    if (location != now.place[program])
+      described.arrivals.emplace_back(program, location);
+  last = {step, inputs, std::exchange(now, std::move(after))};
+}
+
+void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after) {
+  Run::Step &described = recorded.trace.emplace_back();
+  described.action = describeStep(*recorded.programs, step);
+  described.movers = moversOf(*recorded.programs, step, now.place);
+  describe(step, inputs, std::move(after), described);
+}
+
+void Recorder::add(const Step &step) {
+  const Network &network = *recorded.network;
+  Run::Step &described = recorded.trace.emplace_back();
+  described.action = network.table->text(step.label).str();
+  described.hiddenAction = network.hiddenName(step.visibleLabel);
+  Step &own = described.inNetwork = {step.label, step.visibleLabel, {}};
+  assert(step.targets.size() >= step.movers.size() && "a search says where its movers go");
+  for (auto [mover, target] : zip(step.movers, step.targets))
+    if (mover < states.size()) {
+      own.movers.push_back(mover);
+      own.targets.push_back(target);
+      if (!providesShared(network.components[mover]))
+        described.movers.push_back(network.components[mover].name);
+    }
+  // What is known so far stays true if the programs cannot follow, as when one of them begins in ERROR.
+  if (recorded.programs && !takeInPrograms(own, described))
+    recorded.programs = nullptr;
+  for (auto [mover, target] : zip(own.movers, own.targets))
+    states[mover] = target;
+}
+
+bool Recorder::standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const {
+  const ProgramSystem &system = *recorded.programs;
+  if (is_contained(state.place, ErrorLocation))
+    return false;
+  if (meaning.locations.empty())
+    return stepsFrom(system, state.place).empty() && PlacesOfRest(system).contains(state.place);
+  for (auto [i, location] : enumerate(meaning.locations)) {
+    size_t leaf = origin.leaf.value_or(i);
+    ArrayRef<ProgramLocation> all = system.components[leaf].locations;
+    if (state.place[leaf] != location && !(all[location].end && all[state.place[leaf]].end))
+      return false;
+  }
+  for (auto [i, value] : enumerate(meaning.values))
+    if (value && value->elements != state.values[origin.firstVariable + i].elements)
+      return false;
+  return true;
+}
+
+/// Takes the step of the programs that a step of the network stands for. The states before and after it are known, so
+/// any step between them that has the label is what happened.
+bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
+  constexpr size_t KeptPlaces = 1000;
+  const ProgramSystem &system = *recorded.programs;
+  if (is_contained(now.place, ErrorLocation))
+    return false;
+  SmallVector<std::pair<const ComponentOrigin *, StateMeaning>, 2> targets;
+  SmallVector<const ComponentOrigin *, 1> failing;
+  for (auto [mover, target] : zip(step.movers, step.targets)) {
+    const ComponentOrigin *origin = recorded.network->components[mover].origin.get();
+    if (origin && target == ErrorState)
+      failing.push_back(origin);
+    else if (origin)
+      targets.emplace_back(origin, origin->meaningOf(target));
+    if (!origin || target == ErrorState || !origin->meaningOf(states[mover]).isChoosing)
+      continue;
+    for (auto [i, value] : enumerate(targets.back().second.values))
+      if (size_t id = origin->firstVariable + i; value)
+        recorded.initialValues[id].value = now.values[id] = *value;
+    described.text = InitialChoiceText;
+    return true;
+  }
+  if (targets.empty() && failing.empty())
+    return true;
+
+  if (stepsAt.size() > KeptPlaces)
+    stepsAt.clear();
+  auto [known, isNew] = stepsAt.try_emplace(now.place);
+  if (isNew)
+    known->second = stepsFrom(system, now.place);
+  std::string wanted = nameOfRule(system.labels->text(step.visibleLabel));
+  const auto &named = recorded.network->components[componentOf.front()].origin->moversOf;
+  auto mayMove = [&](auto mover) {
+    if (auto movers = named.find(step.visibleLabel); movers != named.end())
+      return is_contained(movers->second, mover.first);
+    return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
+  };
+  // In the programs, only one fails, and all others stay where they are.
+  auto arrives = [&](const ComponentOrigin *culprit, const ConcreteState &after) {
+    if (culprit)
+      return culprit->leaf ? after.place[*culprit->leaf] == ErrorLocation : isViolation(system, after.place);
+    return all_of(targets, [&](const auto &target) { return standsFor(*target.first, target.second, after); });
+  };
+  if (failing.empty())
+    failing.push_back(nullptr);
+  for (const ComponentOrigin *culprit : failing)
+    for (const SystemStep &candidate : known->second) {
+      const ProgramAction &action = transitionAt(system, candidate.movers.front()).action;
+      if (!all_of(candidate.movers, mayMove))
+        continue;
+      bool isTaken = false;
+      forEachValue(candidate.inputs, [&](ArrayRef<DataValue> inputs) {
+        std::optional<ConcreteState> after = isTaken ? std::nullopt : successorOf(now, candidate, inputs);
+        if (!after || !arrives(culprit, *after))
+          return;
+        LabelId label = valueLabel(*system.labels, action, messageOf(now, candidate, inputs), candidate.delivery);
+        isTaken = nameOfRule(system.labels->text(label)) == wanted ||
+                  (step.visibleLabel == LabelTable::Tau && system.visible(action.label) == LabelTable::Tau);
+        if (isTaken)
+          describe(candidate, inputs, std::move(*after), described);
+      });
+      if (!isTaken)
+        continue;
+      // What is written to the environment is in no variable, so only the label has the value.
+      bool isReceived = any_of(drop_begin(candidate.movers),
+                               [&](auto mover) { return transitionAt(system, mover).action.kind == ActionKind::Read; });
+      if (described.text.empty() && (isReceived || !described.values.empty() || candidate.message.empty()))
+        described.text = describeStep(system, candidate);
+      if (described.text == described.action)
+        described.text.clear();
+      if (uint32_t whole = componentOf.front(); !recorded.network->components[whole].origin->leaf) {
+        erase(described.movers, recorded.network->components[whole].name);
+        append_range(described.movers, moversOf(system, candidate, last->before.place));
+      }
+      return true;
+    }
+  return false;
+}
+
+void Recorder::goBack(size_t steps) {
+  if (steps == recorded.trace.size())
+    return;
+  std::vector<Run::Step> kept = std::exchange(recorded.trace, {});
+  kept.resize(steps);
+  if (recorded.network) {
+    *this = Recorder(recorded.network);
+    for (const Run::Step &step : kept)
+      add(step.inNetwork);
+    return;
+  }
+  std::vector<DataValue> initial;
+  for (const Valuation &valuation : recorded.initialValues)
+    initial.push_back(valuation.value);
+  begin(std::move(initial));
+  for (const Run::Step &step : kept)
+    now = cantFail(replayMove(*recorded.programs, now, step.inPrograms));
+  recorded.trace = std::move(kept);
+}
+
+std::optional<Run::Failure> Recorder::failure() const {
+  if (!recorded.programs || !last)
+    return std::nullopt;
+  const ProgramSystem &system = *recorded.programs;
+  for (auto mover : last->step.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    if (mover.first == system.components.size() || now.place[mover.first] != ErrorLocation ||
+        !transition.range.isValid())
+      continue;
+    std::vector<DataValue> message = messageOf(last->before, last->step, last->inputs);
+    size_t sent = transition.action.kind == ActionKind::Write ? transition.action.sent.size() : 0;
+    return failureOf(system, transition, last->before, ArrayRef(message).drop_front(std::min(sent, message.size())));
+  }
+  return std::nullopt;
+}
+
+/// A step that fails in the provider of shared variables is the fault of the component whose statement it is.
+static std::optional<uint32_t> userOfFailedProvider(const ProgramSystem &system, const SystemStep &step) {
+  for (auto provider : step.movers)
+    if (programAt(system, provider.first).isShared && step.target[provider.first] == ErrorLocation)
+      for (auto user : step.movers)
+        if (transitionAt(system, user).range.Start == transitionAt(system, provider).range.Start)
+          return user.first;
+  return std::nullopt;
+}
+
+Run Recorder::endedBy(Run::Ending ending) const {
+  Run run = recorded;
+  run.ending = ending;
+  if (ending == Run::Ending::Deadlock)
+    run.leaves = run.programs ? leavesAt(*run.programs, now, [&](uint32_t program) { return nameOf(program); })
+                              : leavesAt(*run.network, states);
+  if (ending != Run::Ending::Error)
+    return run;
+  run.failure = failure();
+  if (std::optional<uint32_t> user =
+          last && run.programs ? userOfFailedProvider(*run.programs, last->step) : std::nullopt)
+    run.culprit = nameOf(*user);
+  else if (run.network)
+    run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
+  else
+    run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or the monitor.
+  return run;
+}
+
+Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  Recorder recorder(std::move(network));
+  for (const Step &step : concat<const Step>(trace, cycle))
+    recorder.add(step);
+  bool goesOn = any_of(cycle, [](const Step &step) { return !step.movers.empty(); });
+  ReplayOutcome outcome =
+      goesOn ? ReplayOutcome::Running : Interpreter(*recorder.run().network).outcome(recorder.configuration());
+  Run run = recorder.endedBy(endingOf(outcome));
+  std::move(run.trace.begin() + std::ssize(trace), run.trace.end(), std::back_inserter(run.cycle));
+  run.trace.resize(trace.size());
+  return run;
+}
+
+Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string> stuck) {
+  Run run = runOf(network, lasso.prefix.steps, lasso.cycle);
+  Recorder recorder(run.network);
+  for (const Step &step : lasso.prefix.steps)
+    recorder.add(step);
+  run.leaves.clear();
+  for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
+    bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
+    // The END of a component that has crashed stands at `or crash`, which is no way out.
+    bool isCrash = run.programs && any_of(run.programs->components, [&](const Program &program) {
+                     return !leaf.statement.empty() && !program.locations.empty() && program.locations.back().end &&
+                            program.locations.back().range.Start == leaf.source.range.Start;
+                   });
+    if (!is_contained(stuck, leaf.name) || (isCrash && !spins) ||
+        (spins && !run.leaves.empty() && run.leaves.back().name == leaf.name))
+      continue;
+    if (spins)
+      describeSpin(leaf, run.cycle);
+    run.leaves.push_back(std::move(leaf));
+  }
+  return run;
+}
+
+Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  return runOf(std::make_shared<const Network>(network), trace, cycle);
+}
+
+Run runOf(const ProgramSystem &system, const ProgramRun &run) {
+  Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values);
+  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))
+    recorder.add(step, move.inputs, replayed.after);
+  return recorder.endedBy(run.replay.problem       ? Run::Ending::Open
+                          : run.replay.isViolation ? Run::Ending::Error
+                                                   : Run::Ending::Deadlock);
+}
+
+Run::Ending endingOf(ReplayOutcome outcome) {
+  return outcome == ReplayOutcome::Error        ? Run::Ending::Error
+         : outcome == ReplayOutcome::Deadlock   ? Run::Ending::Deadlock
+         : outcome == ReplayOutcome::Terminated ? Run::Ending::Ended
+                                                : Run::Ending::Open;
+}
+
+} // namespace tenon

@@ -1,0 +1,94 @@
+//===- Recorder.h - A run in the making -----------------------------------===//
+
+#ifndef TENON_LIB_CHECK_RUNS_RECORDER_H
+#define TENON_LIB_CHECK_RUNS_RECORDER_H
+
+#include "tenon/Check/Runs/Run.h"
+#include "tenon/Core/Search/Interpreter.h"
+#include "tenon/Lower/FiniteProgram.h"
+
+namespace tenon {
+
+/// The value of a term of a step, in the state before it.
+DataValue valueIn(const ConcreteState &state, llvm::ArrayRef<DataValue> inputs, Term term);
+/// A null condition holds.
+bool holdsIn(const ConcreteState &state, Term condition, llvm::ArrayRef<DataValue> inputs = {});
+std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, llvm::ArrayRef<DataValue> inputs);
+/// The state after a step, or nothing if its guard does not hold.
+std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,
+                                         llvm::ArrayRef<DataValue> inputs);
+/// The state in which each variable without an initializer has the value nearest to zero.
+ConcreteState leastInitialState(const ProgramSystem &system);
+/// The names of those who take part in a step from this place.
+std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
+/// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);
+
+/// Takes steps and writes down what they do. Searches and people make their runs with it, so both read alike.
+class Recorder {
+public:
+  explicit Recorder(std::shared_ptr<const Network> network);
+  Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues);
+
+  /// Adds a possible step of the network.
+  void add(const Step &step);
+  /// Adds a possible step of the programs, if there is no network.
+  void add(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after);
+  /// Forgets all but the first steps, in time linear in their number.
+  void goBack(size_t steps);
+
+  const Run &run() const { return recorded; }
+  const Configuration &configuration() const { return states; }
+  const ConcreteState &state() const { return now; }
+  std::vector<Valuation> values() const;
+  /// The run so far, with what there is to say if it ends in this way.
+  Run endedBy(Run::Ending ending) const;
+
+private:
+  /// A step of the programs with its values.
+  struct Taken {
+    SystemStep step;
+    std::vector<DataValue> inputs;
+    ConcreteState before;
+  };
+
+  void begin(std::vector<DataValue> initialValues);
+  Valuation valuationOf(VariableId id, const ConcreteState &state) const;
+  void describe(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described);
+  bool takeInPrograms(const Step &step, Run::Step &described);
+  bool standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const;
+  std::string nameOf(uint32_t program) const;
+  std::optional<Run::Failure> failure() const;
+
+  Run recorded;
+  Configuration states;
+  ConcreteState now;
+  std::optional<Taken> last;
+  std::vector<uint32_t> componentOf; ///< For each program, the component of the network that it is in.
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+};
+
+/// What a constraint of the monitor of an invariant or a target, which can be taken now, says about the recorder's
+/// state.
+Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
+
+Run::Ending endingOf(ReplayOutcome outcome);
+
+/// How the leaves stand in a state without steps.
+std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states);
+std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
+                                llvm::function_ref<std::string(uint32_t)> nameOf);
+
+/// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
+void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
+
+/// Why a transition has gone to ERROR in this state, given the values that it has received.
+Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
+                       llvm::ArrayRef<DataValue> received);
+
+/// Whether it is the provider of shared variables, which people are not shown.
+bool providesShared(const Component &component);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_RUNS_RECORDER_H

@@ -1,0 +1,202 @@
+//===- Run.cpp - Runs in words --------------------------------------------===//
+
+#include "tenon/Check/Runs/Run.h"
+
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Support/LabelSets.h"
+#include "tenon/Support/PlacedDiagnostic.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/SourceMgr.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
+  std::vector<std::string> parts;
+  for (Valuation value : values) {
+    if (value.filled == 0U || value.isScratch || (value.isInner && !withInner))
+      continue;
+    value.value.elements.resize(value.filled.value_or(value.value.elements.size()));
+    parts.push_back(value.variable + " = " + value.text());
+  }
+  return parts;
+}
+
+std::string SourcePlace::text() const {
+  return line == 0 ? "" : (isIncluded ? sys::path::filename(file).str() + ":" : "line ") + std::to_string(line);
+}
+
+std::string Run::Step::lines() const {
+  bool onlyInner = all_of(statements, std::mem_fn(&Statement::isInner));
+  std::vector<std::string> places;
+  bool isIncluded = false;
+  for (const Statement &statement : ArrayRef(statements).take_front(onlyInner ? 1 : statements.size()))
+    if ((onlyInner || !statement.isInner) && statement.source.line != 0 &&
+        !is_contained(places, statement.source.text())) {
+      places.push_back(statement.source.text());
+      isIncluded |= statement.source.isIncluded;
+    }
+  if (isIncluded || places.size() < 2)
+    return join(places, ", ");
+  return "lines " + join(map_range(places, [](StringRef place) { return place.split(' ').second; }), ", ");
+}
+
+ArrayRef<Component> Run::partOf(const Network &system) const {
+  ArrayRef<Component> all = network->components;
+  const auto *own = std::find_end(all.begin(), all.end(), system.components.begin(), system.components.end(),
+                                  [](const Component &a, const Component &b) { return a.name == b.name; });
+  if (own != all.end())
+    return {own, system.components.size()};
+  const auto *whole = find_if(all, [&](const Component &component) { return component.name == system.name; });
+  return whole == all.end() ? all : ArrayRef(*whole);
+}
+
+static std::string atPlace(const SourcePlace &place) {
+  return place.line == 0 ? "" : " at " + place.text();
+}
+
+static std::string describeFailure(const Run::Failure &failure) {
+  using Kind = FailureCauses::Kind;
+  std::string what = failure.kind == Kind::Assertion    ? "assertion failed"
+                     : failure.kind == Kind::OutOfRange ? "value out of range"
+                     : failure.kind == Kind::Undefined  ? "undefined value"
+                                                        : "ERROR is reached";
+  return what + atPlace(failure.source) + ": `" + failure.statement + "`" + (failure.detail.empty() ? "" : "; ") +
+         failure.detail;
+}
+
+static std::string describeLeaf(const Run::Leaf &leaf) {
+  constexpr size_t MaxWidth = 60, FewOffers = 3;
+  if (leaf.standing == Run::Leaf::Standing::Spins)
+    return "spins" + atPlace(leaf.source) + " in " + (leaf.statement.empty() ? leaf.state : "`" + leaf.statement + "`");
+  if (!leaf.statement.empty())
+    return "waits" + atPlace(leaf.source) + " in `" + leaf.statement + "` for " + leaf.obstacle;
+  std::string where = atPlace(leaf.source) +
+                      (leaf.state.empty() || leaf.state == "STOP" || leaf.state == "Stop" ? "" : " in " + leaf.state);
+  if (leaf.standing == Run::Leaf::Standing::Stopped)
+    return "has stopped" + where;
+  // A few actions are spelled as the steps are.
+  std::string offers = leaf.offers.size() > FewOffers ? compactSet(leaf.offers)
+                       : leaf.offers.size() == 1      ? leaf.offers.front()
+                                                      : "{" + join(leaf.offers, ", ") + "}";
+  if (size_t cut = offers.rfind(", ", MaxWidth); offers.size() > MaxWidth && cut != std::string::npos)
+    offers = offers.substr(0, cut) + ", ...}";
+  return "waits" + where + " for " + offers;
+}
+
+std::string Run::Condition::describe() const {
+  std::string with = join(describeValues(values, /*withInner=*/true), ", ");
+  return "`" + text + "`" + atPlace(source) +
+         (outcome == Outcome::Holds   ? " is true"
+          : outcome == Outcome::Fails ? " is false"
+                                      : " divides by 0 or has an index out of bounds") +
+         (with.empty() ? "" : ", with " + with);
+}
+
+std::vector<std::string> Run::describeEnding(bool complete) const {
+  constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
+  if (failure)
+    return {describeFailure(*failure)};
+  if (condition)
+    return {condition->describe()};
+  if (ending == Ending::Ended && leaves.empty())
+    return {"the run has ended, and that is no deadlock"};
+  if (leaves.empty())
+    return {};
+  std::vector<const Leaf *> stuck;
+  std::vector<std::string> lines{ending == Ending::Deadlock ? "in the deadlock:" : "stuck for ever:"}, ended, idle;
+  for (const Leaf &leaf : leaves)
+    if (leaf.standing == Leaf::Standing::Ended || leaf.standing == Leaf::Standing::Idle)
+      (leaf.standing == Leaf::Standing::Ended ? ended : idle).push_back(shown(leaf.name));
+    else
+      stuck.push_back(&leaf);
+  auto shorten = [&](auto &list) {
+    size_t more = complete || list.size() <= FewLeaves + 1 ? 0 : list.size() - FewLeaves;
+    list.resize(list.size() - more);
+    return more == 0 ? "" : "and " + std::to_string(more) + " more";
+  };
+  std::string more = shorten(stuck);
+  size_t width = 0;
+  for (const Leaf *leaf : stuck)
+    width = std::max(width, std::min(shown(leaf->name).size(), MaxNameWidth));
+  for (const Leaf *leaf : stuck) {
+    std::string name = shown(leaf->name);
+    name.resize(std::max(width, name.size()), ' ');
+    lines.push_back("  " + name + "  " + describeLeaf(*leaf));
+  }
+  if (!more.empty())
+    lines.push_back("  " + more + " (--verbose shows all)");
+  for (auto [title, names] : {std::pair("  ended: ", &ended), std::pair("  idle: ", &idle)})
+    if (more = shorten(*names); !names->empty())
+      lines.push_back(title + join(*names, ", ") + (more.empty() ? "" : " ") + more);
+  return lines;
+}
+
+void locate(SourcePlace &place, Lowering &lowering) {
+  const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
+  if (!place.range.isValid() || place.line != 0)
+    return;
+  PlacedDiagnostic found = placed(sources, {Severity::Error, {place.range.Start, place.range.Start}, {}, {}});
+  place.file = found.file;
+  place.line = found.begin.line;
+  place.isIncluded = sources.FindBufferContainingLoc(place.range.Start) != sources.getMainFileID();
+}
+
+void locate(Run::Step &step, Lowering &lowering) {
+  for (Run::Statement &statement : step.statements)
+    locate(statement.source, lowering);
+}
+
+/// A function of the library has its variables in the component that calls it, so only their place tells them apart.
+static void markInnerVariables(Run &run, Lowering &lowering) {
+  StringSet<> inner;
+  for (const ProgramVariable &variable : run.programs->variables) {
+    SourcePlace place{variable.range};
+    locate(place, lowering);
+    if (place.isIncluded && place.file.starts_with('<'))
+      inner.insert(variable.name);
+  }
+  auto mark = [&](MutableArrayRef<Valuation> values) {
+    for (Valuation &value : values)
+      value.isInner |= inner.contains(value.variable);
+  };
+  mark(run.initialValues);
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
+    mark(step.values);
+}
+
+void locate(ArrayRef<Run *> runs, Lowering &lowering) {
+  constexpr size_t MaxNamedStates = 100'000;
+  StringMap<std::vector<WrittenState>> processes;
+  Budget::Limit limit = lowering.limit();
+  for (Run *run : runs) {
+    for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
+      locate(step, lowering);
+    if (run->programs)
+      markInnerVariables(*run, lowering);
+    if (run->failure)
+      locate(run->failure->source, lowering);
+    if (run->condition)
+      locate(run->condition->source, lowering);
+    // A property lets everything happen.
+    erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
+    for (Run::Leaf &leaf : run->leaves) {
+      if (!leaf.process.empty()) {
+        auto [states, isNew] = processes.try_emplace(leaf.process);
+        if (isNew && leaf.stateCount <= MaxNamedStates)
+          states->second = writtenStates(leaf.process, leaf.stateCount, lowering);
+        bool isNamed = states->second.size() == leaf.stateCount;
+        leaf.state = isNamed ? states->second[leaf.number].local : "state " + std::to_string(leaf.number);
+        leaf.source.range = isNamed ? states->second[leaf.number].range : SMRange();
+      }
+      locate(leaf.source, lowering);
+    }
+  }
+  lowering.setLimit(limit);
+}
+
+} // namespace tenon

@@ -1,0 +1,602 @@
+//===- StateSpace.cpp - The states of any system, on demand ---------------===//
+
+#include "tenon/Check/Runs/StateSpace.h"
+
+#include "Recorder.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <deque>
+#include <map>
+#include <random>
+#include <set>
+#include <unordered_map>
+
+using namespace llvm;
+
+namespace tenon {
+
+ArrayRef<StateSpace::Edge> StateSpace::edges(StateId state) {
+  if (state >= known.size())
+    known.resize(state + size_t(1));
+  if (!known[state]) {
+    scratch.clear();
+    expand(state, scratch);
+    known[state] = ArrayRef(scratch).copy(arena);
+    work += scratch.size() + 1;
+  }
+  return *known[state];
+}
+
+namespace {
+
+/// The last number of a configuration is the state of the property, which only follows.
+class NetworkSpace final : public StateSpace {
+public:
+  NetworkSpace(Network source, LtsRef property, bool showsHidden)
+      : network(std::move(source)), property(std::move(property)), showsHidden(showsHidden) {
+    labels = network.table;
+    for (const Component &component : network.components) {
+      const Alphabet &alphabet = component.lts->alphabet();
+      std::vector<bool> isUsed(alphabet.size() + 1);
+      for (StateId state = 0; state < component.lts->stateCount(); ++state)
+        for (const Transition &transition : component.lts->successors(state))
+          isUsed[transition.action] = true;
+      for (Action action = 1; action <= alphabet.size(); ++action) {
+        if (!isUsed[action] && network.labelOf(alphabet.label(action)) != LabelTable::Tau)
+          blocked.insert(network.labelOf(alphabet.label(action)));
+        if (LabelId label = network.labelOf(alphabet.label(action)); label != LabelTable::Tau)
+          ++partners[label];
+        if (network.visible(alphabet.label(action)) == LabelTable::Tau)
+          hidden.insert(network.labelOf(alphabet.label(action)));
+      }
+      work += 4 * uint64_t(alphabet.size()) + component.lts->transitionCount();
+    }
+    numberOf(Configuration(network.components.size() + 1));
+  }
+
+private:
+  StateId numberOf(const Configuration &c) {
+    if (isInError(c))
+      return ErrorState;
+    auto [entry, isNew] =
+        numbers.try_emplace({reinterpret_cast<const char *>(c.data()), c.size() * sizeof(StateId)}, keys.size());
+    if (isNew)
+      keys.push_back(entry->getKeyData());
+    return entry->second;
+  }
+
+  Configuration configurationOf(StateId state) const {
+    Configuration c(network.components.size() + 1);
+    std::memcpy(c.data(), keys[state], c.size() * sizeof(StateId));
+    return c;
+  }
+
+  void expand(StateId state, std::vector<Edge> &found) override {
+    Configuration c = configurationOf(state);
+    StateId watcher = c.back();
+    c.pop_back();
+    std::vector<Interpreter::Move> moves = interpreter.moves(c);
+    work += (moves.size() + 1) * (c.size() / 6);
+    // The numbers of labels differ between versions of a model, so the edges go by components and their alphabets.
+    SmallVector<std::tuple<uint32_t, Action, size_t>, 32> order;
+    for (auto [i, move] : enumerate(moves)) {
+      const Alphabet &alphabet = network.components[move.movers.front()].lts->alphabet();
+      order.emplace_back(move.movers.front(), alphabet.find(move.visibleLabel).value_or(TauAction), i);
+    }
+    llvm::sort(order);
+    for (const auto &place : order) {
+      Interpreter::Move &move = moves[std::get<2>(place)];
+      move.target.push_back(watcher);
+      if (std::optional<Action> action =
+              property && move.label != LabelTable::Tau ? property->alphabet().find(move.label) : std::nullopt)
+        for (const Transition &transition : property->successors(watcher, *action))
+          move.target.back() = transition.target;
+      LabelId label = showsHidden ? network.labelOf(move.visibleLabel) : move.label;
+      found.push_back({label, label, numberOf(move.target)});
+    }
+  }
+
+  bool mayRest(StateId state) override {
+    return interpreter.outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
+  }
+
+  Network network;
+  Interpreter interpreter{network};
+  LtsRef property;
+  bool showsHidden;
+  StringMap<StateId, BumpPtrAllocator> numbers;
+  std::vector<const char *> keys;
+};
+
+/// State 0 chooses the initial values.
+class DataSpace final : public StateSpace {
+public:
+  DataSpace(ProgramSystem source, const SpaceOptions &options)
+      : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores) {
+    labels = system.labels;
+    findRoles();
+    for (const Rational &number : options.numbers)
+      for (int64_t step : {-1, 0, 1}) {
+        samples.emplace(number.numerator / number.denominator + step);
+        // Terms hold `x - 4` as a sum with -4, and its sign changes at 4.
+        samples.emplace(abs(number.numerator) / number.denominator + step);
+      }
+    for (bool isAllowed : {false, true})
+      for (const ProgramTransition &t :
+           system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
+        if (!isAllowed && t.action.label != LabelTable::Tau)
+          blocked.insert(t.action.label);
+        else if (t.to != ErrorLocation)
+          blocked.erase(t.action.label);
+    bool isClosed = all_of(system.variables, FiniteStates::domainOf);
+    for (const Program &component : system.components) {
+      for (LabelId label : concat<const LabelId>(component.channels, component.events))
+        ++partners[label];
+      work += 8 * EdgeWork * component.transitions.size();
+    }
+    for (const Program &component : system.components)
+      for (const ProgramTransition &t : component.transitions)
+        isClosed &= countValues(t.action.inputs) <= FewValues || count_if(system.components, [&](const Program &p) {
+                                                                   return binary_search(p.channels, t.action.label);
+                                                                 }) > 1;
+    if (isClosed && packed.emplace(system).initialCount() <= FewValues * FewValues)
+      return;
+    packed.reset();
+    for (const Program &component : system.components)
+      live.push_back(liveVariables(component, system.variables.size()));
+    for (const ProgramTransition &t :
+         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
+      for (VariableId id : t.action.variablesRead())
+        watched.insert(id);
+  }
+
+  uint64_t resting(StateId state) const override {
+    uint64_t bits = 0;
+    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+      if (component.locations[location].end || component.locations[location].idle)
+        bits |= bit;
+    return bits;
+  }
+
+  bool isQuiescent(StateId state) const override {
+    uint64_t busy = 0;
+    for (Place place = placeOf(state); auto [component, location, bit] : zip(system.components, place, bitOf))
+      busy |= location == component.initial ? 0 : bit;
+    return (busy & ~resting(state)) == 0;
+  }
+
+  size_t unvisited() const override {
+    size_t count = 0;
+    for (const BitVector &own : visited)
+      count += own.size() - own.count();
+    return count;
+  }
+
+  uint64_t changedProviders(StateId one, StateId other) const override {
+    if (!packed)
+      return UINT64_MAX;
+    uint64_t bits = 0;
+    auto rowOf = [&](StateId state) { return state == 0 ? firstRow : packed->row(state - 1); };
+    for (VariableId id : changedIn(rowOf(one), rowOf(other)))
+      bits |= providerBit[system.variables[id].component];
+    return bits;
+  }
+
+  bool isBack(size_t provider, StateId state) override {
+    auto number = static_cast<uint32_t>(find(providerBit, uint64_t(1) << provider) - providerBit.begin());
+    return !packed || std::ranges::includes(offersOf(number, packed->row(state - 1)), offersOf(number, firstRow));
+  }
+
+  std::vector<std::string> varying() const override {
+    std::vector<std::string> names;
+    for (auto [id, variable] : enumerate(system.variables))
+      if (varies(id) && !variable.isScratch)
+        names.push_back(variable.name);
+    return names;
+  }
+
+private:
+  static constexpr uint64_t FewValues = 32, EdgeWork = 4;
+  using Values = std::vector<DataValue>;
+
+  Place placeOf(StateId state) const {
+    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : states[state - 1].place;
+  }
+
+  void findRoles() {
+    hidden.insert(system.hidden.begin(), system.hidden.end());
+    for (const Program &component : system.components) {
+      bool provides = component.isShared || any_of(component.transitions, [](const ProgramTransition &t) {
+                        return t.action.kind == ActionKind::Read && t.action.isOperation();
+                      });
+      if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
+        providers.push_back(component.name);
+      for (LabelId label : concat<const LabelId>(component.channels, component.events))
+        if (component.isShared && hidden.contains(label))
+          accesses.insert(label);
+      // An operation that nobody calls has no transitions.
+      if (provides && !component.isShared)
+        calls.insert(component.channels.begin(), component.channels.end());
+    }
+    for (const Program &component : system.components)
+      for (const ProgramTransition &t : component.transitions)
+        if (!t.action.isOperation())
+          calls.erase(t.action.label);
+        else if (!t.action.isAccess() && system.seenAs.contains(t.action.label))
+          calls.insert(system.visible(t.action.label));
+    for (auto [number, component] : enumerate(system.components)) {
+      bool isThread = !providerBit[number] && !component.isBuffer && component.process.empty() && threads.size() < 64;
+      uint64_t bit = bitOf.emplace_back(isThread ? uint64_t(1) << threads.size() : 0);
+      if (isThread)
+        threads.push_back(component.name);
+      visited.emplace_back(component.locations.size(), !isThread);
+      bool onlyCalls = none_of(component.locations, std::mem_fn(&ProgramLocation::end));
+      for (const ProgramTransition &t : component.transitions) {
+        ownerOf[&t.action] = number;
+        if (!isQuiet(t.action)) {
+          sharers[t.action.label] |= bit;
+          onlyCalls = false;
+        }
+      }
+      quietThreads |= onlyCalls ? bit : 0;
+    }
+  }
+
+  bool isQuiet(const ProgramAction &action) const {
+    return action.label == LabelTable::Tau || accesses.contains(action.label) ||
+           (action.isOperation() && !action.isAccess());
+  }
+
+  bool varies(VariableId id) const {
+    return !hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
+  }
+
+  /// The variables of providers that differ in two rows.
+  std::vector<VariableId> changedIn(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
+    std::vector<VariableId> changed;
+    for (auto [id, variable] : enumerate(system.variables))
+      if (providerBit[variable.component] &&
+          one.slice(layout.offset(id), layout.size(id)) != other.slice(layout.offset(id), layout.size(id)))
+        changed.push_back(id);
+    return changed;
+  }
+
+  /// The calls that a provider takes in a row, each with its arguments and its result. What a step reads from a shared
+  /// variable is no result, because any value may be left there.
+  std::set<std::pair<LabelId, std::vector<Rational>>> offersOf(uint32_t provider, const std::vector<int64_t> &row) {
+    std::set<std::pair<LabelId, std::vector<Rational>>> offers;
+    RowEvaluator &terms = packed->evaluator();
+    for (const ProgramTransition &t : system.components[provider].transitions) {
+      const ProgramAction &action = t.action;
+      if (t.to == ErrorLocation || !isQuiet(action) || countValues(action.inputs) > FewValues * FewValues)
+        continue;
+      forEachValue(action.inputs, [&](ArrayRef<DataValue> inputs) {
+        terms.inputs = inputs;
+        ++work;
+        for (Term condition : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+          if (!terms.holds(condition, row))
+            return;
+        std::vector<Rational> values;
+        for (const DataValue &input : inputs)
+          append_range(values, input.elements);
+        for (Term result : action.isAccess() ? ArrayRef<Term>() : ArrayRef(action.sent))
+          append_range(values, terms.evaluate(result, row).elements);
+        offers.emplace(action.label, std::move(values));
+      });
+    }
+    return offers;
+  }
+
+  Edge edgeOf(const ProgramAction &action, ArrayRef<DataValue> message, StateId target) {
+    work += packed ? EdgeWork : 8 * EdgeWork;
+    Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
+    if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
+      edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
+    if (accesses.contains(action.label) || (!showsHidden && hidden.contains(action.label)))
+      return edge;
+    LabelId seen = system.seenAs.lookup(action.label);
+    edge.action = seen ? seen : action.label;
+    edge.label = seen              ? labels->intern(nameOfRule(labels->text(valueLabel(*labels, action, message))))
+                 : message.empty() ? action.label
+                                   : valueLabel(*labels, action, message);
+    return edge;
+  }
+
+  /// `n = 1 by t[0]`, or tau if the step has changed nothing.
+  LabelId storesOf(const Edge &edge, ArrayRef<int64_t> before) {
+    std::vector<int64_t> after = packed->row(edge.target - 1);
+    std::vector<std::string> stores;
+    for (VariableId id : changedIn(before, after))
+      stores.push_back(system.variables[id].name + " = " +
+                       printValue(layout.valueOf(id, after), system.variables[id].enumeration.get()));
+    return stores.empty() ? LabelTable::Tau
+                          : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
+  }
+
+  /// Where the environment has few choices, all are taken, on packed states.
+  void expandPacked(StateId state, std::vector<Edge> &found) {
+    auto numbered = [&](uint32_t own) { return isViolation(system, packed->place(own)) ? ErrorState : own + 1; };
+    if (state == 0)
+      return packed->initialStates([&](uint32_t first) {
+        found.emplace_back().target = numbered(first);
+        return true;
+      });
+    std::vector<int64_t> row = packed->row(state - 1);
+    if (firstRow.empty())
+      hasVaried.resize((firstRow = row).size());
+    for (size_t i = 0; i < row.size(); ++i)
+      if (row[i] != firstRow[i])
+        hasVaried.set(i);
+    if (isSampled)
+      return;
+    uint64_t unlimited = UINT64_MAX;
+    packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
+      SmallVector<DataValue, 4> message;
+      for (Term value : next.message)
+        message.push_back(packed->evaluator().evaluate(value, row));
+      Edge &edge = found.emplace_back(edgeOf(next.action, message, numbered(next.state)));
+      if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(next.action.label))
+        edge.label = edge.action = storesOf(edge, row);
+    });
+    isSampled |= packed->hasOverflowed();
+  }
+
+  /// Some rows of values of these types: all combinations of the samples while those are few. Of the types after the
+  /// first `important` ones, it is enough that each sample occurs.
+  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types, size_t important = SIZE_MAX) {
+    std::vector<Values> rows(1);
+    for (const ProgramVariable &type : types) {
+      Sort sort = type.sort.kind == SortKind::Array ? type.sort.elementSort() : type.sort;
+      std::set<Rational> own;
+      for (const Rational &number : samples)
+        own.insert(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
+                   : type.low                  ? std::max(*type.low, std::min(number, *type.high))
+                                               : system.terms->number(sort, number)->constant());
+      bool isMany = rows.size() > FewValues || (rows.front().size() >= important && rows.size() > 1);
+      for (auto [r, row] : enumerate(std::exchange(rows, {})))
+        for (auto [i, number] : enumerate(own))
+          if (!isMany || i == r % own.size())
+            rows.emplace_back(row).push_back({type.sort, std::vector(std::max<size_t>(type.sort.length, 1), number)});
+      isSampled = true;
+    }
+    return rows;
+  }
+
+  bool isLive(const Place &place, VariableId id) const {
+    uint32_t owner = system.variables[id].component;
+    return place[owner] != ErrorLocation && live[owner][place[owner]][id];
+  }
+  bool matters(const Place &place, VariableId id) const { return watched.contains(id) || isLive(place, id); }
+
+  StateId numberOf(ConcreteState state) {
+    if (isViolation(system, state.place))
+      return ErrorState;
+    std::vector<Rational> key;
+    for (VariableId id = 0; id < state.values.size(); ++id)
+      if (matters(state.place, id))
+        append_range(key, state.values[id].elements);
+    auto [entry, isNew] = places[state.place].states.try_emplace(std::move(key), states.size() + 1);
+    if (isNew)
+      states.push_back(std::move(state));
+    return entry->second;
+  }
+
+  void addInitialStates(std::vector<Edge> &found) {
+    ConcreteState first = leastInitialState(system);
+    std::vector<ProgramVariable> types;
+    std::vector<VariableId> open;
+    // What only the property looks at is nearly always stored first.
+    size_t important = 0;
+    for (bool isRead : {true, false}) {
+      important = open.size();
+      for (auto [id, variable] : enumerate(system.variables))
+        if (!variable.initial && matters(first.place, id) && isLive(first.place, id) == isRead)
+          types.push_back(system.variables[open.emplace_back(id)]);
+    }
+    for (const Values &row : samplesOf(types, important)) {
+      for (auto [id, value] : zip(open, row))
+        first.values[id] = value;
+      found.emplace_back().target = numberOf(first);
+    }
+  }
+
+  void expand(StateId state, std::vector<Edge> &found) override {
+    if (state != 0)
+      for (Place place = placeOf(state); auto [own, location] : zip(visited, place))
+        own.set(location);
+    if (packed)
+      return expandPacked(state, found);
+    if (state == 0)
+      return addInitialStates(found);
+    const ConcreteState &now = states[state - 1];
+    auto &steps = places[now.place].steps;
+    for (const SystemStep &step : steps.empty() ? stepsFrom(system, now.place) : std::vector<SystemStep>())
+      steps.emplace_back(step, samplesOf(to_vector<1>(map_range(step.inputs, std::mem_fn(&StepInput::type)))));
+    for (const auto &[step, rows] : steps)
+      for (const Values &inputs : rows)
+        if (std::optional<ConcreteState> next = successorOf(now, step, inputs))
+          found.push_back(edgeOf(transitionAt(system, step.movers.front()).action, messageOf(now, step, inputs),
+                                 numberOf(std::move(*next))));
+  }
+
+  /// A state may only seem stuck, because no sample gets through a guard.
+  bool mayRest(StateId state) override {
+    if (packed)
+      return isSampled || rest.contains(packed->place(state - 1));
+    const Place &place = states[state - 1].place;
+    return rest.contains(place) ||
+           any_of(places[place].steps, [](const auto &step) { return mentionsInputs(step.first.guard); });
+  }
+
+  /// To order large fractions takes two products, so they are hashed.
+  struct HashOfNumbers {
+    size_t operator()(const std::vector<Rational> &numbers) const {
+      hash_code hash = 0;
+      for (const Rational &number : numbers)
+        hash = hash_combine(hash, number.numerator);
+      return hash;
+    }
+  };
+  struct AtPlace {
+    std::vector<std::pair<SystemStep, std::vector<Values>>> steps;
+    std::unordered_map<std::vector<Rational>, StateId, HashOfNumbers> states;
+  };
+  ProgramSystem system;
+  PlacesOfRest rest{system};
+  RowLayout layout{system.variables};
+  bool showsHidden, showsStores;
+
+  std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
+  DenseMap<const ProgramAction *, uint32_t> ownerOf;
+  DenseMap<LabelId, uint64_t> sharers; ///< These threads have an action that is not quiet.
+  DenseSet<LabelId> accesses;          ///< These rules only use shared variables.
+  std::optional<FiniteStates> packed;
+  std::vector<int64_t> firstRow;
+  BitVector hasVaried;
+  std::set<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
+  std::vector<std::vector<BitVector>> live;
+  DenseSet<VariableId> watched;
+  std::vector<BitVector> visited; ///< It has the locations of each component.
+
+  std::map<Place, AtPlace> places;
+  std::deque<ConcreteState> states;
+};
+
+std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
+  std::optional<ProgramSystem> system = lowerSystem(model, lowering);
+  return system && (property.empty() || addMonitor(*system, model, property, nullptr, lowering)) ? std::move(system)
+                                                                                                 : std::nullopt;
+}
+
+} // namespace
+
+std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const SpaceOptions &options) {
+  if (const SystemModel *data = lowering.theModel().findSystem(system)) {
+    std::optional<ProgramSystem> programs = watchedSystem(*data, options.formula ? "" : options.property, lowering);
+    if (!programs)
+      return nullptr;
+    if (options.formula)
+      followValues(programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program,
+                   *data, lowering.theModel(), *programs->terms);
+    programs->reading = options.reading;
+    return std::make_unique<DataSpace>(std::move(*programs), options);
+  }
+  std::optional<Network> network = lowering.networkNamed(system);
+  std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
+  return network ? std::make_unique<NetworkSpace>(
+                       std::move(*network), property ? lowering.lts(*property) : options.formula, options.showsHidden)
+                 : nullptr;
+}
+
+std::vector<Rational> numbersOf(StringRef system, Lowering &lowering, StringRef property) {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  std::optional<ProgramSystem> programs = data ? watchedSystem(*data, property, lowering) : std::nullopt;
+  SetVector<Term> terms;
+  for (size_t i = 0; programs && i < initialPlace(*programs).size(); ++i)
+    for (const ProgramTransition &transition : programAt(*programs, i).transitions)
+      for (Term term : transition.action.terms())
+        terms.insert(term);
+  std::vector<Rational> numbers;
+  for (size_t i = 0; i < terms.size(); ++i) {
+    terms.insert(terms[i]->operands().begin(), terms[i]->operands().end());
+    if (isConstant(terms[i]))
+      numbers.push_back(terms[i]->constant());
+  }
+  return numbers;
+}
+
+static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork) {
+  struct Visit {
+    StateId state, parent;
+    LabelId label;
+  };
+  std::vector<Visit> visits{{0, 0, LabelTable::Tau}};
+  std::vector<bool> isSeen{true};
+  auto runTo = [&](size_t last) {
+    BadRun run{isDeadlock, {}};
+    for (; last != 0; last = visits[last].parent)
+      if (visits[last].label != LabelTable::Tau)
+        run.steps.push_back(visits[last].label);
+    std::ranges::reverse(run.steps);
+    return run;
+  };
+  maxWork += space.work;
+  for (StateId next = 0; next < visits.size() && space.work <= maxWork; ++next) {
+    if (isDeadlock && space.isDeadlock(visits[next].state))
+      return runTo(next);
+    for (const StateSpace::Edge &edge : space.edges(visits[next].state)) {
+      if (edge.target == ErrorState ? isDeadlock : edge.target < isSeen.size() && isSeen[edge.target])
+        continue;
+      visits.push_back({edge.target, next, space.isSampled ? edge.label : edge.action});
+      if (edge.target == ErrorState)
+        return runTo(visits.size() - 1);
+      isSeen.resize(std::max<size_t>(isSeen.size(), edge.target + size_t(1)));
+      isSeen[edge.target] = true;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork) {
+  constexpr unsigned MaxSteps = 500;
+  uint64_t start = space.work;
+  if (auto run = nearestBadRun(space, isDeadlock, maxWork / 3); run || space.work <= start + maxWork / 3)
+    return run;
+  for (std::minstd_rand random; ++space.work < start + maxWork;) {
+    BadRun run{isDeadlock, {}};
+    StateId state = 0;
+    for (unsigned step = 0;
+         step < MaxSteps && state != ErrorState && !space.edges(state).empty() && ++space.work < start + maxWork;
+         ++step) {
+      const StateSpace::Edge &edge = space.edges(state)[random() % space.edges(state).size()];
+      if (edge.label != LabelTable::Tau)
+        run.steps.push_back(edge.label);
+      state = edge.target;
+    }
+    if (state == ErrorState ? !isDeadlock : isDeadlock && space.isDeadlock(state))
+      return run;
+  }
+  return std::nullopt;
+}
+
+void closeSilently(StateSpace &space, std::vector<StateId> &states) {
+  constexpr size_t MaxStates = 1000;
+  SmallDenseSet<uint64_t, 16> seen;
+  erase_if(states, [&](StateId state) { return seen.size() >= MaxStates || !seen.insert(state).second; });
+  for (size_t next = 0; next < states.size() && states.size() < MaxStates; ++next)
+    for (const StateSpace::Edge &edge :
+         states[next] == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(states[next]))
+      if (edge.label == LabelTable::Tau && seen.insert(edge.target).second)
+        states.push_back(edge.target);
+  llvm::sort(states);
+}
+
+bool goesAsBadly(StateSpace &space, const BadRun &run) {
+  // The search goes deep and puts silent steps off, since most orders of these end alike.
+  constexpr uint64_t MaxWork = 200'000;
+  uint64_t limit = space.work + MaxWork;
+  using Position = std::pair<uint64_t, size_t>; // It has a state, and the number of steps that are done.
+  DenseSet<Position> seen;
+  for (std::vector<Position> pending{{0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
+    auto [state, done] = pending.back();
+    pending.pop_back();
+    if (!seen.insert({state, done}).second)
+      continue;
+    if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
+      return true;
+    for (bool isSilent : {true, false})
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+        if (isSilent ? edge.label == LabelTable::Tau
+                     : done < run.steps.size() && (edge.label == run.steps[done] || edge.action == run.steps[done]))
+          pending.emplace_back(edge.target, done + !isSilent);
+  }
+  return false;
+}
+
+} // namespace tenon

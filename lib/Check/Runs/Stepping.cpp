@@ -1,0 +1,319 @@
+//===- Stepping.cpp - What a page needs to step by hand -------------------===//
+
+#include "tenon/Check/Runs/Stepping.h"
+
+#include "Recorder.h"
+
+#include "tenon/Check/Runs/Exchange.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Base64.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string utf8(StringRef text) {
+  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
+}
+
+std::string packed(ArrayRef<uint32_t> numbers) {
+  uint32_t largest = 0;
+  for (uint32_t number : numbers)
+    largest = std::max(largest, number);
+  unsigned width = largest < 1u << 8 ? 1 : largest < 1u << 16 ? 2 : 4;
+  std::string bytes;
+  bytes.reserve(numbers.size() * width);
+  for (uint32_t number : numbers)
+    for (unsigned i = 0; i < width; ++i)
+      bytes.push_back(static_cast<char>(number >> (8 * i) & 0xff));
+  return std::to_string(width) + ":" + encodeBase64(bytes);
+}
+
+/// The rule of rest, as conditions of which each lists components with the states that meet it.
+static json::Array restConditionsOf(const Network &network) {
+  RestRule rule = network.restRule();
+  auto statesOf = [&](size_t number, unsigned standings) -> json::Value {
+    const Lts &lts = *network.components[number].lts;
+    std::vector<uint32_t> states;
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      if (rule.standing(number, lts, s) & standings)
+        states.push_back(s);
+    return json::Object{{"part", number}, {"states", packed(states)}};
+  };
+  json::Array conditions;
+  if (!rule.isPossible()) {
+    conditions.push_back(json::Array());
+    return conditions;
+  }
+  for (size_t number = 0; number < network.components.size(); ++number)
+    if (rule.constrains(number))
+      conditions.push_back(json::Array({statesOf(number, rule.allowed(number))}));
+  for (const RestRule::Cover &cover : rule.covers())
+    conditions.push_back(
+        json::Array(map_range(cover, [&](auto member) { return statesOf(member.first, member.second); })));
+  return conditions;
+}
+
+json::Value steppingOf(const Network &network) {
+  std::set<std::string> hidden, low;
+  Alphabet rules = network.rules();
+  for (Action action = 0; action <= rules.size(); ++action) {
+    if (!network.hiddenName(rules.label(action)).empty())
+      hidden.insert(utf8(rules.text(action)));
+    if (network.isLow(rules.label(action)))
+      low.insert(utf8(rules.text(action)));
+  }
+  return json::Object{{"hidden", json::Array(hidden)}, {"low", json::Array(low)}, {"rest", restConditionsOf(network)}};
+}
+
+namespace {
+
+class SteppingTable {
+public:
+  SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
+      : system(keepingWatched(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
+        states(system), layout(system.variables), columns(width + system.variables.size()), broken(watchers.size()),
+        textsOfValues(system.variables.size()) {
+    for (const ProgramTransition &keeping :
+         watchers.empty() ? ArrayRef<ProgramTransition>() : ArrayRef(system.monitor->program.transitions))
+      for (VariableId id : keeping.action.variablesRead())
+        watched.insert(id);
+  }
+
+  json::Value run(const Budget &budget) {
+    if (states.initialCount() > MaxChoices)
+      return nullptr;
+    states.initialStates([&](uint32_t state) {
+      Node first{state, {}};
+      for (const Watcher &watcher : watchers)
+        first.second.push_back(watcher.begin(concreteOf(unpacked(state))));
+      numberOf(std::move(first));
+      return true;
+    });
+    size_t beginnings = nodes.size();
+    bool isInTime = true;
+    for (uint32_t node = 0; node < nodes.size(); ++node) {
+      Unpacked state = unpacked(nodes[node]->first);
+      addColumns(state);
+      for (auto [watcher, standing, where] : zip(watchers, nodes[node]->second, broken))
+        if (watcher.isViolated(standing, {Place(ArrayRef(state.place).take_front(width)), {}}))
+          where.push_back(node);
+      size_t before = actions.size();
+      if (node % PollInterval == 0)
+        isInTime = budget.exceeded() == Budget::Limit::None;
+      bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && isInTime;
+      if (isViolation(system, state.place)) {
+        violations.push_back(node);
+      } else if (!hasRoom || !addSteps(*nodes[node], state)) {
+        if (node == 0)
+          return nullptr;
+        open.push_back(node);
+        actions.resize(before);
+        targets.resize(before);
+      } else if (actions.size() == before && rest.contains(state.place)) {
+        ends.push_back(node);
+      }
+      rows.push_back(static_cast<uint32_t>(actions.size() - before));
+    }
+    json::Array variables, breaches;
+    for (auto [watcher, where] : zip(watchers, broken))
+      breaches.push_back(json::Object{{"name", utf8(watcher.name)}, {"states", packed(where)}});
+    for (const ProgramVariable &variable : system.variables)
+      variables.push_back(variable.name);
+    return json::Object{{"table", json::Object{{"states", rows.size()},
+                                               {"labels", std::move(labels)},
+                                               {"ends", ends},
+                                               {"rejecting", violations},
+                                               {"rows", packed(rows)},
+                                               {"actions", packed(actions)},
+                                               {"targets", packed(targets)}}},
+                        {"beginnings", beginnings},
+                        {"open", packed(open)},
+                        {"broken", std::move(breaches)},
+                        {"variables", std::move(variables)},
+                        {"texts", json::Array(texts)},
+                        {"columns", json::Array(map_range(columns, packed))}};
+  }
+
+private:
+  static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000, PollInterval = 128;
+
+  /// A state of the table is one of the system, and where each watcher is.
+  using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
+
+  using Unpacked = FiniteStates::Loose;
+  /// Most steps are like an earlier one. What is slow to work out is remembered by the numbers that it depends on.
+  using Numbers = SmallVector<int64_t, 16>;
+
+  /// Adds a monitor that never moves but has the terms of all watchers, so that states keep the values that they read.
+  static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
+    if (watchers.empty())
+      return system;
+    Program &keeper = system.monitor.emplace().program;
+    keeper.locations.resize(2);
+    for (const Watcher &watcher : watchers)
+      for (const ProgramTransition &transition : watcher.programs->monitor->program.transitions)
+        for (VariableId id : transition.action.variablesRead()) {
+          TermContext &terms = *system.terms;
+          const ProgramVariable &variable = system.variables[id];
+          Term reads = terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable)));
+          keeper.transitions.push_back({1, ProgramAction::constraint(reads), 1, {}, {}});
+        }
+    return system;
+  }
+
+  uint32_t numberOf(Node node) {
+    auto [entry, isNew] = numbers.try_emplace(std::move(node), nodes.size());
+    if (isNew)
+      nodes.push_back(&entry->first);
+    return entry->second;
+  }
+
+  Unpacked unpacked(uint32_t state) const { return {states.place(state), states.row(state)}; }
+
+  ArrayRef<int64_t> numbersOf(VariableId id, const Unpacked &state) const {
+    return ArrayRef(state.row).slice(layout.offset(id), layout.size(id));
+  }
+
+  ConcreteState concreteOf(const Unpacked &state) const {
+    ConcreteState concrete{Place(ArrayRef(state.place).take_front(width)), {}};
+    for (VariableId id = 0; id < system.variables.size(); ++id)
+      concrete.values.push_back(states.isLive(state.place, id) ? layout.valueOf(id, state.row)
+                                                               : leastValue(system.variables[id]));
+    return concrete;
+  }
+
+  void addColumns(const Unpacked &state) {
+    auto numberOfText = [&](StringRef text) {
+      auto [known, isNew] = textNumbers.try_emplace(text, texts.size());
+      if (isNew)
+        texts.push_back(text.str());
+      return known->second;
+    };
+    for (size_t i = 0; i < width; ++i)
+      columns[i].push_back(numberOfText(
+          state.place[i] == ErrorLocation ? StringRef("ERROR") : programAt(system, i).locations[state.place[i]].name));
+    for (VariableId id = 0; id < system.variables.size(); ++id) {
+      const ProgramVariable &variable = system.variables[id];
+      bool isShown = !variable.isScratch && states.isLive(state.place, id);
+      auto [known, isNew] = textsOfValues[id].try_emplace(isShown ? Numbers(numbersOf(id, state)) : Numbers());
+      if (isNew)
+        known->second =
+            numberOfText(isShown ? printValue(layout.valueOf(id, state.row), variable.enumeration.get()) : "");
+      columns[width + id].push_back(known->second);
+    }
+  }
+
+  json::Value describe(const SystemStep &step, ArrayRef<DataValue> message, ArrayRef<DataValue> inputs,
+                       const Unpacked &state) const {
+    std::string text = describeMessage(system, step, message);
+    if (text.empty()) {
+      text = describeStep(system, step);
+      for (const DataValue &input : inputs)
+        text += " " + printValue(input, nullptr);
+    }
+    return json::Object{{"action", utf8(text)},
+                        {"movers", moversOf(system, step, state.place)},
+                        {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
+  }
+
+  /// Steps read alike if the same transitions pass the same values, and find the same in shared variables.
+  uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
+    std::vector<DataValue> message;
+    for (Term value : successor.message)
+      message.push_back(states.evaluator().evaluate(value, state.row));
+    Numbers key{static_cast<int64_t>(step.delivery), step.target.back() == ErrorLocation};
+    for (auto mover : step.movers) {
+      key.append({mover.first, mover.second});
+      if (!programAt(system, mover.first).isShared)
+        continue;
+      const ProgramAction &access = transitionAt(system, mover).action;
+      auto [read, isNew] = variablesReadBy.try_emplace(&access);
+      if (isNew)
+        read->second = access.variablesRead();
+      for (VariableId id : read->second)
+        append_range(key, numbersOf(id, state));
+    }
+    std::vector<Rational> values;
+    for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
+      append_range(values, value.elements);
+    auto [known, isNew] = labelNumbers.try_emplace({std::move(key), std::move(values)}, labels.size());
+    if (isNew)
+      labels.push_back(describe(step, message, successor.inputs, state));
+    return known->second;
+  }
+
+  /// Where the watchers are after a step with this label.
+  const std::vector<Watcher::Standing> &follow(const Node &node, const Unpacked &state, uint32_t label,
+                                               const SystemStep &step, const FiniteStates::Successor &successor) {
+    if (watchers.empty())
+      return node.second;
+    Unpacked next = unpacked(successor.state);
+    Numbers key{label, is_contained(next.place, ErrorLocation)};
+    for (VariableId id : watched) {
+      append_range(key, numbersOf(id, state));
+      append_range(key, numbersOf(id, next));
+    }
+    for (const Watcher::Standing &standing : node.second) {
+      key.push_back(std::ssize(standing));
+      append_range(key, standing);
+    }
+    auto [known, isNew] = standingsAfter.try_emplace(std::move(key));
+    if (isNew) {
+      Run::Step taken;
+      taken.inPrograms = moveOf(system, step, successor.inputs);
+      ConcreteState before = concreteOf(state), after = concreteOf(next);
+      for (auto [watcher, standing] : zip(watchers, node.second))
+        known->second.push_back(watcher.follow(standing, before, taken, after));
+    }
+    return known->second;
+  }
+
+  bool addSteps(const Node &node, const Unpacked &state) {
+    auto [known, isNew] = stepsAt.try_emplace(state.place);
+    if (isNew)
+      known->second = stepsFrom(system, state.place);
+    const std::vector<SystemStep> &possible = known->second;
+    uint64_t most = MaxChoices;
+    bool isWhole = states.successors(node.first, most, [&](const FiniteStates::Successor &successor) {
+      const SystemStep &step = possible[successor.position];
+      actions.push_back(labelOf(step, successor, state));
+      targets.push_back(numberOf({successor.state, follow(node, state, actions.back(), step, successor)}));
+    });
+    return isWhole && !states.hasOverflowed();
+  }
+
+  const ProgramSystem system;
+  size_t width; ///< How many of its programs the page knows.
+  ArrayRef<Watcher> watchers;
+  PlacesOfRest rest{system};
+  FiniteStates states;
+  RowLayout layout;
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  json::Array labels;
+  std::vector<std::string> texts;
+  std::vector<uint32_t> rows, actions, targets, open, ends, violations;
+  std::vector<std::vector<uint32_t>> columns, broken;
+  std::map<Node, uint32_t> numbers;
+  std::vector<const Node *> nodes;
+  std::set<VariableId> watched;
+  StringMap<uint32_t> textNumbers;
+  std::vector<std::map<Numbers, uint32_t>> textsOfValues;
+  std::map<std::pair<Numbers, std::vector<Rational>>, uint32_t> labelNumbers;
+  DenseMap<const ProgramAction *, std::vector<VariableId>> variablesReadBy;
+  std::map<Numbers, std::vector<Watcher::Standing>> standingsAfter;
+};
+
+} // namespace
+
+json::Value steppingOf(const ProgramSystem &system, const Budget &budget, ArrayRef<Watcher> watchers) {
+  if (!all_of(system.variables, [](const ProgramVariable &v) { return FiniteStates::domainOf(v).has_value(); }))
+    return nullptr;
+  return SteppingTable(system, watchers).run(budget);
+}
+
+} // namespace tenon

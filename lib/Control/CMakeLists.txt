@@ -1,1 +1,0 @@
-tenon_add_library(Control OPTIMIZE 2 DEPENDS Search)

@@ -1,0 +1,365 @@
+//===- CompiledSteps.cpp - Finite data for the searches -------------------===//
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+
+#include "StepMemo.h"
+#include "StepReducers.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Successors
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// Words is the length of a state, or 0 if it is known only at run time. One that records remembers nothing.
+template <unsigned Words, bool Records = false> class StepGenerator final : public NextState::Generator {
+public:
+  StepGenerator(StepTable &steps, const StepReducers &shared)
+      : table(steps), reducers(shared), runner(steps, Records), memos(steps.stations.size()),
+        eagerMemos(steps.stations.size()), scratch(3 * words()) {
+    if (reducers.facts) {
+      persistent.emplace(table, *reducers.facts);
+      ruleMemos.resize(table.rules.size());
+    }
+  }
+
+  void expand(const uint64_t *state, SuccessorBuffer &out) override;
+
+  std::vector<StepRunner::Trail> trails; ///< If it records, these are the steps to each successor of the last state.
+  std::vector<std::vector<uint32_t>> symmetries; ///< These were applied after them.
+
+private:
+  using Memo = StepMemo<Words>;
+  /// The rules of a station share a table until it has so many entries. Then each half gets its own, with fewer bits.
+  static constexpr size_t SplitAt = 2048;
+  static constexpr size_t MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
+
+  size_t words() const { return Words ? Words : table.layout.words(); }
+  StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
+    StepOutcomes outcomes;
+    return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
+  }
+  StepOutcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
+  void split(std::vector<Memo> &parts);
+  bool expandEager(const uint64_t *state, SuccessorBuffer &out);
+  bool expandPersistent(const uint64_t *state, SuccessorBuffer &out);
+  void expandAll(const uint64_t *state, SuccessorBuffer &out);
+  void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out);
+  bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
+
+  StepTable &table;
+  const StepReducers &reducers;
+  StepRunner runner;
+  std::vector<std::vector<Memo>> memos; ///< By station.
+  std::vector<std::unique_ptr<Memo>> eagerMemos, ruleMemos;
+  std::optional<PersistentSteps> persistent;
+  std::vector<uint64_t> scratch;
+  size_t bytes = 0;
+  bool maySplit = false;
+  std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors in which components may be eager.
+};
+
+} // namespace
+
+template <unsigned Words, bool Records>
+LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
+                                                                          const uint64_t *state) {
+  StepOutcomes outcomes = runner.run(memo.rules, eager, state);
+  if (Records || memo.isGivenUp)
+    return outcomes;
+  bytes -= memo.bytes();
+  if (memo.size() >= MaxEntries || (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
+    memo.isGivenUp = !memo.pays();
+    memo.clear();
+  } else if (bytes <= MaxBytes) {
+    memo.add(state, runner.footprint(), outcomes);
+  }
+  bytes += memo.bytes();
+  maySplit |= !eager && memo.rules.size() > 1 && memo.size() >= SplitAt;
+  return outcomes;
+}
+
+template <unsigned Words, bool Records> void StepGenerator<Words, Records>::split(std::vector<Memo> &parts) {
+  maySplit = false;
+  for (Memo &memo : std::exchange(parts, {})) {
+    size_t half = memo.rules.size() / 2;
+    if (half == 0 || memo.size() < SplitAt) {
+      parts.push_back(std::move(memo));
+      continue;
+    }
+    bytes -= memo.bytes();
+    for (ArrayRef<uint32_t> rules : {memo.rules.take_front(half), memo.rules.drop_front(half)})
+      bytes += parts.emplace_back(rules, words()).bytes();
+  }
+}
+
+template <unsigned Words, bool Records>
+inline StepOutcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component, const uint64_t *state) {
+  size_t number = table.stationOf(component, state);
+  const StepTable::Station &station = table.stations[number];
+  if (station.eager.empty())
+    return {};
+  std::unique_ptr<Memo> &memo = eagerMemos[number];
+  if (!memo) [[unlikely]] {
+    memo = std::make_unique<Memo>(station.eager, words());
+    bytes += memo->bytes();
+  }
+  return outcomesOf(*memo, &station, state);
+}
+
+template <unsigned Words, bool Records>
+inline void StepGenerator<Words, Records>::emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
+                                                SuccessorBuffer &out) {
+  out.reserve(outcomes.count);
+  const uint64_t *outcome = outcomes.data;
+  for (uint32_t i = 0; i < outcomes.count; ++i, outcome += words() + 1) {
+    if (auto wakes = static_cast<uint32_t>(*outcome >> 32))
+      awake.emplace_back(out.size(), wakes);
+    uint64_t *successor = out.append(static_cast<uint32_t>(*outcome) + firstAction);
+    for (size_t w = 0; w < words(); ++w)
+      successor[w] = state[w] ^ outcome[w + 1];
+    if constexpr (Records)
+      trails.push_back(runner.trail(i));
+  }
+}
+
+template <unsigned Words, bool Records>
+bool StepGenerator<Words, Records>::expandEager(const uint64_t *state, SuccessorBuffer &out) {
+  for (uint32_t component : table.eagerComponents)
+    if (StepOutcomes outcomes = eagerOutcomes(component, state); outcomes.count != 0) {
+      emit(outcomes, 0, state, out);
+      return true;
+    }
+  return false;
+}
+
+template <unsigned Words, bool Records>
+bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, SuccessorBuffer &out) {
+  ArrayRef<uint32_t> rules = persistent->choose(state);
+  uint32_t action = 0;
+  for (uint32_t rule : rules) {
+    std::unique_ptr<Memo> &memo = ruleMemos[rule];
+    if (!memo) [[unlikely]] {
+      const StepTable::Rule &source = table.rules[rule];
+      ArrayRef<uint32_t> all = table.stations[table.stationNumber(source.component, source.transition->from)].rules;
+      memo = std::make_unique<Memo>(*find(all, rule), words());
+      bytes += memo->bytes();
+    }
+    StepOutcomes outcomes = outcomesOf(*memo, nullptr, state);
+    emit(outcomes, action, state, out);
+    action += outcomes.actions;
+  }
+  return !rules.empty();
+}
+
+template <unsigned Words, bool Records>
+void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBuffer &out) {
+  uint32_t action = 0;
+  for (uint32_t component : table.leaders) {
+    size_t number = table.stationOf(component, state);
+    std::vector<Memo> &parts = memos[number];
+    if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
+      bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
+    for (Memo &memo : parts) {
+      StepOutcomes outcomes = outcomesOf(memo, nullptr, state);
+      emit(outcomes, action, state, out);
+      action += outcomes.actions;
+    }
+    if (maySplit) [[unlikely]]
+      split(parts);
+  }
+}
+
+/// Lets components take their eager steps for as long as they have no choice. It is false if that leads to ERROR.
+template <unsigned Words, bool Records>
+bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t successor) {
+  for (unsigned length = 0; wakes != 0 && length < StepRunner::MaxChain;) {
+    uint32_t component = countr_zero(wakes);
+    wakes &= wakes - 1;
+    for (; component < table.system.components.size(); component += 32) {
+      StepOutcomes outcomes = eagerOutcomes(component, state);
+      if (outcomes.count != 1)
+        continue;
+      if constexpr (Records)
+        append_range(trails[successor], runner.trail(0));
+      if (*outcomes.data & SuccessorBuffer::ErrorFlag)
+        return false;
+      for (size_t w = 0; w < words(); ++w)
+        state[w] ^= outcomes.data[w + 1];
+      wakes |= static_cast<uint32_t>(*outcomes.data >> 32);
+      ++length;
+    }
+  }
+  return true;
+}
+
+template <unsigned Words, bool Records>
+void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffer &out) {
+  size_t first = out.size();
+  if constexpr (Records)
+    trails.clear();
+  awake.clear();
+  bool postpones = false;
+  if (table.layout.hasBegun.get(state) == 0) [[unlikely]]
+    emit(runner.start(state), 0, state, out);
+  else if (expandEager(state, out) || (persistent && expandPersistent(state, out)))
+    postpones = true;
+  else
+    expandAll(state, out);
+  for (auto [successor, wakes] : awake)
+    if (!out.isError(successor) && !goOn(out.vector(successor), wakes, successor - first))
+      out.markError(successor);
+  if constexpr (Records)
+    symmetries.assign(out.size() - first, {});
+  if (reducers.representatives && (!postpones || reducers.representsAll))
+    for (size_t i = first; i < out.size(); ++i)
+      if (!out.isError(i))
+        reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
+                                                Records ? &symmetries[i - first] : nullptr);
+}
+
+CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation)
+    : table(std::make_unique<StepTable>(system, std::move(plan), stopsAtViolation)),
+      reducers(std::make_unique<StepReducers>(*table)) {}
+CompiledSteps::~CompiledSteps() = default;
+
+std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
+  switch (table->layout.words()) {
+  case 1:
+    return std::make_unique<StepGenerator<1>>(*table, *reducers);
+  case 2:
+    return std::make_unique<StepGenerator<2>>(*table, *reducers);
+  default:
+    return std::make_unique<StepGenerator<0>>(*table, *reducers);
+  }
+}
+
+ArrayRef<uint64_t> CompiledSteps::endsOfFields() const {
+  return table->layout.ends;
+}
+
+bool CompiledSteps::mayRest(const uint64_t *state) const {
+  return table->rest.contains(table->layout.placeOf(state));
+}
+
+Work CompiledSteps::workOfState() const {
+  Work work = 60 + (10 + 2 * table->layout.words()) * (table->leaders.size() + 3 * table->eagerComponents.size());
+  if (reducers->facts)
+    work += 10 * reducers->facts->steps.size();
+  if (reducers->representatives)
+    work += reducers->representatives->work() * table->leaders.size();
+  return work;
+}
+
+bool CompiledSteps::reduces() const {
+  return table->plan.reduces || reducers->facts;
+}
+
+bool CompiledSteps::isIncomplete() const {
+  return table->isIncomplete;
+}
+
+uint64_t CompiledSteps::initialCount() const {
+  return table->start().inputCount;
+}
+
+//===----------------------------------------------------------------------===//
+// Runs
+//===----------------------------------------------------------------------===//
+
+static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
+                                    RealSteps real) {
+  StepRunner::Trail steps;
+  for (auto [depth, action] : enumerate(path.actions)) {
+    buffer.clear();
+    generator.expand(path.states[depth].data(), buffer);
+    const std::vector<uint64_t> *target = depth + 1 < path.states.size() ? &path.states[depth + 1] : nullptr;
+    size_t i = 0;
+    while (buffer.action(i) != action || buffer.isError(i) != !target ||
+           (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
+      ++i;
+    real.append(generator.trails[i], generator.symmetries[i], steps);
+  }
+  return steps;
+}
+
+/// The first choice of inputs for each step with which the last one ends as wanted. It searches depth first.
+static std::optional<std::vector<uint64_t>>
+leastChoices(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
+             function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, const Budget &budget) {
+  std::vector<uint64_t> choices{0}, states((steps.size() + 1) * words);
+  std::set<std::pair<size_t, std::vector<uint64_t>>> seen;
+  for (uint64_t tries = 1; !choices.empty(); ++tries) {
+    size_t depth = choices.size() - 1;
+    if (tries % 4096 == 0 && !is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
+      break;
+    if (choices.back() == steps[depth]->inputCount) {
+      choices.pop_back();
+    } else {
+      uint64_t *after = &states[(depth + 1) * words];
+      StepRunner::Result result = runner.take(*steps[depth], choices.back(), after - words, after);
+      if (choices.size() == steps.size() && isFault(result, after))
+        return choices;
+      if (choices.size() < steps.size() && result == StepRunner::Result::Taken &&
+          seen.emplace(depth, std::vector(after, after + words)).second) {
+        choices.push_back(0);
+        continue;
+      }
+    }
+    if (!choices.empty())
+      ++choices.back();
+  }
+  return std::nullopt;
+}
+
+std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
+  const ProgramSystem &system = table->system;
+  size_t words = table->layout.words();
+  StepGenerator<0, true> recorder(*table, *reducers);
+  SuccessorBuffer buffer(words);
+  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table));
+  auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
+    if (path.states.size() == path.actions.size())
+      return result == StepRunner::Result::Failed;
+    if (result != StepRunner::Result::Taken)
+      return false;
+    buffer.clear();
+    recorder.expand(state, buffer);
+    return buffer.size() == 0;
+  };
+  StepRunner runner(*table, false);
+  std::optional<std::vector<uint64_t>> choices = leastChoices(trail, runner, words, isFault, budget);
+  if (!choices)
+    return std::nullopt;
+  auto inputsOf = [&](size_t depth) {
+    return trail[depth]->code.inputValues(runner.choose(*trail[depth], (*choices)[depth]));
+  };
+
+  Place place = initialPlace(system);
+  std::vector<DataValue> values, initial = inputsOf(0);
+  auto chosen = initial.begin();
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!variable.initial)
+      values.push_back(table->isLive(place, id) ? *chosen++ : leastValue(variable));
+  TraceFormula formula(system);
+  std::vector<SystemStep> steps;
+  for (size_t depth = 1; depth < trail.size(); ++depth) {
+    for (auto [component, location] : trail[depth]->targets)
+      place[component] = location;
+    steps.emplace_back(trail[depth]->source).target = place;
+    formula.push(steps.back());
+    append_range(values, inputsOf(depth));
+  }
+  return runOf(system, steps, formula, values);
+}
+
+} // namespace tenon

@@ -1,0 +1,150 @@
+//===- Representatives.h - One packed state for many symmetric ones -------===//
+//
+// A symmetry is applied where it makes the state less. With exchanges of neighbors, this sorts the threads by
+// insertion. Fields whose values are never renamed are compared first, so that most exchanges are refused after a few
+// shifts. Threads that differ only in the identities that they hold may be left in more than one order, which costs
+// states but is sound.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_REPRESENTATIVES_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_REPRESENTATIVES_H
+
+#include "PackedCode.h"
+#include "StepReductions.h"
+
+#include "tenon/Support/Budget.h"
+
+#include <bit>
+#include <compare>
+
+namespace tenon {
+
+/// Threads share it.
+class Representatives {
+public:
+  /// The symmetries must outlive it.
+  Representatives(const PackedLayout &layout, llvm::ArrayRef<StepSymmetry> symmetries);
+
+  /// Replaces a state by a symmetric one. It appends the numbers of the symmetries that it applies to `log`, if there
+  /// is one. `scratch` has room for three states. Words is the length of a state, or 0 if it is known only at run time.
+  template <unsigned Words> void choose(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
+    for (size_t last = 0; last < moves.size(); ++last)
+      for (size_t at = last + 1; at-- > 0;) {
+        const Move &move = moves[at];
+        unsigned times = move.order == 2 ? exchange<Words>(move, state, scratch) : rotate<Words>(move, state, scratch);
+        if (times == 0)
+          break;
+        if (log)
+          log->insert(log->end(), times, at);
+      }
+  }
+
+  /// What choose() takes if the state is the least already.
+  Work work() const { return cost; }
+
+private:
+  /// Fields that go the same way.
+  struct Shift {
+    uint32_t from, to;
+    int rotation;
+    uint64_t mask;
+  };
+  struct Renamed {
+    BitField from, to;
+    const uint32_t *values;
+    llvm::SmallVector<std::pair<BitField, const llvm::BitVector *>, 1> exemptions;
+  };
+  struct Move {
+    std::vector<uint64_t> kept;
+    std::vector<Shift> shifts;
+    std::vector<Renamed> renamed;
+    unsigned order;
+  };
+
+  template <unsigned Words> size_t words() const { return Words ? Words : plain.size(); }
+
+  /// Makes the image, without the fields whose values are renamed.
+  template <unsigned Words> void shift(const Move &move, const uint64_t *state, uint64_t *image) const {
+    for (size_t w = 0; w < words<Words>(); ++w)
+      image[w] = state[w] & move.kept[w];
+    for (const Shift &one : move.shifts)
+      image[Words == 1 ? 0 : one.to] |= std::rotl(state[Words == 1 ? 0 : one.from] & one.mask, one.rotation);
+  }
+
+  static void rename(const Move &move, const uint64_t *state, uint64_t *image) {
+    auto valueOf = [&](const BitField &field) { return (state[field.word] & field.mask) >> field.shift; };
+    for (const Renamed &one : move.renamed) {
+      uint64_t value = valueOf(one.from), renamed = one.values[value];
+      for (const auto &[field, values] : one.exemptions)
+        renamed = (*values)[valueOf(field)] ? value : renamed;
+      image[one.to.word] |= renamed << one.to.shift;
+    }
+  }
+
+  /// Compares the bits in `plain`, or else the others.
+  template <unsigned Words> std::strong_ordering compare(const uint64_t *a, const uint64_t *b, bool isPlain) const {
+    for (size_t w = words<Words>(); w-- > 0;)
+      if (uint64_t mask = isPlain ? plain[w] : ~plain[w]; (a[w] ^ b[w]) & mask)
+        return (a[w] & mask) <=> (b[w] & mask);
+    return std::strong_ordering::equal;
+  }
+
+  /// These two say how often they have applied the symmetry.
+  template <unsigned Words> unsigned exchange(const Move &move, uint64_t *state, uint64_t *image) const {
+    shift<Words>(move, state, image);
+    std::strong_ordering order = compare<Words>(image, state, true);
+    if (std::is_gt(order))
+      return 0;
+    rename(move, state, image);
+    if (std::is_eq(order) && !std::is_lt(compare<Words>(image, state, false)))
+      return 0;
+    std::copy_n(image, words<Words>(), state);
+    return 1;
+  }
+  template <unsigned Words> unsigned rotate(const Move &move, uint64_t *state, uint64_t *scratch) const {
+    uint64_t *last = scratch, *image = last + words<Words>(), *least = image + words<Words>();
+    auto turn = [&](bool renames) {
+      shift<Words>(move, last, image);
+      if (renames)
+        rename(move, last, image);
+      std::swap(last, image);
+    };
+    // The first round leaves the renamed fields out, which will do unless two rotations are equal without them.
+    for (bool renames = false;; renames = true) {
+      std::copy_n(state, words<Words>(), last);
+      std::copy_n(state, words<Words>(), least);
+      unsigned best = 0;
+      bool isTie = false;
+      for (unsigned times = 1; times < move.order; ++times) {
+        turn(renames);
+        std::strong_ordering order = compare<Words>(last, least, true);
+        isTie |= std::is_eq(order);
+        if (std::is_lt(renames && std::is_eq(order) ? compare<Words>(last, least, false) : order)) {
+          std::copy_n(last, words<Words>(), least);
+          best = times;
+          isTie = false;
+        }
+      }
+      if (renames || move.renamed.empty()) {
+        std::copy_n(least, words<Words>(), state);
+        return best;
+      }
+      if (isTie)
+        continue;
+      std::copy_n(state, words<Words>(), last);
+      for (unsigned times = 0; times < best; ++times)
+        turn(true);
+      std::copy_n(last, words<Words>(), state);
+      return best;
+    }
+  }
+
+  std::vector<Move> moves;
+  std::vector<uint64_t> plain; ///< The bits whose values no symmetry renames.
+  Work cost = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_REPRESENTATIVES_H

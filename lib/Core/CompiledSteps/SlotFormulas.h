@@ -1,0 +1,98 @@
+//===- SlotFormulas.h - Proving that terms over slots are equal -----------===//
+//
+// A formula is a term without arrays, in a form that does not depend on the order of operands, and in which all that
+// depends on one small slot is a table of its cases. So most equal terms are the same formula. Where two differ, they
+// are split into the cases of a slot, until they are the same or constant.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_SLOTFORMULAS_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_SLOTFORMULAS_H
+
+#include "tenon/Core/CompiledSteps/StepAccess.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/Allocator.h"
+
+namespace tenon {
+
+/// Owns formulas, which are numbers. After hasGivenUp(), they mean nothing, and none agree.
+class SlotFormulas {
+public:
+  using Formula = uint32_t;
+  /// A slot with more values cannot be split into cases.
+  static constexpr uint64_t MaxCases = 64;
+
+  SlotFormulas();
+
+  Formula constant(int64_t value);
+  /// The value of a slot, which must be in the domain. Values outside `bounds` are taken for the least within.
+  Formula slot(unsigned number, SmallDomain domain, SmallDomain bounds);
+  /// The entry at `index - low`, or 0 if there is none.
+  Formula pick(Formula index, int64_t low, llvm::ArrayRef<Formula> entries);
+  /// An operator on numbers. The width is that of a result that wraps around.
+  Formula apply(TermOp op, llvm::ArrayRef<Formula> operands, unsigned width = 0);
+
+  /// Whether the two are equal wherever the condition holds. No may also mean that it takes too much work to tell.
+  bool agree(Formula condition, Formula a, Formula b);
+  /// The different values in the order of the cases, if it depends on one slot at most.
+  llvm::SmallVector<int64_t, 4> valuesOf(Formula formula) const;
+
+  void giveUp() { work = MaxWork; }
+  bool hasGivenUp() const { return work >= MaxWork; }
+
+private:
+  static constexpr uint64_t MaxWork = 4'000'000;
+  enum class Kind : uint8_t { Constant, Slot, Cases, Pick, Operator };
+  /// The number is the constant, the slot, the least index or the width. Cases has an operand for each value of a slot.
+  using Head = std::tuple<uint8_t, uint8_t, int64_t>;
+  using Key = std::pair<Head, llvm::ArrayRef<Formula>>;
+  struct Node {
+    Kind kind;
+    TermOp op;
+    int64_t number;
+    llvm::ArrayRef<Formula> operands;
+  };
+  using Restricted = llvm::SmallDenseMap<Formula, Formula, 32>;
+
+  Formula make(Node node);
+  Formula store(Node node);
+  Formula simplify(Node node);
+  Formula junction(TermOp op, llvm::ArrayRef<Formula> operands);
+  Formula fold(Node node);
+  Formula distribute(Node node, size_t count);
+  Formula restrict(Formula formula, int64_t slot, size_t value, Restricted &done);
+  std::optional<Formula> firstCases(Formula formula, llvm::DenseSet<Formula> &seen) const;
+  std::optional<Formula> differingCases(Formula a, Formula b) const;
+
+  llvm::BumpPtrAllocator memory;
+  std::vector<Node> nodes;
+  llvm::DenseMap<Key, Formula> made;
+  llvm::DenseSet<std::tuple<Formula, Formula, Formula>> proved;
+  uint64_t work = 0;
+};
+
+/// Makes formulas of the terms of a step. The slots of its inputs follow those of the system.
+class TermFormulas {
+public:
+  using Formula = SlotFormulas::Formula;
+
+  TermFormulas(SlotFormulas &owner, const StepSlots &numbers, std::function<Formula(unsigned slot)> given)
+      : valueOf(std::move(given)), formulas(owner), slots(numbers) {}
+
+  /// A number, or an element of an array.
+  Formula of(Term term, int64_t element = 0);
+
+  const std::function<Formula(unsigned slot)> valueOf;
+
+private:
+  Formula translate(Term term, int64_t element);
+
+  SlotFormulas &formulas;
+  const StepSlots &slots;
+  llvm::SmallDenseMap<std::pair<Term, int64_t>, Formula, 32> known;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_SLOTFORMULAS_H

@@ -1,0 +1,299 @@
+//===- StepAccess.cpp - What steps read and write -------------------------===//
+
+#include "tenon/Core/CompiledSteps/StepAccess.h"
+
+#include "tenon/Core/Program/StepParts.h"
+
+#include "tenon/Core/Program/Clean.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MathExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+StepSlots::StepSlots(const ProgramSystem &source)
+    : system(source), rows(source.variables), locationCount(initialPlace(source).size()), narrowed(source.variables) {
+  for (const Program &program : system.components)
+    known.emplace_back(program.locations.size());
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    findBounds(id);
+}
+
+//===----------------------------------------------------------------------===//
+// Bounds
+//===----------------------------------------------------------------------===//
+
+/// Whether the variable never changes, or is only set to constants and computed from itself, at several locations.
+static bool isConstantOrCounter(const Program &program, Term variable) {
+  bool isSet = false, isCounted = false;
+  for (const ProgramTransition &transition : program.transitions)
+    for (const ProgramAction::Store &store : transition.action.stores) {
+      if (store.variable != variable->variable())
+        continue;
+      std::vector<Term> used = variableTermsOf(store.value);
+      if (used.empty())
+        isSet = true;
+      else if (used == std::vector{variable})
+        isCounted = true;
+      else
+        return false;
+    }
+  return isCounted ? program.locations.size() > 1 : !isSet;
+}
+
+/// It searches the pairs of a location and a value, and takes each transition whose guard the value leaves open.
+void StepSlots::findBounds(VariableId id) {
+  constexpr uint64_t MaxValues = 256;
+  TermContext &terms = *system.terms;
+  const ProgramVariable &variable = system.variables[id];
+  const Program &program = system.components[variable.component];
+  std::optional<SmallDomain> domain = smallDomainOf(variable);
+  Term self = terms.variable(id, variable.sort);
+  if (variable.sort.kind != SortKind::Int || !domain || domain->size() > MaxValues ||
+      program.initial == ErrorLocation || !isConstantOrCounter(program, self))
+    return;
+  std::vector<BitVector> values(program.locations.size(), BitVector(domain->size()));
+  std::vector<std::pair<Location, Term>> pending;
+  auto reach = [&](Location location, Term value) {
+    if (!isConstant(value)) // It picks from an array of constants.
+      value = constantOf(terms, evaluate(value, [](VariableId) { return DataValue(); }));
+    if (location == ErrorLocation || !domain->contains(value->constant()))
+      return;
+    auto bit = values[location][static_cast<int64_t>(value->constant().numerator) - domain->low];
+    if (!bit)
+      pending.emplace_back(location, value);
+    bit = true;
+  };
+  if (variable.initial && isConstant(variable.initial))
+    reach(program.initial, variable.initial);
+  else
+    for (int64_t value = domain->low; value <= domain->high; ++value)
+      reach(program.initial, terms.integer(value));
+  DenseMap<Term, bool> mentions;
+  while (!pending.empty()) {
+    Location location = pending.back().first;
+    Term value = pending.back().second;
+    pending.pop_back();
+    auto valueOf = [&](Term term) {
+      auto [entry, isNew] = mentions.try_emplace(term);
+      if (isNew)
+        entry->second = is_contained(variablesOf(term), id);
+      return entry->second ? terms.substitute(term, [&](VariableId v) { return v == id ? value : nullptr; }) : term;
+    };
+    for (const ProgramTransition &transition : program.from(location)) {
+      const ProgramAction &action = transition.action;
+      auto store = find_if(action.stores, [&](const ProgramAction::Store &s) { return s.variable == id; });
+      if (!action.guard || valueOf(action.guard) != terms.boolean(false))
+        reach(transition.to, store == action.stores.end() ? value : valueOf(store->value));
+    }
+  }
+  if (all_of(values, std::mem_fn(&BitVector::all)))
+    return;
+  for (auto [bounds, set] : zip(known[variable.component], values))
+    bounds.push_back(
+        {id, set.none() ? *domain : SmallDomain{domain->low + set.find_first(), domain->low + set.find_last()}});
+}
+
+ArrayRef<StaticStep::Bounds> StepSlots::boundsAt(uint32_t component, Location location) const {
+  return component < known.size() ? ArrayRef(known[component][location]) : ArrayRef<StaticStep::Bounds>();
+}
+
+void StepSlots::narrow(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {
+  for (auto [id, values] : bounds) {
+    narrowed[id].low = isOn ? Rational(DynamicAPInt(values.low)) : system.variables[id].low;
+    narrowed[id].high = isOn ? Rational(DynamicAPInt(values.high)) : system.variables[id].high;
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Reads and writes
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class AccessFinder {
+public:
+  AccessFinder(const StepSlots &numbers, ArrayRef<ProgramVariable> table)
+      : access{BitVector(numbers.size()), BitVector(numbers.size())}, slots(numbers), variables(table) {}
+
+  void read(Term term) { read(term, elementsOf(term, nullptr)); }
+
+  void write(VariableId variable, Term value) {
+    bool isArray = value->sort().kind == SortKind::Array;
+    if ((value->op() == TermOp::Variable && value->variable() == variable) || !written.insert({value, variable}).second)
+      return;
+    if (isArray && value->op() == TermOp::IfThenElse) {
+      read(value->operand(0));
+      write(variable, value->operand(1));
+      write(variable, value->operand(2));
+    } else if (value->op() == TermOp::Store) {
+      write(variable, value->operand(0));
+      read(value->operand(1));
+      read(value->operand(2));
+      mark(access.writes, variable, elementsOf(value, value->operand(1)));
+    } else {
+      read(value);
+      mark(access.writes, variable, elementsOf(value, nullptr));
+    }
+  }
+
+  StepAccess access;
+
+private:
+  using Elements = std::pair<unsigned, unsigned>; ///< The first, and the one after the last.
+
+  /// Those that an index can pick, or else all. A number has one.
+  Elements elementsOf(Term value, Term index) const {
+    auto length = static_cast<int64_t>(std::max<uint64_t>(value->sort().length, 1));
+    TermBounds bounds = index ? boundsOf(index, variables) : TermBounds();
+    auto inside = [&](const DynamicAPInt &number) {
+      return number < 0 ? 0 : number > length ? length : static_cast<int64_t>(number);
+    };
+    return {bounds.low ? inside(bounds.low->numerator) : 0, bounds.high ? inside(bounds.high->numerator + 1) : length};
+  }
+
+  void mark(BitVector &set, VariableId variable, Elements elements) const {
+    if (variable < FirstInput)
+      set.set(slots.slotOf(variable) + elements.first, slots.slotOf(variable) + elements.second);
+  }
+
+  void read(Term term, Elements elements) {
+    if (term->op() == TermOp::Variable)
+      return mark(access.reads, term->variable(), elements);
+    if (isConstant(term) || !visited.insert({term, elements}).second)
+      return;
+    for (Term operand : term->operands())
+      if (operand->sort().kind != SortKind::Array || term->op() == TermOp::Equal)
+        read(operand);
+      else
+        read(operand, term->op() == TermOp::Select ? elementsOf(operand, term->operand(1)) : elements);
+  }
+
+  const StepSlots &slots;
+  ArrayRef<ProgramVariable> variables;
+  SmallDenseSet<std::pair<Term, Elements>, 32> visited;
+  SmallDenseSet<std::pair<Term, VariableId>, 8> written;
+};
+
+} // namespace
+
+StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Bounds> bounds) {
+  narrow(bounds, true);
+  AccessFinder finder(*this, narrowed);
+  finder.read(step.guard);
+  for (const SystemStep::Update &update : step.updates)
+    finder.write(update.variable, update.value);
+  narrow(bounds, false);
+  return std::move(finder.access);
+}
+
+//===----------------------------------------------------------------------===//
+// All steps
+//===----------------------------------------------------------------------===//
+
+/// The first choice is the leader's.
+void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> choices, std::optional<uint32_t> reader,
+                         std::vector<StaticStep> &list) {
+  Place place = initialPlace(system);
+  for (uint64_t combination = 0;; ++combination) {
+    uint64_t rest = combination;
+    SmallVector<StaticStep::Bounds, 2> bounds;
+    for (const Choice &choice : choices) {
+      place[choice.component] = choice.locations[rest % choice.locations.size()];
+      rest /= choice.locations.size();
+      append_range(bounds, boundsAt(choice.component, place[choice.component]));
+    }
+    if (rest != 0)
+      return;
+    std::vector<SystemStep> steps = stepsLedBy(system, place, choices.front().component, transition, reader);
+    for (auto [variant, step] : enumerate(steps)) {
+      if (!bounds.empty() && !isConstant(step.guard)) {
+        narrow(bounds, true);
+        step.guard = simplifiedByRanges(step.guard, narrowed, *system.terms);
+        narrow(bounds, false);
+      }
+      if (step.guard == system.terms->boolean(false))
+        continue;
+      StaticStep &added = list.emplace_back(StaticStep{std::move(step), {}, reader, bounds, {}});
+      added.variant = variant;
+      added.access = accessOf(added.step, bounds);
+      added.fails = is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
+      for (const Choice &choice : choices) {
+        uint32_t part = choice.component;
+        added.parts.push_back({part, place[part], added.step.target[part]});
+        added.access.reads.set(part);
+        added.access.writes[part] = !added.fails && place[part] != added.step.target[part];
+      }
+    }
+  }
+}
+
+std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
+  auto count = static_cast<uint32_t>(system.components.size());
+  std::vector<StaticStep> list;
+  if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
+    return list;
+  std::map<LabelId, std::map<uint32_t, Choice>> readers, followers;
+  DenseMap<LabelId, unsigned> channelUsers;
+  for (uint32_t component = 0; component < count; ++component) {
+    const Program &program = system.components[component];
+    for (LabelId label : program.channels)
+      ++channelUsers[label];
+    for (LabelId label : program.events)
+      followers[label].emplace(component, Choice{component, {}});
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action;
+      if (action.kind != ActionKind::Read &&
+          (action.kind != ActionKind::Event || !binary_search(program.events, action.label)))
+        continue;
+      auto &users = (action.kind == ActionKind::Read ? readers : followers)[action.label];
+      Choice &choice = users.emplace(component, Choice{component, {}}).first->second;
+      if (choice.locations.empty() || choice.locations.back() != transition.from)
+        choice.locations.push_back(transition.from);
+    }
+  }
+  Choice monitor{count, {ErrorLocation}};
+  bool isEverUrgent = false;
+  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at) {
+    monitor.locations.push_back(at);
+    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
+  }
+  uint64_t tried = 0;
+  auto add = [&](uint32_t leader, const ProgramTransition &transition, const Choice *reader) {
+    LabelId label = transition.action.label, seen = system.visible(label);
+    SmallVector<Choice, 3> choices{{leader, {transition.from}}};
+    if (reader)
+      choices.push_back(*reader);
+    for (const auto &[component, follower] : followers[label])
+      if (label != LabelTable::Tau && component != leader && (!reader || component != reader->component))
+        choices.push_back(follower);
+    if (system.monitor && leader != count &&
+        (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
+         binary_search(system.monitor->program.channels, seen)))
+      choices.push_back(monitor);
+    uint64_t combinations = 1;
+    for (const Choice &choice : choices)
+      combinations = SaturatingMultiply<uint64_t>(combinations, choice.locations.size());
+    tried = SaturatingAdd(tried, combinations);
+    if (combinations != 0 && tried <= most)
+      addSteps(transition, choices, reader ? std::optional(reader->component) : std::nullopt, list);
+  };
+  for (uint32_t leader = 0; leader < locationCount && tried <= most; ++leader)
+    for (const ProgramTransition &transition : programAt(system, leader).transitions) {
+      if (!leadsSteps(system, leader, transition.action))
+        continue;
+      if (transition.action.kind != ActionKind::Write || channelUsers.lookup(transition.action.label) < 2)
+        add(leader, transition, nullptr);
+      else
+        for (const auto &[component, reader] : readers[transition.action.label])
+          if (component != leader)
+            add(leader, transition, &reader);
+    }
+  return tried <= most ? std::optional(std::move(list)) : std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,450 @@
+//===- StepPlan.cpp - Passes before a search of states --------------------===//
+
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+
+#include "PrivateCalls.h"
+#include "StepReductions.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/FiniteValues.h"
+
+#include "llvm/ADT/SCCIterator.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+namespace {
+struct FlowNode {
+  SmallVector<FlowNode *, 2> next;
+  size_t cycle = 0; ///< The number of its strongly connected component.
+};
+} // namespace
+} // namespace tenon
+
+template <> struct llvm::GraphTraits<tenon::FlowNode *> {
+  using NodeRef = tenon::FlowNode *;
+  using ChildIteratorType = NodeRef *;
+  static NodeRef getEntryNode(NodeRef node) { return node; }
+  static ChildIteratorType child_begin(NodeRef node) { return node->next.begin(); } // NOLINT(*-identifier-naming)
+  static ChildIteratorType child_end(NodeRef node) { return node->next.end(); }     // NOLINT(*-identifier-naming)
+};
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Variables
+//===----------------------------------------------------------------------===//
+
+static void markVariables(Term term, BitVector &marks) {
+  if (term)
+    for (VariableId id : variablesOf(term))
+      if (id < FirstInput)
+        marks.set(id);
+}
+
+/// This is liveVariables(), except that a store reads nothing if its target is dead and it cannot fail.
+static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<ProgramVariable> variables,
+                                              const BitVector &watched) {
+  std::vector<BitVector> needed(program.locations.size(), watched);
+  BitVector none(watched.size());
+  std::vector<std::vector<BitVector>> uses; // By transition: of its conditions and message, and then of each store.
+  for (const ProgramTransition &transition : program.transitions) {
+    const ProgramAction &action = transition.action;
+    std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+      markVariables(term, own.front());
+    for (Term term : action.sent)
+      markVariables(term, own.front());
+    for (auto [store, read] : zip(action.stores, drop_begin(own))) {
+      markVariables(store.value, variables[store.variable].low && !action.isCompound ? own.front() : read);
+      markVariables(store.index, read);
+      if (store.index)
+        read.set(store.variable);
+    }
+  }
+  for (bool changed = true; std::exchange(changed, false);)
+    for (size_t i = program.transitions.size(); i-- > 0;) {
+      const ProgramTransition &transition = program.transitions[i];
+      const BitVector &after = transition.to == ErrorLocation ? none : needed[transition.to];
+      BitVector before = after;
+      for (const ProgramAction::Store &store : transition.action.stores)
+        before.reset(store.variable);
+      for (auto [store, read] : zip(transition.action.stores, drop_begin(uses[i])))
+        if (after[store.variable])
+          before |= read;
+      before |= uses[i].front();
+      changed |= before.test(needed[transition.from]);
+      needed[transition.from] |= before;
+    }
+  return needed;
+}
+
+//===----------------------------------------------------------------------===//
+// Safe steps
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class Planner {
+public:
+  Planner(const ProgramSystem &source, StepPasses wanted);
+  StepPlan run();
+
+private:
+  struct SafeStep {
+    uint32_t component, position;
+    std::optional<uint32_t> buffer = {};
+    Term condition = nullptr; ///< The buffer has an item or room, or the call is private.
+    SmallVector<std::pair<VariableId, int>, 2> directions = {}; ///< 1 if it must grow, -1 if it must fall, or else 0.
+    bool mayRecur = true;                                       ///< It may be on a cycle of safe steps.
+    size_t cycle = 0; ///< Then this is the number of its strongly connected component.
+  };
+
+  void keepVariables(uint32_t component);
+  bool mayReorder() const;
+  bool isSeen(LabelId label) const;
+  std::optional<SafeStep> asSafe(uint32_t component, uint32_t position) const;
+  bool useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const;
+  int directionOf(const ProgramAction::Store &store) const;
+  void excludeAcyclic();
+  bool excludeMonotonic();
+  bool cutCycles();
+  void addConditions(uint32_t component);
+  void findEager();
+  void reduce();
+  const ProgramTransition &transitionOf(const SafeStep &step) const {
+    return system.components[step.component].transitions[step.position];
+  }
+
+  const ProgramSystem &system;
+  StepPasses passes;
+  TermContext &terms = *system.terms;
+  BitVector watched;
+  DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
+  std::vector<std::vector<SafeStep>> safe;    ///< By component.
+  std::shared_ptr<StepReductions> reductions; ///< It is null if the steps are not listed.
+  PrivateCalls calls;
+  StepPlan plan;
+};
+
+} // namespace
+
+Planner::Planner(const ProgramSystem &source, StepPasses wanted)
+    : system(source), passes(wanted), watched(source.variables.size()), safe(source.components.size()) {
+  if (system.monitor)
+    for (const ProgramTransition &transition : system.monitor->program.transitions)
+      for (Term term : transition.action.terms())
+        markVariables(term, watched);
+  plan.ends.resize(system.components.size());
+}
+
+void Planner::keepVariables(uint32_t component) {
+  const Program &program = system.components[component];
+  BitVector own(watched.size());
+  for (auto [id, variable] : enumerate(system.variables))
+    own[id] = variable.component == component;
+  std::vector<BitVector> live =
+      passes.resetDead && own.any() ? liveVariables(program, own.size()) : std::vector(program.locations.size(), own);
+  for (BitVector &variables : live)
+    variables |= watched;
+  if (passes.resetDead && passes.dropUnused && own.any()) {
+    std::vector<BitVector> needed = neededVariables(program, system.variables, watched);
+    plan.reduces |= needed != live;
+    live = std::move(needed);
+  }
+  std::vector<StepPlan::AtLocation> &locations = plan.components.emplace_back();
+  for (BitVector &variables : live)
+    locations.push_back({std::move(variables &= own)});
+}
+
+/// A monitor's verdict counts only where all components accept, so it would see each of their steps.
+bool Planner::mayReorder() const {
+  return !system.monitor || all_of(system.components, [](const Program &program) {
+    return all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+  });
+}
+
+bool Planner::isSeen(LabelId label) const {
+  return system.monitor && (binary_search(system.monitor->program.events, system.visible(label)) ||
+                            binary_search(system.monitor->program.channels, system.visible(label)));
+}
+
+int Planner::directionOf(const ProgramAction::Store &store) const {
+  Term value = store.value;
+  const ProgramVariable &variable = system.variables[store.variable];
+  if (variable.sort.kind != SortKind::Int || !smallDomainOf(variable) || value->op() != TermOp::Add ||
+      value->operands().size() != 2 || !is_contained(value->operands(), terms.variable(store.variable, variable.sort)))
+    return 0;
+  for (Term operand : value->operands())
+    if (isConstant(operand))
+      return operand->constant().numerator > 0 ? 1 : operand->constant().numerator < 0 ? -1 : 0;
+  return 0;
+}
+
+/// Says whether the buffer is a queue that cannot be cleared, and this end of it has no other user.
+bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
+  const Program &queue = system.components[buffer];
+  size_t takes = 0, gives = 0, matches = 0;
+  for (const ProgramTransition &transition : queue.transitions) {
+    const ProgramAction &other = transition.action;
+    if (!other.communicates() || other.isOperation())
+      return false;
+    ++(other.kind == ActionKind::Read ? takes : gives);
+    matches += other.label == action.label && other.kind != action.kind;
+  }
+  bool receives = action.kind == ActionKind::Read;
+  if (gives != 1 || matches != (receives ? gives : takes) || plan.components[buffer].front().live.anyCommon(watched))
+    return false;
+  auto length = find_if(system.variables, [&](const ProgramVariable &v) { return v.component == buffer; });
+  auto id = static_cast<VariableId>(length - system.variables.begin());
+  Term count = terms.variable(id, length->sort);
+  step.buffer = buffer;
+  step.condition =
+      receives ? terms.less(terms.integer(0), count) : terms.less(count, terms.number(length->sort, *length->high));
+  // Here an item that will be read twice counts as two. A message that may be lost need not fill the buffer.
+  step.directions.emplace_back(id, receives ? -1 : takes == 1 ? 1 : 0);
+  return true;
+}
+
+std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t position) const {
+  const ProgramAction &action = system.components[component].transitions[position].action;
+  SafeStep step{component, position};
+  for (const ProgramAction::Store &store : action.stores) {
+    if (watched[store.variable])
+      return std::nullopt;
+    step.directions.emplace_back(store.variable, directionOf(store));
+  }
+  SmallVector<uint32_t, 2> others;
+  if (action.label != LabelTable::Tau) {
+    others = users.lookup(action.label);
+    erase(others, component);
+    if (isSeen(action.label))
+      return std::nullopt;
+  }
+  if (auto call = calls.find({component, position}); call != calls.end()) {
+    step.condition = call->second.condition;
+    for (VariableId id : call->second.changed)
+      step.directions.emplace_back(id, 0);
+    return step;
+  }
+  bool isSafe = others.empty()
+                    ? passes.mergeLocal
+                    : passes.orderBuffers && others.size() == 1 && action.communicates() &&
+                          system.components[others.front()].isBuffer && useBuffer(step, action, others.front());
+  return isSafe ? std::optional(std::move(step)) : std::nullopt;
+}
+
+/// A step cannot recur unless it is on a cycle of its own program.
+void Planner::excludeAcyclic() {
+  for (auto [program, steps] : zip(system.components, safe)) {
+    if (none_of(steps, std::mem_fn(&SafeStep::mayRecur)))
+      continue;
+    std::vector<FlowNode> nodes(program.locations.size());
+    FlowNode root;
+    for (SafeStep &step : steps) {
+      const ProgramTransition &transition = transitionOf(step);
+      step.mayRecur &= transition.to != ErrorLocation;
+      if (step.mayRecur) {
+        root.next.push_back(&nodes[transition.from]);
+        nodes[transition.from].next.push_back(&nodes[transition.to]);
+      }
+    }
+    size_t cycles = 0;
+    for (auto members = scc_begin(&root); !members.isAtEnd(); ++members, ++cycles)
+      for (FlowNode *node : *members)
+        node->cycle = cycles;
+    for (SafeStep &step : steps) {
+      step.cycle = nodes[transitionOf(step).from].cycle;
+      step.mayRecur = step.mayRecur && step.cycle == nodes[transitionOf(step).to].cycle;
+    }
+  }
+}
+
+/// Nor can it recur if it moves a bounded number in a direction from which no recurring step brings it back. An
+/// endless run stays in one loop of each component, so the other loops do not count. Others change only the variables
+/// of buffers and providers, which have one location.
+bool Planner::excludeMonotonic() {
+  DenseMap<std::pair<VariableId, size_t>, int> common;
+  auto keyOf = [&](const SafeStep &step, VariableId id) {
+    return std::pair(id, system.components[system.variables[id].component].locations.size() > 1 ? step.cycle : 0);
+  };
+  for (const std::vector<SafeStep> &steps : safe)
+    for (const SafeStep &step : make_filter_range(steps, std::mem_fn(&SafeStep::mayRecur)))
+      for (auto [id, direction] : step.directions)
+        if (int &known = common.try_emplace(keyOf(step, id), direction).first->second; known != direction)
+          known = 0;
+  bool changed = false;
+  for (std::vector<SafeStep> &steps : safe)
+    for (SafeStep &step : steps)
+      if (step.mayRecur &&
+          any_of(make_first_range(step.directions), [&](VariableId id) { return common[keyOf(step, id)] != 0; })) {
+        step.mayRecur = false;
+        changed = true;
+      }
+  return changed;
+}
+
+/// Gives up some steps of one component that may recur, and says whether there were any. Calls are given up first,
+/// and then sending, because the reader then cannot go on for ever either. Otherwise every cycle has a step backwards.
+bool Planner::cutCycles() {
+  auto sends = [&](const SafeStep &step) {
+    return step.mayRecur && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
+  };
+  auto goesBack = [&](const SafeStep &step) {
+    return step.mayRecur && transitionOf(step).to <= transitionOf(step).from;
+  };
+  auto isCall = [&](const SafeStep &step) { return step.mayRecur && calls.contains({step.component, step.position}); };
+  auto spins = [&](const SafeStep &step) { return isCall(step) && goesBack(step); };
+  auto cut = [&](auto isCut) {
+    return any_of(safe, [&](std::vector<SafeStep> &steps) { return std::erase_if(steps, isCut) != 0; });
+  };
+  return cut(spins) || cut(isCall) || cut(sends) || cut(goesBack);
+}
+
+/// The other transitions of a location must be disabled by their own guards, which nobody else can change.
+void Planner::addConditions(uint32_t component) {
+  const Program &program = system.components[component];
+  for (ArrayRef<SafeStep> rest = safe[component]; !rest.empty();) {
+    Location location = transitionOf(rest.front()).from;
+    StepPlan::AtLocation &at = plan.components[component][location];
+    SmallVector<Term, 4> conditions;
+    SmallVector<uint32_t, 2> buffers;
+    for (const ProgramTransition &transition : program.from(location)) {
+      const ProgramAction &action = transition.action;
+      Term waits =
+          !action.guard
+              ? terms.boolean(false)
+              : terms.andOf({action.defined ? action.defined : terms.boolean(true), terms.notOf(action.guard)});
+      if (rest.empty() || &transitionOf(rest.front()) != &transition) {
+        if (auto call = calls.find({component, &transition - program.transitions.data()}); call != calls.end())
+          waits = terms.orOf({waits, terms.andOf({call->second.condition, terms.notOf(call->second.enabled)})});
+        conditions.push_back(waits);
+        continue;
+      }
+      const SafeStep &step = rest.front();
+      rest = rest.drop_front();
+      at.safe.push_back(step.position);
+      if (step.condition)
+        conditions.push_back(terms.orOf({waits, step.condition}));
+      if (step.buffer)
+        buffers.push_back(*step.buffer);
+    }
+    at.condition = simplifiedByRanges(terms.andOf(conditions), system.variables, terms);
+    if (at.condition == terms.boolean(false)) {
+      at.safe.clear();
+      continue;
+    }
+    plan.reduces = true;
+    at.isLocal = buffers.empty();
+    for (uint32_t buffer : buffers)
+      if (!is_contained(plan.ends[buffer], component))
+        plan.ends[buffer].push_back(component);
+  }
+}
+
+void Planner::findEager() {
+  if (reductions && passes.mergeLocal && passes.mergePrivate)
+    calls = findPrivateCalls(system, *reductions->slots, reductions->steps);
+  for (auto [component, program] : enumerate(system.components))
+    for (LabelId label : concat<const LabelId>(program.channels, program.events))
+      users[label].push_back(component);
+  for (auto [component, program] : enumerate(system.components))
+    for (uint32_t position = 0; !program.isBuffer && position < program.transitions.size(); ++position)
+      if (std::optional<SafeStep> step = asSafe(component, position))
+        safe[component].push_back(std::move(*step));
+  do
+    excludeAcyclic();
+  while (excludeMonotonic() || cutCycles());
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    addConditions(component);
+}
+
+void Planner::reduce() {
+  constexpr size_t MaxPersistentSteps = 1000; // Each state takes a pass over all of them.
+  for (const StaticStep &step : reductions->steps) {
+    const StaticStep::Part &last = step.parts.back();
+    reductions->canFail |=
+        step.fails || (last.component == system.components.size() && last.from != last.to &&
+                       (last.to == ErrorLocation || !system.monitor->program.locations[last.to].accepting));
+    reductions->isEager.push_back(any_of(step.step.movers, [&](std::pair<uint32_t, uint32_t> mover) {
+      return mover.first < system.components.size() &&
+             is_contained(plan.components[mover.first][transitionAt(system, mover).from].safe, mover.second);
+    }));
+  }
+  if (passes.persistentSets && mayReorder() && reductions->steps.size() <= MaxPersistentSteps)
+    reductions->advances = findAdvancingSteps(system, *reductions);
+  if (passes.symmetry)
+    reductions->symmetries = findSymmetries(system, plan, *reductions->slots, reductions->steps);
+  plan.reduces |= !reductions->symmetries.empty();
+  if (reductions->advances || !reductions->symmetries.empty())
+    plan.reductions = reductions;
+}
+
+StepPlan Planner::run() {
+  constexpr size_t MaxSteps = 5000;
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    keepVariables(component);
+  if (system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry)) {
+    auto slots = std::make_unique<StepSlots>(system);
+    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxSteps); steps && !steps->empty()) {
+      reductions = std::make_shared<StepReductions>();
+      reductions->slots = std::move(slots);
+      reductions->steps = std::move(*steps);
+    }
+  }
+  if ((passes.mergeLocal || passes.orderBuffers) && mayReorder())
+    findEager();
+  if (reductions)
+    reduce();
+  return std::move(plan);
+}
+
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes) {
+  return Planner(system, passes).run();
+}
+
+static std::string describeReductions(const ProgramSystem &system, const StepReductions &reductions) {
+  std::string text;
+  if (reductions.advances) {
+    text += reductions.canFail ? "persistent sets need a step other than\n" : "persistent sets need no proviso\n";
+    std::string last;
+    for (auto [number, step] : enumerate(reductions.steps)) {
+      const Program &leader = programAt(system, step.parts.front().component);
+      std::string line = "  " + leader.name + ": " + describeStep(system, step.step) + "\n";
+      if (!(*reductions.advances)[number] && std::exchange(last, line) != line)
+        text += line;
+    }
+  }
+  for (const StepSymmetry &symmetry : reductions.symmetries)
+    text += symmetry.description;
+  return text;
+}
+
+std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
+  std::string text;
+  for (auto [program, locations] : zip(system.components, plan.components)) {
+    std::string prefix = program.name + ".";
+    auto nameOf = [&](VariableId id) {
+      StringRef name = system.variables[id].name;
+      name.consume_front(prefix);
+      return name.str();
+    };
+    text += program.name + "\n";
+    for (auto [location, at] : zip(program.locations, locations)) {
+      std::vector<std::string> names;
+      for (unsigned id : at.live.set_bits())
+        names.push_back(nameOf(id));
+      text += "  " + location.name + " keeps {" + join(names, ", ") + "}";
+      if (!at.safe.empty())
+        text += isConstant(at.condition) ? ", eager" : ", eager when " + printTerm(at.condition, nameOf);
+      text += "\n";
+    }
+  }
+  return plan.reductions ? text + describeReductions(system, *plan.reductions) : text;
+}
+
+} // namespace tenon

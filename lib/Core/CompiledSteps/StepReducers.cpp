@@ -1,0 +1,106 @@
+//===- StepReducers.cpp - The reductions that a search applies to each state ===//
+
+#include "StepReducers.h"
+
+#include "tenon/Core/Search/NextState.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+struct Branching {
+  uint64_t states = 0, reduced = 0, successors = 0;
+};
+} // namespace
+
+/// Walks at random through so many states in which nobody is eager, with persistent sets if there are any.
+static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSteps *sets, uint64_t samples) {
+  size_t words = table.layout.words();
+  std::minstd_rand random; // NOLINT(cert-msc*): Each call must decide in the same way.
+  std::vector<uint64_t> state(words);
+  std::vector<uint32_t> rules;
+  Branching found;
+  for (uint64_t work = 0; found.states < samples && work < 100 * samples;) {
+    StepOutcomes next;
+    if (table.layout.hasBegun.get(state.data()) == 0)
+      next = runner.start(state.data());
+    for (uint32_t component : table.eagerComponents)
+      if (const auto &station = table.stations[table.stationOf(component, state.data())];
+          next.count == 0 && !station.eager.empty())
+        next = runner.run(station.eager, &station, state.data());
+    if (next.count == 0) {
+      rules = sets ? sets->choose(state.data()) : ArrayRef<uint32_t>();
+      if (rules.empty())
+        for (uint32_t component : table.leaders)
+          append_range(rules, table.stations[table.stationOf(component, state.data())].rules);
+      else
+        ++found.reduced;
+      next = runner.run(rules, nullptr, state.data());
+      ++found.states;
+      found.successors += next.count;
+    }
+    work += 10 + next.count;
+    const uint64_t *outcome = next.count == 0 ? nullptr : next.data + random() % next.count * (words + 1);
+    bool ends = !outcome || (*outcome & SuccessorBuffer::ErrorFlag);
+    for (size_t w = 0; w < words; ++w)
+      state[w] = ends ? 0 : state[w] ^ outcome[w + 1];
+  }
+  return found;
+}
+
+/// A persistent set costs about five times as much as all successors of a state. The number of states grows about
+/// exponentially with the branching, so sets pay if they halve that. A short walk shows most cases in which they
+/// cannot.
+static bool persistentSetsPay(StepTable &table, const StepFacts &facts) {
+  constexpr uint64_t Glance = 40, Samples = 400;
+  StepRunner runner(table, false);
+  PersistentSteps sets(table, facts);
+  bool pays = false;
+  if (Branching first = branchingOf(table, runner, &sets, Glance); 8 * first.reduced > first.states) {
+    Branching with = branchingOf(table, runner, &sets, Samples), without = branchingOf(table, runner, nullptr, Samples);
+    pays = 2 * with.successors * without.states < without.successors * with.states;
+  }
+  table.isIncomplete = false; // The search may end before it gets to where the walks have been.
+  return pays;
+}
+
+StepReducers::StepReducers(StepTable &table) {
+  const StepReductions *reductions = table.plan.reductions.get();
+  if (!reductions)
+    return;
+  if (reductions->advances && !persistentSetsPay(table, facts.emplace(table, *reductions)))
+    facts.reset();
+  if (reductions->symmetries.empty())
+    return;
+  representatives.emplace(table.layout, reductions->symmetries);
+  const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
+  representsAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
+    return all_of(ending.set_bits(), [&](unsigned step) { return ending[symmetry.steps[step]]; });
+  });
+}
+
+RealSteps::RealSteps(StepTable &steps) : table(steps) {
+  if (!table.plan.reductions || table.plan.reductions->symmetries.empty())
+    return;
+  for (const StaticStep &step : table.plan.reductions->steps) {
+    real.push_back(&table.compiledOf(step));
+    numbers[real.back()] = real.size() - 1;
+  }
+}
+
+void RealSteps::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, StepRunner::Trail &run) {
+  for (const PackedStep *step : taken)
+    run.push_back(real.empty() || step == &table.start() ? step : real[numbers.at(step)]);
+  for (uint32_t symmetry : symmetries) {
+    std::vector<const PackedStep *> before = real;
+    for (auto [step, image] : zip(before, table.plan.reductions->symmetries[symmetry].steps))
+      real[image] = step;
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,57 @@
+//===- StepReductions.h - What the passes over all steps have found -------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCTIONS_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCTIONS_H
+
+#include "tenon/Core/CompiledSteps/StepAccess.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+
+namespace tenon {
+
+/// A map of states under which each step has a counterpart that does the same. Values count from the least of their
+/// slot, so that the monitor's ERROR is 0.
+struct StepSymmetry {
+  /// While this slot has one of these values, another slot means nothing, and its value is not renamed.
+  struct Exemption {
+    unsigned slot;
+    llvm::BitVector values;
+  };
+  struct Image {
+    unsigned slot = 0;
+    std::vector<uint32_t> values = {}; ///< It is empty if all stay as they are.
+    llvm::SmallVector<Exemption, 0> exemptions = {};
+
+    uint32_t operator()(uint32_t value) const { return values.empty() ? value : values[value]; }
+  };
+
+  std::vector<Image> images;   ///< By slot.
+  std::vector<uint32_t> steps; ///< The counterpart of each step. This is a permutation.
+  unsigned order = 2;          ///< It exchanges two threads, or rotates so many.
+  std::string description;
+};
+
+struct StepReductions {
+  std::unique_ptr<StepSlots> slots;
+  std::vector<StaticStep> steps;
+  /// If no step leads to a violation or to ERROR, nothing is lost where a component never gets its turn.
+  bool canFail = false;
+  llvm::BitVector isEager; ///< By step. No endless run has only these.
+  /// It is set if persistent sets are wanted. It has the eager steps and more, and no endless run has only these
+  /// either.
+  std::optional<llvm::BitVector> advances;
+  std::vector<StepSymmetry> symmetries;
+};
+
+/// The values of each slot.
+std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
+
+/// Computes StepReductions::advances. Each loop loses the step that has the most conflicts.
+llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);
+
+/// Finds exchanges and rotations of copies of a component, and proves them. Its work is bounded.
+std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
+                                         llvm::ArrayRef<StaticStep> steps);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCTIONS_H

@@ -1,0 +1,166 @@
+//===- StepRunner.cpp - Successors by running compiled steps --------------===//
+
+#include "StepRunner.h"
+
+#include "tenon/Core/Search/NextState.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state) {
+  const StepTable::Rule &rule = table.rules[number];
+  auto locationOf = [&](size_t component) {
+    return static_cast<Location>(machine.read(table.layout.locations[component], state));
+  };
+  for (const StepTable::Partner *partner : rule.partners)
+    if (!partner->isReady[locationOf(partner->component)])
+      return {};
+  uint32_t node = number;
+  auto descend = [&](size_t component) {
+    auto [child, isNew] = children.try_emplace(uint64_t(node) << 32 | locationOf(component), known.size());
+    if (isNew)
+      known.emplace_back();
+    node = child->second;
+  };
+  for (const StepTable::Partner *partner : rule.partners)
+    descend(partner->component);
+  if (rule.isWatched)
+    descend(table.system.components.size());
+  if (!known[node])
+    known[node] = &table.stepsOf(number, state);
+  return *known[node];
+}
+
+const int64_t *StepRunner::choose(const PackedStep &step, uint64_t choice) {
+  ArrayRef<SmallDomain> domains = step.code.inputDomains();
+  sent.resize(domains.size());
+  for (size_t i = domains.size(); i-- > 0; choice /= domains[i].size()) {
+    auto digit = static_cast<int64_t>(choice % domains[i].size());
+    int64_t upwards = std::max<int64_t>(domains[i].low, 0) + digit;
+    sent[i] = upwards <= domains[i].high ? upwards : domains[i].high - digit;
+  }
+  return sent.data();
+}
+
+/// The step is loaded, and its guard holds.
+StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *state, uint64_t *after) {
+  if (!machine.holds(step.filter))
+    return Result::Disabled;
+  for (size_t w = 0; w < words; ++w) {
+    after[w] = (state[w] & ~step.cleared[w]) | step.raised[w];
+    machine.touched[w] |= step.cleared[w];
+  }
+  for (auto [variable, value] : step.updates)
+    if (!machine.assign(variable, value, after)) {
+      table.isIncomplete = true;
+      return Result::Disabled;
+    }
+  if (step.fails || !table.asksWholePlace)
+    return step.fails ? Result::Failed : Result::Taken;
+  for (const BitField &field : table.layout.locations)
+    machine.read(field, after);
+  return isViolation(table.system, table.layout.placeOf(after)) ? Result::Failed : Result::Taken;
+}
+
+StepRunner::Result StepRunner::take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after) {
+  return takeWith(step, choose(step, choice), state, after);
+}
+
+StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
+                                        uint64_t *after) {
+  return holds(step, step.guard, inputs, state) ? complete(step, state, after) : Result::Disabled;
+}
+
+bool StepRunner::holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs,
+                       const uint64_t *state) {
+  machine.load(step.code, state, inputs);
+  return machine.holds(condition);
+}
+
+void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  constexpr uint64_t MaxInputs = 3'000'000;
+  machine.load(step.code, state, nullptr);
+  if (!machine.holds(step.guard))
+    return;
+  if (step.inputCount > MaxInputs) {
+    table.isIncomplete = true;
+    return;
+  }
+  for (uint64_t choice = 0; choice < step.inputCount; ++choice) {
+    if (!step.source.inputs.empty())
+      machine.load(step.code, state, choose(step, choice));
+    size_t at = into.steps.size() * (words + 1);
+    if (into.data.size() < at + words + 1)
+      into.data.resize(2 * (at + words + 1));
+    Result result = complete(step, state, &into.data[at + 1]);
+    if (result == Result::Disabled)
+      continue;
+    if (table.plan.namesSteps)
+      action = nameOf(step, state, &into.data[at + 1]);
+    into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
+    into.steps.push_back(&step);
+  }
+}
+
+uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,
+                             Found &into) {
+  into.steps.clear();
+  isEager = eager != nullptr;
+  if (eager) {
+    machine.load(*eager->code, state, nullptr);
+    if (!machine.holds(eager->isEager))
+      return 0;
+  }
+  uint32_t action = 0;
+  for (uint32_t rule : rules)
+    for (const PackedStep &step : stepsOf(rule, state))
+      collect(step, action++, state, into);
+  return action;
+}
+
+/// Lets a component take its local eager steps in an outcome, for as long as it has no choice.
+void StepRunner::goOn(uint32_t component, size_t outcome) {
+  uint64_t &head = found.data[outcome * (words + 1)], *state = &head + 1;
+  for (unsigned length = 0; length < MaxChain && !(head & SuccessorBuffer::ErrorFlag); ++length) {
+    machine.read(table.layout.locations[component], state);
+    const StepTable::Station &station = table.stations[table.stationOf(component, state)];
+    if (!station.isLocal)
+      return;
+    collect(station.eager, &station, state, next);
+    if (next.steps.size() != 1)
+      return;
+    head |= next.data.front() & ~uint64_t(SuccessorBuffer::ErrorFlag - 1);
+    std::copy_n(&next.data[1], words, state);
+    if (keepsTrails)
+      trails[outcome].push_back(next.steps.front());
+  }
+}
+
+StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
+  trails.clear();
+  for (auto [outcome, step] : enumerate(found.steps)) {
+    if (keepsTrails)
+      trails.push_back({step});
+    for (uint32_t component : step->goOn)
+      goOn(component, outcome);
+    for (size_t w = 0; w < words; ++w)
+      found.data[outcome * (words + 1) + 1 + w] ^= state[w];
+  }
+  return {found.data.data(), static_cast<uint32_t>(found.steps.size()), table.plan.namesSteps ? 0 : actions};
+}
+
+StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
+  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  return finish(collect(rules, eager, state, found), state);
+}
+
+StepOutcomes StepRunner::start(const uint64_t *zero) {
+  found.steps.clear();
+  collect(table.start(), 0, zero, found);
+  return finish(1, zero);
+}
+
+} // namespace tenon

@@ -1,0 +1,224 @@
+//===- StepTable.cpp - The steps of a system, compiled on demand ----------===//
+
+#include "StepTable.h"
+
+#include "tenon/Core/Program/StepParts.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
+    : system(source), plan(std::move(given)), layout(source), rest(source), failsAtViolation(stopsAtViolation) {
+  for (const BitField &field : layout.locations) {
+    firstStation.push_back(stations.size());
+    stations.resize(stations.size() + field.domain.size());
+  }
+  asksWholePlace = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
+                     return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+                   });
+  bool isEverUrgent = false;
+  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
+    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
+  findPartners();
+  for (uint32_t component = 0; component < layout.locations.size(); ++component) {
+    size_t before = rules.size();
+    for (const ProgramTransition &transition : programAt(system, component).transitions)
+      if (leadsSteps(system, component, transition.action))
+        addRules(component, transition, isEverUrgent);
+    if (rules.size() != before)
+      leaders.push_back(component);
+  }
+  for (auto [component, locations] : enumerate(plan.components))
+    for (auto [location, at] : enumerate(locations))
+      if (!at.safe.empty())
+        addEagerRules(component, location);
+  addStart();
+}
+
+//===----------------------------------------------------------------------===//
+// Rules
+//===----------------------------------------------------------------------===//
+
+void StepTable::findPartners() {
+  for (uint32_t component = 0; component < system.components.size(); ++component) {
+    const Program &program = system.components[component];
+    auto partnerIn = [&](std::vector<Partner> &list) -> Partner & {
+      if (list.empty() || list.back().component != component)
+        list.push_back({component, BitVector(program.locations.size())});
+      return list.back();
+    };
+    for (LabelId label : program.channels)
+      ++users[label].ofChannel;
+    for (LabelId label : program.events)
+      partnerIn(users[label].followers);
+    for (const ProgramTransition &transition : program.transitions)
+      if (LabelId label = transition.action.label; transition.action.kind == ActionKind::Read)
+        partnerIn(users[label].readers).isReady.set(transition.from);
+      else if (transition.action.kind == ActionKind::Event && binary_search(program.events, label))
+        partnerIn(users[label].followers).isReady.set(transition.from);
+  }
+}
+
+void StepTable::addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent) {
+  const ProgramAction &action = transition.action;
+  LabelId seen = system.visible(action.label);
+  bool isWatched = system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
+                                      binary_search(system.monitor->program.channels, seen));
+  const Users &ofLabel = users[action.label];
+  auto add = [&](const Partner *reader) {
+    Rule rule{component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, isWatched};
+    if (reader)
+      rule.partners.push_back(reader);
+    for (const Partner &follower : ofLabel.followers)
+      if (action.label != LabelTable::Tau && follower.component != component && follower.component != rule.reader)
+        rule.partners.push_back(&follower);
+    erase_if(rule.partners, [](const Partner *partner) { return partner->isReady.size() == 1 && partner->isReady[0]; });
+    stationAt(component, transition.from).rules.push_back(static_cast<uint32_t>(rules.size()));
+    rules.push_back(std::move(rule));
+  };
+  if (action.kind != ActionKind::Write || ofLabel.ofChannel < 2)
+    return add(nullptr);
+  for (const Partner &reader : ofLabel.readers)
+    if (reader.component != component)
+      add(&reader);
+}
+
+void StepTable::addEagerRules(uint32_t component, Location location) {
+  const StepPlan::AtLocation &at = plan.components[component][location];
+  Station &station = stationAt(component, location);
+  for (uint32_t position : at.safe) {
+    const ProgramTransition &transition = system.components[component].transitions[position];
+    copy_if(station.rules, std::back_inserter(station.eager),
+            [&](uint32_t rule) { return rules[rule].transition == &transition; });
+    for (auto [buffer, ends] : enumerate(plan.ends))
+      if (is_contained(ends, component))
+        for (uint32_t rule : stationAt(buffer, 0).rules)
+          if (rules[rule].reader == component && rules[rule].transition->action.label == transition.action.label &&
+              !is_contained(station.eager, rule))
+            station.eager.push_back(rule);
+  }
+  station.isEager = station.code.emplace(layout, ArrayRef<StepInput>()).add(at.condition);
+  station.isLocal = at.isLocal;
+  if (eagerComponents.empty() || eagerComponents.back() != component)
+    eagerComponents.push_back(component);
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+bool StepTable::isLive(const Place &place, VariableId variable) const {
+  uint32_t owner = system.variables[variable].component;
+  return place[owner] != ErrorLocation && plan.components[owner][place[owner]].live[variable];
+}
+
+void StepTable::addStart() {
+  SystemStep step;
+  step.guard = system.terms->boolean(true);
+  step.target = initialPlace(system);
+  for (auto [id, variable] : enumerate(system.variables)) {
+    if (!isLive(step.target, id))
+      continue;
+    if (!variable.initial)
+      step.inputs.push_back(
+          {system.terms->variable(FirstInput + step.inputs.size(), variable.sort), variable.low, variable.high});
+    step.updates.push_back(
+        {static_cast<VariableId>(id), variable.initial ? variable.initial : step.inputs.back().name});
+  }
+  beginning.emplace(compile(std::move(step), nullptr));
+  layout.hasBegun.set(beginning->raised.data(), 1);
+}
+
+void StepTable::addWakes(PackedStep &step, uint32_t component) const {
+  const StepPlan::AtLocation &at = plan.components[component][step.source.target[component]];
+  if (!at.safe.empty() && at.isLocal)
+    step.goOn.push_back(component);
+  else if (!at.safe.empty())
+    step.wakes |= uint32_t(1) << component % 32;
+  for (uint32_t end : plan.ends[component])
+    if (!is_contained(make_first_range(step.source.movers), end))
+      step.wakes |= uint32_t(1) << end % 32;
+}
+
+/// Without a place to come from, it is the step to the initial states.
+PackedStep StepTable::compile(SystemStep source, const Place *from) const {
+  PackedStep step(layout, std::move(source));
+  const Place &target = step.source.target;
+  Term guard = step.source.guard;
+  if (!step.source.inputs.empty() && mentionsInputs(guard)) {
+    SmallVector<Term, 4> parts(guard->op() == TermOp::And ? guard->operands() : ArrayRef<Term>());
+    erase_if(parts, mentionsInputs);
+    step.filter = step.code.add(std::exchange(guard, system.terms->andOf(parts)));
+  }
+  if (guard != system.terms->boolean(true))
+    step.guard = step.code.add(guard);
+  for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
+    step.message.push_back(step.code.add(value));
+  step.inputCount = countValues(step.source.inputs);
+  step.cleared.resize(layout.words());
+  step.raised.resize(layout.words());
+  for (auto [component, location] : enumerate(target))
+    if (!from || (*from)[component] != location)
+      step.targets.emplace_back(component, location);
+  step.fails = is_contained(ArrayRef(target).take_front(system.components.size()), ErrorLocation) ||
+               (failsAtViolation && !asksWholePlace && isViolation(system, target));
+  if (step.fails)
+    return step;
+  for (auto [component, location] : step.targets) {
+    const BitField &field = layout.locations[component];
+    step.cleared[field.word] |= field.mask;
+    field.set(step.raised.data(), static_cast<int32_t>(location));
+  }
+  for (const SystemStep::Update &update : step.source.updates)
+    if (isLive(target, update.variable))
+      step.updates.emplace_back(update.variable, step.code.add(update.value));
+  for (uint32_t component = 0; component < system.components.size(); ++component) {
+    if (from && !is_contained(make_first_range(step.source.movers), component))
+      continue;
+    if (!plan.namesSteps)
+      addWakes(step, component);
+    if (from)
+      for (unsigned id : plan.components[component][(*from)[component]].live.set_bits())
+        for (const BitField &field : isLive(target, id) ? ArrayRef<BitField>() : layout.cellsOf(id))
+          step.cleared[field.word] |= field.mask;
+  }
+  return step;
+}
+
+const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_t *state) {
+  const Rule &rule = rules[number];
+  Place place = layout.placeOf(state);
+  SmallVector<uint32_t, 4> key{number};
+  for (const Partner *partner : rule.partners)
+    key.push_back(place[partner->component]);
+  if (rule.isWatched)
+    key.push_back(place.back());
+  std::lock_guard guard(lock);
+  auto [entry, isNew] = compiled.try_emplace(key);
+  if (isNew)
+    for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader))
+      entry->second.push_back(compile(std::move(step), &place));
+  return entry->second;
+}
+
+uint32_t StepTable::ruleOf(const StaticStep &step) const {
+  const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
+  return *find_if(stations[stationNumber(step.parts.front().component, transition.from)].rules, [&](uint32_t rule) {
+    return rules[rule].transition == &transition && rules[rule].reader == step.reader;
+  });
+}
+
+const PackedStep &StepTable::compiledOf(const StaticStep &step) {
+  Place place = initialPlace(system);
+  for (const StaticStep::Part &part : step.parts)
+    place[part.component] = part.from;
+  SmallVector<uint64_t, 4> state(layout.words());
+  for (auto [field, location] : zip(layout.locations, place))
+    field.set(state.data(), static_cast<int32_t>(location));
+  return stepsOf(ruleOf(step), state.data())[step.variant];
+}
+
+} // namespace tenon

@@ -1,0 +1,123 @@
+//===- StepTable.h - The steps of a system, compiled on demand --*- C++ -*-===//
+//
+// A rule is a transition that leads steps (see leadsSteps()), together with one component that reads what it writes.
+// Its steps depend only on the locations of its partners, so they are compiled once for each combination that turns up.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
+
+#include "PackedCode.h"
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/CompiledSteps/StepAccess.h"
+
+#include "llvm/ADT/StringMap.h"
+
+#include <atomic>
+#include <map>
+#include <mutex>
+
+namespace tenon {
+
+/// A SystemStep, for every place where its movers are at the same locations.
+struct PackedStep {
+  PackedStep(const PackedLayout &layout, SystemStep from) : source(std::move(from)), code(layout, source.inputs) {}
+
+  SystemStep source;
+  PackedCode code;
+  PackedCode::Root guard, filter; ///< The filter is the part of the guard that is about the inputs.
+  std::vector<std::pair<VariableId, PackedCode::Root>> updates;
+  llvm::SmallVector<uint64_t, 4> cleared, raised;              ///< The bits of dead variables and of new locations.
+  llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
+  llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
+  uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
+  llvm::SmallVector<PackedCode::Root, 1> message; ///< It is compiled only if steps are named.
+  uint64_t inputCount = 1;
+  bool fails = false;
+};
+
+/// Threads share it.
+class StepTable {
+public:
+  struct Partner {
+    uint32_t component;
+    llvm::BitVector isReady; ///< By location.
+  };
+  struct Rule {
+    uint32_t component;
+    const ProgramTransition *transition;
+    std::optional<uint32_t> reader;
+    llvm::SmallVector<const Partner *, 1> partners; ///< All must be ready. Those that always are are left out.
+    bool isWatched;                                 ///< The location of the monitor matters.
+  };
+  /// What one component can do at one location.
+  struct Station {
+    std::vector<uint32_t> rules; ///< In the order of stepsFrom().
+    std::vector<uint32_t> eager; ///< The rules of its safe transitions. A buffer leads those that it is read by.
+    std::optional<PackedCode> code;
+    PackedCode::Root isEager;
+    bool isLocal = false;
+  };
+
+  StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation);
+
+  /// The number in `stations` of the location that a component has in a state.
+  size_t stationOf(uint32_t component, const uint64_t *state) const {
+    const BitField &field = layout.locations[component];
+    return firstStation[component] + ((state[field.word] & field.mask) >> field.shift);
+  }
+  size_t stationNumber(uint32_t component, Location location) const {
+    return firstStation[component] + static_cast<int32_t>(location) - layout.locations[component].domain.low;
+  }
+  uint32_t ruleOf(const StaticStep &step) const;
+  /// It takes a lock.
+  const PackedStep &compiledOf(const StaticStep &step);
+  /// The steps of a rule whose partners are ready in this state. It takes a lock.
+  const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
+  /// Its inputs are the live variables without initializers.
+  const PackedStep &start() const { return *beginning; }
+  bool isLive(const Place &place, VariableId variable) const;
+
+  const ProgramSystem &system;
+  const StepPlan plan;
+  const PackedLayout layout;
+  const PlacesOfRest rest;
+  std::vector<Rule> rules;
+  std::vector<Station> stations;
+  std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
+  /// Whether a step violates depends on the whole place, because some locations of components do not accept.
+  bool asksWholePlace = false;
+  std::atomic<bool> isIncomplete = false;
+  struct {
+    std::mutex lock;
+    llvm::StringMap<Action> actions;
+    std::deque<NamedStep> steps;
+  } named;
+
+private:
+  Station &stationAt(uint32_t component, Location location) { return stations[stationNumber(component, location)]; }
+  void findPartners();
+  void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
+  void addEagerRules(uint32_t component, Location location);
+  void addStart();
+  PackedStep compile(SystemStep source, const Place *from) const;
+  void addWakes(PackedStep &step, uint32_t component) const;
+
+  bool failsAtViolation;
+  std::vector<size_t> firstStation;
+  struct Users {
+    std::vector<Partner> readers, followers;
+    unsigned ofChannel = 0;
+  };
+  std::map<LabelId, Users> users;
+  std::optional<PackedStep> beginning;
+  std::mutex lock;
+  std::map<llvm::SmallVector<uint32_t, 4>, std::vector<PackedStep>>
+      compiled; ///< By rule and the locations that matter.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H

@@ -1,0 +1,78 @@
+//===- Arena.h - A plant as a game of two players -------------------------===//
+
+#ifndef TENON_LIB_CORE_CONTROL_ARENA_H
+#define TENON_LIB_CORE_CONTROL_ARENA_H
+
+#include "tenon/Core/Control/Synthesis.h"
+#include "tenon/Core/Search/LazyProduct.h"
+
+#include "llvm/ADT/BitVector.h"
+#include "llvm/Support/Allocator.h"
+
+#include <map>
+
+namespace tenon {
+
+/// A node is a set of states of the plant that the controller cannot tell apart, most often a single one. The
+/// controller moves where all actions are controllable. Elsewhere the environment does, and controllable edges are mere
+/// offers. If some state of such a node would wait for the controller, a silent edge leads to a *demand*: a node of the
+/// controller with the actions of that state. Who has to move and cannot, loses.
+class Arena {
+public:
+  using Node = uint32_t;
+  static constexpr Node ErrorNode = 0;
+
+  Arena(const ControlProblem &problem, const Budget &budget);
+
+  /// Expands up to so many more nodes, the nearest first, and none that lies only behind `lost` ones.
+  Budget::Limit explore(uint64_t count, const llvm::BitVector &lost);
+
+  Node size() const { return static_cast<Node>(rows.size()); }
+  llvm::ArrayRef<Transition> edges(Node node) const { return rows[node]; }
+  /// The edges into a node; `target` is their source.
+  llvm::ArrayRef<Transition> incoming(Node node) const {
+    return {reversed.data() + reversedStart[node], reversed.data() + reversedStart[node + 1]};
+  }
+  /// Whether the player of the node can choose this edge.
+  bool isMove(Node node, Action action) const { return ofController[node] || !controllable[action]; }
+  static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
+  bool holds(const StateCondition &condition, Node node) const;
+  llvm::BitVector where(const StateCondition &condition) const;
+  std::vector<StateId> plantState(Node node) const;
+  llvm::ArrayRef<Component> components() const { return network.components; }
+  /// In the first state of the node.
+  StateId componentState(Node node, size_t component) const {
+    return product.componentState(members[node].front(), component);
+  }
+  const Alphabet &alphabet() const { return product.alphabet(); }
+
+  const ControlProblem &problem;
+  Node initial = ErrorNode;
+  llvm::BitVector ofController, unexplored; ///< By node.
+  llvm::BitVector controllable;             ///< By action.
+  SearchStatistics statistics;
+
+private:
+  Node addNode(llvm::ArrayRef<StateId> states, bool isDemand);
+  Node nodeOf(llvm::ArrayRef<StateId> states);
+  void expand(Node node);
+  void load(StateId state) { hasMemory &= product.expand(state, row); }
+  bool diverges(llvm::ArrayRef<StateId> states);
+  void reverseEdges();
+
+  const Budget &budget;
+  Network network;
+  LazyProduct product;
+  bool hasTau, hasMemory = true;
+  llvm::BumpPtrAllocator storage;
+  std::vector<llvm::ArrayRef<StateId>> members;
+  std::vector<llvm::ArrayRef<Transition>> rows;
+  std::vector<Node> nodeOfState; ///< ErrorNode: none yet.
+  std::map<std::vector<StateId>, Node> nodeOfSet;
+  std::vector<Transition> row, reversed;
+  std::vector<size_t> reversedStart;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_CONTROL_ARENA_H

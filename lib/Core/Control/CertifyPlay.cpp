@@ -1,0 +1,161 @@
+//===- CertifyPlay.cpp - An independent check of losing plays -------------===//
+
+#include "tenon/Core/Control/Synthesis.h"
+
+#include "tenon/Core/Search/Interpreter.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class PlayChecker {
+public:
+  PlayChecker(const ControlProblem &problem, const LosingPlay &play)
+      : problem(problem), positions(play.positions), network(gameNetwork(problem)), interpreter(network),
+        known(positions.size()) {}
+
+  std::optional<bool> run(const Budget &budget) {
+    known.front() = closed({interpreter.initial()});
+    for (size_t at = 0; at < positions.size(); ++at) {
+      if (at % 256 == 255 && budget.exceeded() != Budget::Limit::None)
+        return std::nullopt;
+      if (!known[at] || !isFaithful(at))
+        return false;
+    }
+    return problem.marking || !hasWinningCycle();
+  }
+
+private:
+  /// Where the plant may be, sorted; empty if that includes ERROR.
+  using Knowledge = SmallVector<Configuration, 1>;
+  using Moves = std::vector<Interpreter::Move>;
+  using Turn = LosingPlay::Turn;
+
+  SmallVector<Moves, 1> movesOf(const Knowledge &here) const {
+    SmallVector<Moves, 1> all;
+    for (const Configuration &c : here)
+      all.push_back(interpreter.moves(c));
+    return all;
+  }
+
+  /// Adds where a label leads.
+  static Knowledge after(ArrayRef<Moves> all, LabelId label, Knowledge result = {}) {
+    for (const Moves &moves : all)
+      for (const Interpreter::Move &move : moves)
+        if (move.label == label)
+          result.push_back(move.target);
+    llvm::sort(result);
+    result.erase(llvm::unique(result), result.end());
+    return result;
+  }
+
+  Knowledge closed(Knowledge all) const {
+    for (size_t size = 0; hasTau && std::exchange(size, all.size()) != all.size();)
+      all = after(movesOf(all), LabelTable::Tau, all);
+    if (any_of(all, isInError))
+      all.clear();
+    return all;
+  }
+
+  bool holds(const StateCondition &condition, size_t at) const {
+    return !known[at]->empty() && condition.holds([&](uint32_t fluent) {
+      return (ArrayRef(*known[at]->begin()).take_back(problem.fluents.size())[fluent] == 0) ==
+             problem.fluents[fluent].initially;
+    });
+  }
+
+  /// Whether the position lists all that a configuration offers to whoever has the turn.
+  bool covers(size_t at, const Moves &moves) {
+    auto isControllable = [&](const Interpreter::Move &move) { return problem.controllable.contains(move.label); };
+    bool isBlocked = positions[at].turn == Turn::Blocked;
+    if (!isBlocked && (moves.empty() ? problem.mayEndMarked && problem.marking && holds(*problem.marking, at)
+                                     : none_of(moves, isControllable)))
+      return false;
+    return all_of(moves, [&](const Interpreter::Move &move) {
+      if (!isBlocked && !isControllable(move))
+        return problem.disturbances.contains(move.label);
+      return move.label == LabelTable::Tau ||
+             any_of(positions[at].moves, [&](const LosingPlay::Move &own) { return own.label == move.label; });
+    });
+  }
+
+  bool isFaithful(size_t at) {
+    const LosingPlay::Position &position = positions[at];
+    const Knowledge &here = *known[at];
+    SmallVector<Moves, 1> offered = movesOf(here);
+    for (const LosingPlay::Move &move : position.moves) {
+      // As many silent steps as there are configurations need a cycle.
+      Knowledge next = after(offered, move.label);
+      for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
+        next = after(movesOf(next), move.label);
+      if (next.empty())
+        return false;
+      next = move.label == LabelTable::Tau ? here : closed(std::move(next));
+      if (!known[move.target])
+        known[move.target] = next;
+      if (known[move.target] != next ||
+          (problem.marking && positions[move.target].rank >= position.rank + (position.turn == Turn::Blocked ? 1 : 0)))
+        return false;
+    }
+    auto isCovered = [&](const Moves &moves) { return covers(at, moves); };
+    switch (position.turn) {
+    case Turn::Environment:
+      return position.moves.size() == 1 && !problem.controllable.contains(position.moves.front().label);
+    case Turn::Controller:
+      return any_of(offered, isCovered);
+    case Turn::Blocked:
+      return problem.marking && !holds(*problem.marking, at) && all_of(offered, isCovered);
+    case Turn::Error:
+      return here.empty();
+    }
+    llvm_unreachable("all turns are covered");
+  }
+
+  /// Whether a cycle visits the goals and `buchi`, and never `avoided`.
+  bool hasCycle(std::vector<StateCondition> goals, const StateCondition *avoided) const {
+    if (problem.buchi)
+      goals.push_back(*problem.buchi);
+    Components parts = findComponents(positions.size(), [&](uint32_t at, size_t i) {
+      return i == positions[at].moves.size() || (avoided && holds(*avoided, at))
+                 ? std::nullopt
+                 : std::optional(positions[at].moves[i].target);
+    });
+    std::map<uint32_t, std::set<size_t>> visited;
+    for (size_t at = 0; at < positions.size(); ++at) {
+      if (parts.trivial[parts.of[at]])
+        continue;
+      std::set<size_t> &own = visited[parts.of[at]];
+      for (size_t goal = 0; goal < goals.size(); ++goal)
+        if (holds(goals[goal], at))
+          own.insert(goal);
+      if (own.size() == goals.size())
+        return true;
+    }
+    return false;
+  }
+
+  bool hasWinningCycle() const {
+    return hasCycle(problem.liveness, nullptr) ||
+           any_of(problem.assumptions, [&](const StateCondition &assumption) { return hasCycle({}, &assumption); });
+  }
+
+  const ControlProblem &problem;
+  ArrayRef<LosingPlay::Position> positions;
+  Network network;
+  Interpreter interpreter;
+  bool hasTau = any_of(network.components, [](const Component &c) { return c.lts->hasTau(); });
+  std::vector<std::optional<Knowledge>> known;
+};
+
+} // namespace
+
+std::optional<bool> certifyLosingPlay(const ControlProblem &problem, const LosingPlay &play, const Budget &budget) {
+  return play.positions.empty() ? false : PlayChecker(problem, play).run(budget);
+}
+
+} // namespace tenon

@@ -1,0 +1,355 @@
+//===- Synthesis.cpp - Controllers, losing plays and remedies -------------===//
+
+#include "SolvedGame.h"
+
+#include "tenon/Core/Lts/Minimize.h"
+
+#include "llvm/ADT/Sequence.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The solution of as much of the game as decides its initial node, or the limit that was met.
+static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, const Budget &budget, Budget::Limit &limit,
+                                            uint64_t maxStates = UINT64_MAX) {
+  for (BitVector lost; arena.statistics.states < maxStates;
+       portion = std::min(7 * arena.statistics.states, maxStates)) {
+    limit = arena.explore(portion, lost);
+    for (SolvedGame::Player beyond : {SolvedGame::Environment, SolvedGame::Controller}) {
+      if (limit != Budget::Limit::None)
+        return std::nullopt;
+      SolvedGame game(arena, beyond, budget);
+      limit = game.limit;
+      lost = game.lost;
+      if (limit == Budget::Limit::None &&
+          (arena.unexplored.none() || lost[arena.initial] == (beyond == SolvedGame::Controller)))
+        return game;
+    }
+    if (limit != Budget::Limit::None)
+      return std::nullopt;
+  }
+  limit = Budget::Limit::States;
+  return std::nullopt;
+}
+
+namespace {
+
+/// Numbers the pairs of a node and the aim that a player works at there, as a strategy meets them.
+class Situations {
+public:
+  Situations(const SolvedGame &game, SolvedGame::Player player)
+      : game(game), player(player), numbers(std::max<size_t>(game.aims[player].size(), 1) * game.arena.size()) {
+    numberOf(game.arena.initial, 0);
+  }
+
+  uint32_t numberOf(Arena::Node node, size_t lastAim) {
+    size_t aim = game.nextAim(player, lastAim, node);
+    uint32_t &number = numbers[aim * game.arena.size() + node];
+    if (number == 0) {
+      all.push_back({node, static_cast<uint32_t>(aim)});
+      number = all.size();
+    }
+    return number - 1;
+  }
+
+  struct Situation {
+    Arena::Node node;
+    uint32_t aim;
+  };
+  std::vector<Situation> all;
+
+private:
+  const SolvedGame &game;
+  SolvedGame::Player player;
+  std::vector<uint32_t> numbers;
+};
+
+} // namespace
+
+/// Of the controllable edges that keep winning, one is allowed: that nearest to the goal, if a move is demanded, if
+/// silent steps may go on for ever, or if it gets nearer. So an assumption is spoilt only where nothing else wins.
+static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<uint32_t> distances,
+                   SmallVectorImpl<Action> &allowed) {
+  const Transition *best = nullptr;
+  for (const Transition &edge : game.arena.edges(at.node))
+    if (Arena::isDemand(at.node, edge))
+      direct(game, {edge.target, at.aim}, distances, allowed);
+    else if (game.arena.controllable[edge.action] &&
+             game.keepsWinning(SolvedGame::Controller, at.aim, at.node, edge.target) &&
+             (!best || distances[edge.target] < distances[best->target]))
+      best = &edge;
+  bool diverges = is_contained(game.arena.edges(at.node), Transition{TauAction, at.node});
+  if (best && (game.arena.ofController[at.node] || diverges || distances[best->target] < distances[at.node]))
+    allowed.push_back(best->action);
+}
+
+static constexpr StateId MaxReadableStates = 200, MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
+
+namespace {
+/// Two states of a class that treat an action differently, although the plant offers it in both.
+struct Disagreement {
+  StateId first, second;
+  Action action;
+};
+} // namespace
+
+/// Adds the moves between the classes of a controller's states, as long as their members agree.
+static std::optional<Disagreement> mergeClasses(const Lts &whole, const Arena &arena, const Situations &situations,
+                                                ArrayRef<StateId> classes, LtsBuilder &merged) {
+  DenseMap<std::pair<StateId, Action>, std::pair<StateId, StateId>> targetAndWitness;
+  for (StateId s = 0; s < whole.stateCount(); ++s)
+    for (const Transition &edge : arena.edges(situations.all[s].node)) {
+      ArrayRef<Transition> allowed = whole.successors(s, edge.action);
+      StateId target = allowed.empty() ? ErrorState : classes[allowed.front().target];
+      auto [entry, isNew] = targetAndWitness.try_emplace({classes[s], edge.action}, target, s);
+      if (entry->second.first != target)
+        return Disagreement{entry->second.second, s, edge.action};
+      if (isNew && target != ErrorState)
+        merged.addAction(classes[s], edge.action, target);
+    }
+  return std::nullopt;
+}
+
+/// A small controller with the same closed loop, which follows only some components. It begins with none, and takes in
+/// one that tells two states apart whenever they disagree.
+static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, const Situations &situations,
+                                       const Budget &budget) {
+  std::vector<StateId> classes(whole.stateCount());
+  auto stateOf = [&](StateId s, size_t component) { return arena.componentState(situations.all[s].node, component); };
+  for (std::optional<size_t> added; budget.exceeded() == Budget::Limit::None;) {
+    DenseMap<std::pair<StateId, StateId>, StateId> numbers;
+    for (StateId s = 0; s < whole.stateCount(); ++s) {
+      classes[s] = numbers.try_emplace({classes[s], added ? stateOf(s, *added) : situations.all[s].aim}, numbers.size())
+                       .first->second;
+      if (numbers.size() > MaxNamedStates)
+        return std::nullopt;
+    }
+    LtsBuilder merged(whole.alphabet());
+    merged.reserveStates(numbers.size());
+    std::optional<Disagreement> found = mergeClasses(whole, arena, situations, classes, merged);
+    if (!found)
+      return merged.build(whole.name());
+    added.reset();
+    for (auto [number, component] : enumerate(arena.components()))
+      if (stateOf(found->first, number) != stateOf(found->second, number) &&
+          (!added || component.lts->alphabet().contains(whole.alphabet().label(found->action))))
+        added = number;
+    if (!added)
+      break;
+  }
+  return std::nullopt;
+}
+
+static bool wantsMostPermissive(const ControlProblem &problem) {
+  return problem.liveness.empty() && !problem.buchi && !problem.wantsDirector;
+}
+
+static void setController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
+  const Arena &arena = game.arena;
+  bool isPermissive = wantsMostPermissive(arena.problem) && arena.unexplored.none();
+  std::vector<std::vector<uint32_t>> distances;
+  for (size_t goal = 0; goal < game.aims[SolvedGame::Controller].size() && !isPermissive; ++goal)
+    distances.push_back(game.distancesTo(goal));
+  if (distances.empty())
+    distances.emplace_back(arena.size());
+
+  Situations situations(game, SolvedGame::Controller);
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  std::set<size_t> abandoned;
+  while (rowStart.size() <= situations.all.size()) {
+    Situations::Situation at = situations.all[rowStart.size() - 1];
+    SmallVector<Action, 2> allowed;
+    if (!isPermissive)
+      direct(game, at, distances[at.aim], allowed);
+    if (distances[at.aim][at.node] == SolvedGame::Far && at.aim < arena.problem.liveness.size())
+      abandoned.insert(at.aim);
+    for (const Transition &edge : arena.edges(at.node))
+      if (edge.action != TauAction && !game.lost[edge.target] &&
+          (isPermissive || !arena.controllable[edge.action] || is_contained(allowed, edge.action)))
+        transitions.push_back({edge.action, situations.numberOf(edge.target, at.aim)});
+    rowStart.push_back(transitions.size());
+  }
+  Lts whole = LtsBuilder::fromRows(arena.problem.plant.name, arena.alphabet(), std::move(rowStart),
+                                   std::move(transitions), std::nullopt, LtsBuilder::Keep::All);
+  // Where a run may end, the controller has to show that by having no move.
+  std::optional<Lts> small;
+  if (whole.stateCount() > MaxReadableStates && !arena.problem.mayEndMarked)
+    small = followingFew(whole, arena, situations, budget);
+  if (!small && whole.stateCount() > MaxMinimizedStates)
+    result.controller = std::exchange(whole, {});
+  else
+    result.controller = expectedToStdOptional(minimized(small ? *small : whole, Equivalence::Strong, budget));
+  if (!result.controller) {
+    result.limit = budget.exceeded() == Budget::Limit::None ? Budget::Limit::Memory : budget.exceeded();
+    return;
+  }
+  result.isMostPermissive = isPermissive;
+  result.abandoned.assign(abandoned.begin(), abandoned.end());
+  // The minimal one is numbered breadth first, so walking both together meets its states in their order.
+  std::vector<StateId> origins{Lts::initial()};
+  for (StateId s = 0; !small && s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
+    result.plantStates.push_back(arena.plantState(situations.all[origins[s]].node));
+    for (auto [own, original] : zip(result.controller->successors(s), whole.successors(origins[s])))
+      if (own.target == origins.size())
+        origins.push_back(original.target);
+  }
+}
+
+static LosingPlay losingPlayOf(const SolvedGame &game) {
+  using Turn = LosingPlay::Turn;
+  const Arena &arena = game.arena;
+  Situations situations(game, SolvedGame::Environment);
+  LosingPlay play;
+  while (play.positions.size() < situations.all.size()) {
+    Situations::Situation at = situations.all[play.positions.size()];
+    auto rank = [&](Arena::Node node) { return game.rank(SolvedGame::Environment, at.aim, node); };
+    Arena::Node node = at.node;
+    ArrayRef<Transition> edges = arena.edges(node);
+    if (!arena.ofController[node] && !game.blocked[node]) {
+      const Transition &best = *std::ranges::min_element(edges, {}, [&](const Transition &edge) {
+        return game.lost[edge.target] && arena.isMove(node, edge.action) ? rank(edge.target) : UINT64_MAX;
+      });
+      edges = Arena::isDemand(node, best) ? arena.edges(node = best.target) : ArrayRef(best);
+    }
+    Turn turn = node == Arena::ErrorNode   ? Turn::Error
+                : game.blocked[at.node]    ? Turn::Blocked
+                : arena.ofController[node] ? Turn::Controller
+                                           : Turn::Environment;
+    play.positions.push_back({turn, {}, node == Arena::ErrorNode ? 0 : rank(at.node), arena.plantState(at.node)});
+    for (const Transition &edge : edges)
+      if (!Arena::isDemand(node, edge))
+        play.positions.back().moves.push_back(
+            {arena.alphabet().label(edge.action), situations.numberOf(edge.target, at.aim)});
+  }
+  return play;
+}
+
+Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64_t firstStates) {
+  assert((!problem.marking || (problem.liveness.empty() && !problem.buchi)) && "there is one kind of goal");
+  Arena arena(problem, budget);
+  Synthesis result;
+  std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
+  // An early win forbids all that was not explored, so some seconds are spent on the rest.
+  constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
+  if (game && !game->lost[arena.initial] && wantsMostPermissive(problem) && arena.unexplored.any()) {
+    game.reset();
+    uint64_t affordable = MaxPermissiveTransitions * arena.statistics.states / (arena.statistics.transitions + 1);
+    if (std::optional<SolvedGame> larger = decideGame(arena, affordable, budget, result.limit))
+      game.emplace(std::move(*larger));
+  }
+  result.statistics = arena.statistics;
+  for (auto [number, goal] : enumerate(problem.liveness))
+    if (game && arena.unexplored.none() &&
+        none_of(seq(Arena::ErrorNode + 1, arena.size()),
+                [&, &wanted = goal](Arena::Node node) { return arena.holds(wanted, node); }))
+      result.neverTrue.push_back(number);
+  if (game && game->lost[arena.initial])
+    result.play = losingPlayOf(*game);
+  else if (game)
+    setController(*game, budget, result);
+  return result;
+}
+
+std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budget &budget) {
+  problem.liveness = {{"false", [](function_ref<bool(uint32_t)>) { return false; }}};
+  problem.buchi = problem.marking = std::nullopt;
+  Arena arena(problem, budget);
+  Budget::Limit limit = Budget::Limit::None;
+  std::optional<SolvedGame> game = decideGame(arena, UINT64_MAX, budget, limit);
+  if (!game)
+    return std::nullopt;
+  // A demand is no state of the plant.
+  for (Arena::Node node = 0; node < arena.size(); ++node)
+    for (const Transition &edge : arena.edges(node))
+      if (edge.action != TauAction && !game->lost[edge.target])
+        return false;
+  return game->lost.test(arena.initial);
+}
+
+//===----------------------------------------------------------------------===//
+// Remedies
+//===----------------------------------------------------------------------===//
+
+/// Few of the names with which `variant` has a controller. A set from which none can go comes first, and all smaller
+/// ones are tried while the work lasts.
+static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, const Budget &budget,
+                       function_ref<ControlProblem(const std::vector<bool> &)> variant) {
+  constexpr uint64_t MaxWork = 500'000, WorkOfStart = 200;
+  uint64_t work = 4 * states; // There is no use in beginning unless a few variants fit.
+  Budget::Limit limit = Budget::Limit::None;
+  auto helps = [&](const std::vector<bool> &chosen) {
+    if (limit != Budget::Limit::None)
+      return false;
+    ControlProblem problem = variant(chosen);
+    Arena arena(problem, budget);
+    std::optional<SolvedGame> game =
+        decideGame(arena, 4 * WorkOfStart, budget, limit, MaxWork - std::min(work, MaxWork));
+    work += arena.statistics.states + WorkOfStart;
+    return game && !game->lost[arena.initial];
+  };
+  std::vector<bool> best(names.size(), true);
+  // A process under `safety` also restricts the environment, so some may help where all together do not.
+  bool isFound = helps(best);
+  for (size_t i = 0; i < best.size() && isFound; ++i) {
+    best[i] = false;
+    best[i] = !helps(best);
+  }
+  if (limit != Budget::Limit::None)
+    return {};
+  for (ptrdiff_t size = 1; size < (isFound ? count(best, true) : std::min<ptrdiff_t>(2, std::ssize(best))); ++size) {
+    std::vector<bool> chosen(names.size());
+    std::fill_n(chosen.begin(), size, true);
+    do
+      if (helps(chosen)) {
+        best = chosen;
+        isFound = true;
+      }
+    while (best != chosen && limit == Budget::Limit::None && std::prev_permutation(chosen.begin(), chosen.end()));
+  }
+  Remedy remedy{{}, limit == Budget::Limit::None};
+  for (size_t i = 0; i < names.size(); ++i)
+    if (isFound && best[i])
+      remedy.names.push_back(names[i]);
+  return remedy;
+}
+
+Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget) {
+  auto without = [&](function_ref<bool(const std::string &)> drops) {
+    ControlProblem rest = problem;
+    std::erase_if(rest.safety, [&](const Component &goal) { return drops(goal.name); });
+    std::erase_if(rest.liveness, [&](const StateCondition &goal) { return drops(goal.name); });
+    for (std::optional<StateCondition> *goal : {&rest.buchi, &rest.marking})
+      if (*goal && drops((*goal)->name))
+        goal->reset();
+    return rest;
+  };
+  std::vector<std::string> names;
+  without([&](const std::string &name) {
+    if (!is_contained(names, name))
+      names.push_back(name);
+    return false;
+  });
+  return fewestOf(names, states, budget, [&](const std::vector<bool> &chosen) {
+    return without([&](const std::string &name) { return chosen[find(names, name) - names.begin()]; });
+  });
+}
+
+Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget) {
+  std::vector<LabelId> labels = Arena(problem, budget).alphabet().labels();
+  std::erase_if(labels, [&](LabelId label) { return problem.controllable.contains(label); });
+  std::vector<std::string> names;
+  transform(labels, std::back_inserter(names), [&](LabelId label) { return problem.plant.table->text(label).str(); });
+  return fewestOf(names, states, budget, [&](const std::vector<bool> &chosen) {
+    ControlProblem stronger = problem;
+    for (size_t i = 0; i < labels.size(); ++i)
+      if (chosen[i])
+        stronger.controllable.insert(labels[i]);
+    return stronger;
+  });
+}
+
+} // namespace tenon

@@ -1,0 +1,143 @@
+//===- LabelSpelling.cpp - Labels that were meant -------------------------===//
+
+#include "tenon/Core/Lts/LabelSpelling.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A search among more labels than this takes longer than it helps.
+static constexpr size_t MaxLabels = 20000, MaxNames = 2000, MaxResembling = 100;
+
+/// Two neighboring letters are exchanged.
+static bool isSwapped(StringRef written, StringRef meant) {
+  size_t i = 0;
+  while (i < std::min(written.size(), meant.size()) && written[i] == meant[i])
+    ++i;
+  return written.size() == meant.size() && i + 1 < written.size() && written[i] == meant[i + 1] &&
+         written[i + 1] == meant[i] && written.drop_front(i + 2) == meant.drop_front(i + 2);
+}
+
+/// `door1` and `door2` are two doors, and so are `doorA` and `doorB`, or `door_a` and `door_b`.
+static std::string withoutTag(StringRef name) {
+  std::string rest;
+  for (size_t i = 0; i < name.size(); ++i) {
+    bool beginsWord = i == 0 || isUpper(name[i]) || name[i - 1] == '_';
+    if (!isDigit(name[i]) && !(beginsWord && (i + 1 == name.size() || !isLower(name[i + 1]))))
+      rest += name[i];
+  }
+  return rest;
+}
+
+LabelSpelling::Traits::Traits(StringRef name) : stem(withoutTag(name)) {
+  for (char c : name)
+    letters |= uint64_t(1) << (static_cast<unsigned char>(toUpper(c)) % 64);
+}
+
+LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef longer, bool haveOneStem) {
+  if (shorter.size() > longer.size())
+    std::swap(shorter, longer);
+  if (shorter == longer || shorter.size() < 2 || longer.size() - shorter.size() > 3)
+    return Likeness::None;
+  if (shorter.equals_insensitive(longer))
+    return Likeness::Typo;
+  if (haveOneStem)
+    return Likeness::None;
+  if (isSwapped(shorter, longer))
+    return shorter.size() > 2 ? Likeness::Typo : Likeness::Faint;
+  if (StringRef ending = longer; ending.consume_front(shorter)) {
+    // A letter more is a slip, unless English makes other words with it: `use`, `uses`, `used`, `user`.
+    if (ending == shorter.take_back() ||
+        (ending.size() == 1 && shorter.size() > 2 && !StringRef("dnrsy").contains(ending)))
+      return Likeness::Typo;
+    return shorter.size() > 3 && all_of(ending, isLower) ? Likeness::Related
+           : ending.size() == 1                          ? Likeness::Faint
+                                                         : Likeness::None;
+  }
+  unsigned distance = shorter.edit_distance_insensitive(longer, true, 2);
+  // People rarely mistype the first letter, and many pairs of words differ only there: `get` and `set`.
+  bool beginsAlike = shorter.front() == longer.front();
+  if (distance > 1)
+    return distance == 2 && beginsAlike && shorter.size() > 6 ? Likeness::Related : Likeness::None;
+  if (longer.size() < 4)
+    return beginsAlike && longer.size() == 3 ? Likeness::Faint : Likeness::None;
+  return shorter.size() > 4 || (beginsAlike && shorter.size() < longer.size()) ? Likeness::Typo : Likeness::Related;
+}
+
+void LabelSpelling::add(const Alphabet &alphabet) {
+  for (LabelId label : alphabet.labels())
+    add(alphabet.table()->text(label));
+}
+
+void LabelSpelling::add(StringRef label) {
+  namesLike.clear();
+  for (StringRef part : split(label, '.'))
+    if (prefixes.insert(label.take_front(part.end() - label.begin())).second && !part.ltrim("-0123456789").empty())
+      names.try_emplace(part, part);
+}
+
+std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respellings(StringRef text) const {
+  std::vector<std::pair<Likeness, StringRef>> found;
+  if (names.size() > MaxNames)
+    return found;
+  for (StringRef part : split(text, '.')) {
+    if (part.ltrim("-0123456789").empty())
+      continue;
+    auto [like, isNew] = namesLike.try_emplace(part);
+    if (isNew && resembling < MaxResembling) {
+      Traits own(part);
+      for (const auto &[name, traits] : names)
+        // Two characters are replaced at most, or three are added.
+        if (popcount(own.letters ^ traits.letters) <= 4)
+          if (Likeness likeness = likenessOf(part, name, own.stem == traits.stem); likeness != Likeness::None)
+            like->second.emplace_back(likeness, name);
+      resembling += !like->second.empty();
+    }
+    size_t at = part.begin() - text.begin();
+    for (auto [likeness, name] : like->second)
+      if (auto known = prefixes.find((text.take_front(at) + name + text.substr(at + part.size())).str());
+          known != prefixes.end())
+        found.emplace_back(likeness, known->getKey());
+  }
+  llvm::sort(found);
+  return found;
+}
+
+StringRef LabelSpelling::nearest(StringRef text) const {
+  std::vector<std::pair<Likeness, StringRef>> found = respellings(text);
+  return found.empty() || found.front().first == Likeness::Faint ? StringRef() : found.front().second;
+}
+
+std::string LabelSpelling::suggestion(StringRef text) const {
+  StringRef meant = nearest(text);
+  return meant.empty() ? "" : ("; did you mean '" + meant + "'?").str();
+}
+
+std::string LabelSpelling::mostTelling(ArrayRef<std::string> texts) const {
+  const auto *found = find_if(texts, [&](const std::string &text) { return !nearest(text).empty(); });
+  return found == texts.end() ? texts.front() : *found;
+}
+
+std::vector<LabelSlip> labelSlips(ArrayRef<LabelId> written, const Alphabet &alphabet) {
+  std::vector<LabelSlip> slips;
+  if (written.size() > MaxLabels || alphabet.size() > MaxLabels)
+    return slips;
+  LabelSpelling spelling(alphabet);
+  DenseSet<StringRef> isWritten;
+  for (LabelId label : written)
+    isWritten.insert(alphabet.table()->text(label));
+  for (auto [index, label] : enumerate(written)) {
+    StringRef text = alphabet.table()->text(label);
+    if (spelling.matches(text))
+      continue;
+    if (StringRef meant = spelling.nearest(text); !meant.empty() && !isWritten.contains(meant))
+      slips.push_back({index, meant.str()});
+  }
+  return slips;
+}
+
+} // namespace tenon

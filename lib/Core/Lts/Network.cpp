@@ -1,0 +1,70 @@
+//===- Network.cpp - The rules of a network, seen from outside ------------===//
+
+#include "tenon/Core/Lts/Network.h"
+
+namespace tenon {
+
+static Alphabet mappedRules(const Network &network, llvm::function_ref<LabelId(LabelId)> map) {
+  std::vector<LabelId> labels;
+  for (const Component &component : network.components)
+    for (LabelId rule : component.lts->alphabet().labels())
+      labels.push_back(map(rule));
+  return {network.table, std::move(labels)};
+}
+
+Alphabet Network::rules() const {
+  return mappedRules(*this, [](LabelId rule) { return rule; });
+}
+
+Alphabet Network::alphabet() const {
+  return mappedRules(*this, [&](LabelId rule) { return labelOf(rule); });
+}
+
+Alphabet Network::visibleAlphabet() const {
+  return mappedRules(*this, [&](LabelId rule) { return visible(rule); });
+}
+
+std::string Network::hiddenName(LabelId rule) const {
+  if (rule == LabelTable::Tau || visible(rule) != LabelTable::Tau)
+    return {};
+  std::string text = seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
+  return text == table->text(LabelTable::Tau) ? "" : text;
+}
+
+RestRule Network::restRule() const {
+  std::vector<RestProfile> profiles;
+  for (const Component &component : components) {
+    profiles.push_back(component.rest ? *component.rest : restProfileOf(*component.lts));
+    profiles.back().endCounts = !ltsaEndRule || component.lts->end() != Lts::initial();
+  }
+  return RestRule(profiles);
+}
+
+LtsRef Network::overRules(LtsRef lts) const {
+  if (seenAs.empty())
+    return lts;
+  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> rulesWith;
+  for (LabelId rule : rules().labels())
+    rulesWith[labelOf(rule)].push_back(rule);
+  return std::make_shared<const Lts>(mapLabels(*lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
+    images = rulesWith.try_emplace(label, size_t(1), label).first->second;
+  }));
+}
+
+LtsRef Network::seenPartOf(const Lts &property) const {
+  Alphabet occurring = rules();
+  return std::make_shared<const Lts>(mapLabels(property, [&](LabelId rule, llvm::SmallVectorImpl<LabelId> &images) {
+    if (occurring.contains(rule) && visible(rule) != LabelTable::Tau)
+      images.push_back(rule);
+  }));
+}
+
+Network networkOfOne(LtsRef lts) {
+  Network network;
+  network.name = lts->name();
+  network.table = lts->alphabet().table();
+  network.components.push_back({network.name, std::move(lts)});
+  return network;
+}
+
+} // namespace tenon

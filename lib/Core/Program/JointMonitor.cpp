@@ -1,0 +1,142 @@
+//===- JointMonitor.cpp - Several monitors at once ------------------------===//
+
+#include "tenon/Core/Program/JointMonitor.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool rejectsAt(const Program &monitor, Location location) {
+  return location == ErrorLocation || !monitor.locations[location].accepting;
+}
+
+static bool hasInAlphabet(const Program &program, LabelId label) {
+  return binary_search(program.events, label) || binary_search(program.channels, label);
+}
+
+bool onlyWatches(const Monitor &monitor, const ProgramSystem &system) {
+  const Program &program = monitor.program;
+  bool allAccept = all_of(system.components, [](const Program &component) {
+    return all_of(component.locations, std::mem_fn(&ProgramLocation::accepting));
+  });
+  return monitor.role != Monitor::Role::Target &&
+         (!monitor.partial || (program.events.empty() && program.channels.empty())) &&
+         all_of(program.transitions, [&](const ProgramTransition &t) {
+           bool isUrgent = system.reading == ConstraintReading::Urgent && t.from != program.initial;
+           return t.action.kind != ActionKind::Constraint || (allAccept && !isUrgent && rejectsAt(program, t.to));
+         });
+}
+
+bool mayNotice(const Monitor &monitor, const ProgramSystem &system) {
+  const Program &program = monitor.program;
+  auto isSeen = [&](LabelId label) { return hasInAlphabet(program, system.visible(label)); };
+  return rejectsAt(program, program.initial) ||
+         any_of(program.transitions,
+                [](const ProgramTransition &t) { return t.action.kind == ActionKind::Constraint; }) ||
+         any_of(system.components,
+                [&](const Program &part) { return any_of(part.events, isSeen) || any_of(part.channels, isSeen); });
+}
+
+namespace {
+
+class MonitorProduct {
+public:
+  MonitorProduct(ArrayRef<Monitor> factors, TermContext &context) : monitors(factors), terms(context) {}
+  std::optional<Program> build(size_t maxTransitions);
+
+private:
+  Location locationOf(const Place &tuple);
+  void addConstraints(Location from);
+  bool addEvents(Location from, LabelId label, size_t maxTransitions);
+  Term both(Term a, Term b) const { return a && b ? terms.andOf({a, b}) : a ? a : b; }
+
+  ArrayRef<Monitor> monitors;
+  TermContext &terms;
+  Program product;
+  std::vector<Place> tuples;
+  std::map<Place, Location> numbers;
+};
+
+} // namespace
+
+Location MonitorProduct::locationOf(const Place &tuple) {
+  if (is_contained(tuple, ErrorLocation))
+    return ErrorLocation;
+  auto [known, isNew] = numbers.try_emplace(tuple, tuples.size());
+  if (isNew) {
+    ProgramLocation &location = product.locations.emplace_back();
+    location.name = "Q" + std::to_string(tuples.size());
+    for (auto [monitor, at] : zip(monitors, tuple))
+      location.accepting &= !rejectsAt(monitor.program, at);
+    tuples.push_back(tuple);
+  }
+  return known->second;
+}
+
+void MonitorProduct::addConstraints(Location from) {
+  for (auto [monitor, at] : zip(monitors, tuples[from]))
+    for (const ProgramTransition &transition : monitor.program.from(at))
+      if (transition.action.kind == ActionKind::Constraint)
+        product.transitions.push_back({from, transition.action, ErrorLocation, transition.range, transition.text});
+}
+
+/// Where one monitor has no transition for the label, neither has the product, and so both go to ERROR.
+bool MonitorProduct::addEvents(Location from, LabelId label, size_t maxTransitions) {
+  std::vector<std::pair<ProgramAction, Place>> ways{{ProgramAction(), tuples[from]}};
+  ways.front().first.label = label;
+  for (auto [number, monitor] : enumerate(monitors)) {
+    if (!hasInAlphabet(monitor.program, label))
+      continue;
+    for (const auto &[action, tuple] : std::exchange(ways, {}))
+      for (const ProgramTransition &transition : monitor.program.from(tuple[number])) {
+        const ProgramAction &own = transition.action;
+        if (own.kind != ActionKind::Event || own.label != label)
+          continue;
+        auto &[joint, target] = ways.emplace_back(action, tuple);
+        joint.guard = both(joint.guard, own.defined && own.guard ? terms.implies(own.defined, own.guard) : own.guard);
+        joint.guardAfter = both(joint.guardAfter, own.guardAfter);
+        joint.takesUndefined &= own.takesUndefined;
+        if (joint.inputs.empty())
+          joint.inputs = own.inputs;
+        target[number] = transition.to;
+      }
+    if (product.transitions.size() + ways.size() > maxTransitions)
+      return false;
+  }
+  for (const auto &[action, tuple] : ways)
+    product.transitions.push_back({from, action, locationOf(tuple), {}, {}});
+  return true;
+}
+
+std::optional<Program> MonitorProduct::build(size_t maxTransitions) {
+  Place start;
+  for (const Monitor &monitor : monitors) {
+    start.push_back(monitor.program.initial);
+    append_range(product.events, concat<const LabelId>(monitor.program.events, monitor.program.channels));
+  }
+  llvm::sort(product.events);
+  product.events.erase(llvm::unique(product.events), product.events.end());
+  product.initial = locationOf(start);
+  for (Location from = 0; from < tuples.size(); ++from) {
+    addConstraints(from);
+    for (LabelId label : product.events)
+      if (!addEvents(from, label, maxTransitions))
+        return std::nullopt;
+  }
+  return std::move(product);
+}
+
+std::optional<ProgramSystem> watchedByAll(ProgramSystem system, ArrayRef<Monitor> monitors, size_t maxTransitions) {
+  std::optional<Program> product = MonitorProduct(monitors, *system.terms).build(maxTransitions);
+  if (!product)
+    return std::nullopt;
+  system.monitor = Monitor{std::move(*product)};
+  system.reading = ConstraintReading::Interleaved; // No constraint of the monitors was urgent.
+  return system;
+}
+
+} // namespace tenon

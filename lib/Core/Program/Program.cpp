@@ -1,0 +1,202 @@
+//===- Program.cpp --------------------------------------------------------===//
+
+#include "tenon/Core/Program/Program.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace tenon;
+
+llvm::ArrayRef<ProgramTransition> Program::from(Location location) const {
+  auto first = llvm::partition_point(transitions, [&](const ProgramTransition &t) { return t.from < location; });
+  auto last = std::find_if(first, transitions.end(), [&](const ProgramTransition &t) { return t.from != location; });
+  return llvm::ArrayRef(transitions)
+      .slice(static_cast<size_t>(first - transitions.begin()), static_cast<size_t>(last - first));
+}
+
+Term tenon::withinRange(TermContext &terms, const ProgramVariable &variable, Term value, bool element) {
+  if (!variable.low)
+    return terms.boolean(true);
+  if (!element && variable.sort.kind == SortKind::Array) {
+    llvm::SmallVector<Term, 8> parts;
+    for (uint64_t i = 0; i < variable.sort.length; ++i) {
+      Term index = terms.number(Sort::integer(), Rational(llvm::DynamicAPInt(static_cast<int64_t>(i))));
+      parts.push_back(withinRange(terms, variable, terms.select(value, index), true));
+    }
+    return terms.andOf(parts);
+  }
+  return terms.andOf({terms.lessEqual(terms.number(value->sort(), *variable.low), value),
+                      terms.lessEqual(value, terms.number(value->sort(), *variable.high))});
+}
+
+DataValue tenon::leastValue(const ProgramVariable &variable) {
+  Rational value = variable.low ? std::max(*variable.low, std::min(Rational(), *variable.high)) : Rational();
+  return {variable.sort, std::vector<Rational>(std::max<uint64_t>(variable.sort.length, 1), value)};
+}
+
+Term tenon::constantOf(TermContext &terms, const DataValue &value) {
+  if (value.sort.kind != SortKind::Array)
+    return terms.number(value.sort, value.scalar());
+  Term array = terms.fill(terms.number(value.sort.elementSort(), value.scalar()), value.sort.length);
+  for (auto [i, element] : llvm::enumerate(value.elements))
+    if (element != value.scalar())
+      array =
+          terms.store(array, terms.integer(static_cast<int64_t>(i)), terms.number(value.sort.elementSort(), element));
+  return array;
+}
+
+void StepInput::narrowTo(const ProgramVariable &variable) {
+  if (!variable.low)
+    return;
+  low = std::max(low.value_or(*variable.low), *variable.low);
+  high = std::min(high.value_or(*variable.high), *variable.high);
+}
+
+ProgramVariable StepInput::type() const {
+  ProgramVariable variable;
+  variable.sort = name->sort();
+  variable.low = low;
+  variable.high = high;
+  return variable;
+}
+
+Term StepInput::admits(TermContext &terms, Term value) const {
+  if (low && *high < *low)
+    return terms.boolean(false);
+  return withinRange(terms, type(), value, value->sort().kind != SortKind::Array);
+}
+
+Term tenon::withInputs(TermContext &terms, Term term, llvm::ArrayRef<Term> values) {
+  if (!term)
+    return terms.boolean(true);
+  auto valueOf = [&](VariableId id) { return id >= FirstInput ? values[id - FirstInput] : nullptr; };
+  if (values.empty() || isConstant(term))
+    return term;
+  if (term->op() == TermOp::Variable)
+    return term->variable() >= FirstInput ? valueOf(term->variable()) : term;
+  return terms.substitute(term, valueOf);
+}
+
+bool tenon::mentionsInputs(Term term) {
+  return !isConstant(term) && llvm::any_of(variablesOf(term), [](VariableId id) { return id >= FirstInput; });
+}
+
+ProgramAction ProgramAction::read(TermContext &terms, LabelId channel, const ProgramVariable &type,
+                                  llvm::ArrayRef<ProgramVariable> variables, VariableId target, Term index) {
+  Term input = terms.variable(FirstInput, type.sort);
+  Sort sort = index ? variables[target].sort.elementSort() : variables[target].sort;
+  ProgramAction action =
+      assignment(target, sort == type.sort ? input : terms.make(TermOp::IntToReal, input, sort), index);
+  action.kind = ActionKind::Read;
+  action.label = channel;
+  action.inputs.push_back({input, type.low, type.high});
+  action.inputs.back().narrowTo(variables[target]);
+  return action;
+}
+
+ProgramAction ProgramAction::write(LabelId channel, Term value) {
+  ProgramAction action;
+  action.kind = ActionKind::Write;
+  action.label = channel;
+  action.sent.push_back(value);
+  return action;
+}
+
+ProgramAction ProgramAction::assignment(VariableId target, Term value, Term index) {
+  ProgramAction action;
+  action.kind = ActionKind::Assign;
+  action.stores.push_back({target, index, value});
+  return action;
+}
+
+ProgramAction ProgramAction::constraint(Term condition) {
+  ProgramAction action;
+  action.kind = ActionKind::Constraint;
+  action.guard = condition;
+  return action;
+}
+
+template <typename Action, typename Visit> static void forEachTerm(Action &action, Visit visit) {
+  auto unlessNull = [&](auto &term) {
+    if (term)
+      visit(term);
+  };
+  for (auto &store : action.stores) {
+    unlessNull(store.index);
+    visit(store.value);
+  }
+  llvm::for_each(action.sent, visit);
+  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
+    unlessNull(*term);
+}
+
+llvm::SmallVector<Term, 4> ProgramAction::terms() const {
+  llvm::SmallVector<Term, 4> all;
+  forEachTerm(*this, [&](Term term) { all.push_back(term); });
+  return all;
+}
+
+std::vector<VariableId> ProgramAction::variablesRead() const {
+  std::vector<VariableId> ids;
+  for (Term term : terms())
+    llvm::copy_if(variablesOf(term), std::back_inserter(ids), [](VariableId id) { return id < FirstInput; });
+  return ids;
+}
+
+void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
+  auto rename = [&](Term &term) {
+    llvm::SmallDenseMap<VariableId, Term, 8> renamed;
+    for (Term variable : variableTermsOf(term))
+      if (variable->variable() < FirstInput)
+        renamed[variable->variable()] = context.variable(newId(variable->variable()), variable->sort());
+    term = context.substitute(term, [&](VariableId id) { return renamed.lookup(id); });
+  };
+  forEachTerm(*this, rename);
+  for (FailureCauses::Cause &cause : causes.all) {
+    rename(cause.condition);
+    if (cause.value)
+      rename(cause.value);
+  }
+  for (Store &store : stores)
+    store.variable = newId(store.variable);
+}
+
+std::string tenon::printValue(const DataValue &value, const NamedType *enumeration) {
+  if (!enumeration)
+    return printValue(value);
+  std::vector<llvm::StringRef> names;
+  for (const Rational &number : value.elements)
+    names.emplace_back(enumeration->members[static_cast<size_t>(static_cast<int64_t>(number.numerator))]);
+  return value.sort.kind == SortKind::Array ? "{" + llvm::join(names, ", ") + "}" : names.front().str();
+}
+
+std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
+                                  llvm::function_ref<std::string(VariableId)> nameOf) {
+  auto print = [&](Term term) { return printTerm(term, nameOf); };
+  auto target = [&] {
+    const ProgramAction::Store &store = action.stores.front();
+    return nameOf(store.variable) + (store.index ? "[" + print(store.index) + "]" : "");
+  };
+  std::string label = labels.text(action.label).str();
+  if (action.isAccess())
+    return text.empty() ? "atomic" : text.str();
+  if (action.isOperation())
+    return label + "(" + text.str() + ")";
+  if (action.isCompound && action.label == LabelTable::Tau)
+    return text.empty() ? "atomic" : text.str();
+  bool hasText = !text.empty() || action.isCompound;
+  switch (action.kind) {
+  case ActionKind::Read:
+    return label + "?" + (hasText ? text.str() : target());
+  case ActionKind::Write:
+    return label + "!" + (hasText ? text.str() : print(action.sent.front()));
+  case ActionKind::Assign:
+    return hasText ? text.str() : target() + " := " + print(action.stores.front().value);
+  case ActionKind::Constraint:
+    return "[" + (hasText ? text.str() : print(action.guard)) + "]";
+  case ActionKind::Event:
+    return label;
+  }
+  llvm_unreachable("all kinds are listed");
+}

@@ -1,0 +1,514 @@
+//===- ProgramSystem.cpp - Steps of a composition -------------------------===//
+
+#include "tenon/Core/Program/ProgramSystem.h"
+
+#include "tenon/Core/Program/StepParts.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/MessageText.h"
+#include "tenon/Support/LabelMaps.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include <map>
+
+using namespace tenon;
+
+static bool has(llvm::ArrayRef<LabelId> sorted, LabelId label) {
+  return llvm::binary_search(sorted, label);
+}
+
+bool tenon::isViolation(const ProgramSystem &system, const Place &place) {
+  size_t count = system.components.size();
+  bool allAccept = true;
+  for (size_t i = 0; i < count; ++i) {
+    if (place[i] == ErrorLocation)
+      return true;
+    allAccept &= system.components[i].locations[place[i]].accepting;
+  }
+  if (!system.monitor || !allAccept)
+    return false;
+  return place[count] == ErrorLocation || !system.monitor->program.locations[place[count]].accepting;
+}
+
+Place tenon::initialPlace(const ProgramSystem &system) {
+  Place place;
+  for (const Program &component : system.components)
+    place.push_back(component.initial);
+  if (system.monitor)
+    place.push_back(system.monitor->program.initial);
+  return place;
+}
+
+LabelId ProgramSystem::visible(LabelId rule) const {
+  auto other = seenAs.find(rule);
+  return other != seenAs.end() ? other->second : has(hidden, rule) ? LabelTable::Tau : rule;
+}
+
+void ProgramSystem::addOutsider(Program program) {
+  std::map<LabelId, std::set<LabelId>> rulesWith;
+  for (auto [rule, label] : seenAs)
+    rulesWith[label].insert(rule);
+  auto rulesOf = [&](LabelId label) { return rulesWith.try_emplace(label, std::set{label}).first->second; };
+  for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
+    for (LabelId label : std::exchange(*alphabet, {}))
+      llvm::append_range(*alphabet, rulesOf(label));
+    llvm::sort(*alphabet);
+  }
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {}))
+    for (LabelId rule : rulesOf(transition.action.label))
+      program.transitions.emplace_back(transition).action.label = rule;
+  components.push_back(std::move(program));
+}
+
+RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component) {
+  const Program &program = system.components[component];
+  RestProfile profile = system.servers.lookup(component);
+  profile.hasEnd = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.end; });
+  profile.hasIdle = llvm::any_of(program.locations, [](const ProgramLocation &l) { return l.idle; });
+  profile.labels = profile.awaited = program.events;
+  llvm::append_range(profile.labels, program.channels);
+  for (const ProgramTransition &transition : program.transitions)
+    if (const ProgramAction &action = transition.action; action.communicates()) {
+      profile.awaited.push_back(action.label);
+      profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
+    }
+  return profile;
+}
+
+static std::vector<RestProfile> restProfilesOf(const ProgramSystem &system) {
+  std::vector<RestProfile> profiles;
+  for (uint32_t i = 0; i < system.components.size(); ++i)
+    profiles.push_back(restProfileOf(system, i));
+  return profiles;
+}
+
+PlacesOfRest::PlacesOfRest(const ProgramSystem &system) : system(system), rule(restProfilesOf(system)) {}
+
+bool PlacesOfRest::contains(const Place &place) const {
+  return rule.mayRest([&](size_t i) {
+    if (place[i] == ErrorLocation)
+      return RestRule::Busy;
+    const ProgramLocation &location = system.components[i].locations[place[i]];
+    return rule.standing(i, place[i], location.end, location.idle);
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+static bool isSharedChannel(const ProgramSystem &system, LabelId channel) {
+  return llvm::count_if(system.components, [&](const Program &p) { return has(p.channels, channel); }) > 1;
+}
+
+Term tenon::monitorWaits(const ProgramSystem &system, Location location) {
+  TermContext &terms = *system.terms;
+  const Program &monitor = system.monitor->program;
+  if (system.reading != ConstraintReading::Urgent || location == ErrorLocation || location == monitor.initial)
+    return terms.boolean(true);
+  std::vector<Term> fails;
+  for (const ProgramTransition &transition : monitor.from(location))
+    if (const ProgramAction &action = transition.action; action.kind == ActionKind::Constraint) {
+      if (!system.monitor->partial) // The constraints of a property cover all values.
+        return terms.boolean(false);
+      fails.push_back(terms.notOf(action.guard));
+      if (action.defined)
+        fails.push_back(action.defined);
+    }
+  return terms.andOf(fails);
+}
+
+bool tenon::leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAction &action) {
+  if (component == system.components.size())
+    return action.kind == ActionKind::Constraint;
+  if (action.kind == ActionKind::Read)
+    return !isSharedChannel(system, action.label);
+  if (action.kind != ActionKind::Event || action.label == LabelTable::Tau)
+    return true;
+  // An event is counted as that of the first component, or belongs to a communication.
+  for (auto [i, other] : llvm::enumerate(system.components))
+    if (has(other.channels, action.label) || (i < component && has(other.events, action.label)))
+      return false;
+  return true;
+}
+
+namespace {
+
+/// One component's part in a step.
+struct Part {
+  uint32_t component = 0;
+  const ProgramTransition *transition = nullptr;
+};
+
+class StepCollector {
+public:
+  StepCollector(const ProgramSystem &system, const Place &place)
+      : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)),
+        mayMove(system.monitor ? monitorWaits(system, place.back()) : truth) {}
+
+  std::vector<SystemStep> run() {
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+        addSteps({i, &transition});
+    for (const ProgramTransition &transition : monitorTransitions())
+      addSteps({monitorPosition(), &transition});
+    return std::move(steps);
+  }
+
+  std::vector<SystemStep> run(const Part &part, std::optional<uint32_t> reader) {
+    onlyReader = reader;
+    addSteps(part);
+    return std::move(steps);
+  }
+
+private:
+  //===--------------------------------------------------------------------===//
+  // The monitor
+  //===--------------------------------------------------------------------===//
+
+  uint32_t monitorPosition() const { return static_cast<uint32_t>(system.components.size()); }
+  Location monitorLocation() const { return place.back(); }
+
+  llvm::ArrayRef<ProgramTransition> monitorTransitions() const {
+    if (!system.monitor || monitorLocation() == ErrorLocation)
+      return {};
+    return system.monitor->program.from(monitorLocation());
+  }
+
+  bool isWatched(LabelId label) const {
+    return system.monitor &&
+           (has(system.monitor->program.events, label) || has(system.monitor->program.channels, label));
+  }
+
+  /// Adds the step once for each way in which the monitor can watch it.
+  void addWatched(LabelId label, SystemStep step) {
+    if (!isWatched(label))
+      return add(std::move(step));
+    for (const ProgramTransition &transition : monitorTransitions())
+      if (isEvent(transition, label)) {
+        SystemStep watched = step;
+        watched.guard = both(step.guard, joins(transition.action, step));
+        move(watched, {monitorPosition(), &transition});
+        add(std::move(watched));
+      }
+    if (system.monitor->partial)
+      return;
+    step.guard = both(step.guard, negated(anyJoins(monitorTransitions(), label, step)));
+    step.target.back() = ErrorLocation;
+    add(std::move(step));
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Conditions. Most are constants, for which the context need not be asked.
+  //===--------------------------------------------------------------------===//
+
+  Term orTrue(Term condition) const { return condition ? condition : truth; }
+  Term both(Term a, Term b) const {
+    return a == truth || b == never ? b : b == truth || a == never ? a : terms.andOf({a, b});
+  }
+  Term either(Term a, Term b) const {
+    return a == never || b == truth ? b : b == never || a == truth ? a : terms.orOf({a, b});
+  }
+  Term negated(Term a) const { return a == truth ? never : a == never ? truth : terms.notOf(a); }
+
+  /// When the action gets to its communication; and when it does so or fails on the way.
+  Term begins(const ProgramAction &action) const { return both(orTrue(action.defined), orTrue(action.guard)); }
+  Term isReady(const ProgramAction &action) const {
+    return either(negated(orTrue(action.defined)), orTrue(action.guard));
+  }
+
+  Term given(Term condition, llvm::ArrayRef<Term> inputs) const {
+    return condition ? simplifiedByRanges(withInputs(terms, condition, inputs), system.variables, terms) : truth;
+  }
+
+  static bool isEvent(const ProgramTransition &transition, LabelId label) {
+    return transition.action.kind == ActionKind::Event && transition.action.label == label;
+  }
+
+  /// When an event does not keep the step from happening.
+  Term joins(const ProgramAction &event, const SystemStep &step) const {
+    if (step.delivery != Delivery::Whole)
+      return event.takesUndefined ? isReady(event) : never;
+    return both(isReady(event), given(event.guardAfter, step.message));
+  }
+
+  Term anyJoins(llvm::ArrayRef<ProgramTransition> transitions, LabelId label, const SystemStep &step) const {
+    Term any = never;
+    for (const ProgramTransition &transition : transitions)
+      if (isEvent(transition, label))
+        any = either(any, joins(transition.action, step));
+    return any;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // The components
+  //===--------------------------------------------------------------------===//
+
+  uint32_t positionOf(const Part &part) const {
+    const Program &program = programAt(system, part.component);
+    return static_cast<uint32_t>(part.transition - program.transitions.data());
+  }
+
+  void move(SystemStep &step, const Part &part) const {
+    step.target[part.component] = part.transition->to;
+    step.movers.emplace_back(part.component, positionOf(part));
+  }
+
+  SystemStep stepOf(const Part &part) const {
+    SystemStep step;
+    step.guard = truth;
+    step.target = place;
+    move(step, part);
+    return step;
+  }
+
+  void add(SystemStep step) {
+    if (step.movers.front().first != monitorPosition())
+      step.guard = both(mayMove, step.guard);
+    if (step.guard != never)
+      steps.push_back(std::move(step));
+  }
+
+  /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
+  /// happens then.
+  void mayFail(const SystemStep &step, Term condition, uint32_t component, Delivery delivery = Delivery::Whole) {
+    Term guard = both(step.guard, condition);
+    if (guard == never)
+      return;
+    SystemStep &failure = failures.emplace_back(step);
+    failure.guard = guard;
+    failure.delivery = delivery;
+    failure.updates.clear();
+    failure.target = place;
+    failure.target[component] = ErrorLocation;
+  }
+
+  /// Adds to the step what a part does with the values that it receives. `hasBegun`: it has sent its own already.
+  void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
+    const ProgramAction &action = part.transition->action;
+    Term defined = given(action.definedAfter, inputs);
+    for (const ProgramAction::Store &store : action.stores) {
+      const ProgramVariable &target = system.variables[store.variable];
+      Term value = withInputs(terms, store.value, inputs);
+      if (target.low && !action.isCompound && step.inputs.empty() && !isKnownWithin(target, value))
+        defined = both(defined, withinRange(terms, target, value, store.index != nullptr));
+      if (store.index)
+        value = terms.store(terms.variable(store.variable, target.sort), store.index, value);
+      step.updates.push_back({store.variable, value});
+    }
+    Term succeeds = both(defined, given(action.guardAfter, inputs));
+    if (!hasBegun) {
+      succeeds = both(begins(action), succeeds);
+      defined = both(orTrue(action.defined), defined == truth ? truth : either(negated(orTrue(action.guard)), defined));
+    }
+    bool owesResult = action.kind == ActionKind::Read && !action.sent.empty();
+    mayFail(step, negated(defined), part.component, owesResult ? Delivery::Failed : Delivery::Whole);
+    step.guard = both(step.guard, succeeds);
+  }
+
+  void addSteps(const Part &part) {
+    const ProgramAction &action = part.transition->action;
+    if ((mayMove == never && part.component != monitorPosition()) || !leadsSteps(system, part.component, action))
+      return;
+    if (action.kind == ActionKind::Read)
+      return communicate(nullptr, &part);
+    if (action.kind == ActionKind::Write)
+      return write(part);
+    SystemStep step = stepOf(part);
+    finish(step, part, {});
+    if (action.label != LabelTable::Tau)
+      return addJoint(action.label, step);
+    for (SystemStep &failure : std::exchange(failures, {}))
+      add(std::move(failure));
+    add(std::move(step));
+  }
+
+  bool isKnownWithin(const ProgramVariable &target, Term value) const {
+    if (value->op() == TermOp::Select)
+      value = value->operand(0);
+    if (value->op() != TermOp::Variable)
+      return false;
+    const ProgramVariable &source = system.variables[value->variable()];
+    return source.low && target.low && !(*source.low < *target.low) && !(*target.high < *source.high);
+  }
+
+  void write(const Part &writer) {
+    LabelId label = writer.transition->action.label;
+    if (!isSharedChannel(system, label))
+      return communicate(&writer, nullptr);
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+        if (Part reader{i, &transition}; i != writer.component && onlyReader.value_or(i) == i &&
+                                         transition.action.kind == ActionKind::Read && transition.action.label == label)
+          communicate(&writer, &reader);
+  }
+
+  /// The environment stands in for the one that is null.
+  void communicate(const Part *writer, const Part *reader) {
+    const Part &first = writer ? *writer : *reader;
+    const ProgramAction &action = first.transition->action;
+    SystemStep step = stepOf(first);
+    if (writer && reader)
+      move(step, *reader);
+    if (writer) {
+      Term awaited = reader ? isReady(reader->transition->action) : truth;
+      mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
+      step.guard = begins(action);
+      llvm::append_range(step.message, action.sent);
+    }
+    if (!writer || !reader) {
+      step.inputs = action.inputs;
+      for (const StepInput &input : action.inputs)
+        step.message.push_back(input.name);
+    }
+    if (reader) {
+      finish(step, *reader, step.message);
+      for (Term result : reader->transition->action.sent)
+        step.message.push_back(withInputs(terms, result, step.message));
+    }
+    if (writer)
+      finish(step, *writer, llvm::ArrayRef(step.message).drop_front(action.sent.size()), /*hasBegun=*/true);
+    addJoint(action.label, step);
+  }
+
+  bool follows(uint32_t component, LabelId label, const SystemStep &step) const {
+    return has(system.components[component].events, label) &&
+           !llvm::is_contained(llvm::make_first_range(step.movers), component);
+  }
+
+  /// Adds a step with this label, once for each way in which the components that have it among their events, and the
+  /// monitor, can take part; then its failures.
+  void addJoint(LabelId label, const SystemStep &step) {
+    std::vector<SystemStep> joint{step};
+    for (uint32_t i = 0; i < system.components.size() && !joint.empty(); ++i) {
+      if (!follows(i, label, step))
+        continue;
+      std::vector<SystemStep> next;
+      for (const SystemStep &partial : joint)
+        for (const ProgramTransition &transition : system.components[i].from(place[i])) {
+          if (!isEvent(transition, label))
+            continue;
+          const ProgramAction &event = transition.action;
+          if (event.defined && &partial == &joint.front()) {
+            SystemStep failing = step;
+            move(failing, {i, &transition});
+            mayFail(failing, negated(event.defined), i);
+          }
+          SystemStep &longer = next.emplace_back(partial);
+          move(longer, {i, &transition});
+          longer.guard = both(longer.guard, both(begins(event), given(event.guardAfter, step.message)));
+          for (const ProgramAction::Store &store : event.stores)
+            longer.updates.push_back({store.variable, store.value});
+          // Processes that name different values would multiply otherwise. One step stays for the failures of others.
+          if (event.guardAfter && next.size() > 1 && (longer.guard == never || isContradictory(longer.guard)))
+            next.pop_back();
+        }
+      joint = std::move(next);
+    }
+    LabelId seen = system.visible(label);
+    for (SystemStep &complete : joint)
+      addWatched(seen, std::move(complete));
+    for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
+      for (uint32_t i = 0; i < system.components.size(); ++i)
+        if (follows(i, label, failure))
+          failure.guard = both(failure.guard, anyJoins(system.components[i].from(place[i]), label, failure));
+      if (isWatched(seen) && system.monitor->partial)
+        failure.guard = both(failure.guard, anyJoins(monitorTransitions(), seen, failure));
+      add(std::move(failure));
+    }
+  }
+
+  /// Whether a conjunction equates one term with two constants.
+  static bool isContradictory(Term guard) {
+    llvm::SmallDenseSet<Term, 8> fixed;
+    return guard->op() == TermOp::And && llvm::any_of(guard->operands(), [&](Term part) {
+             return part->op() == TermOp::Equal && isConstant(part->operand(1)) &&
+                    !fixed.insert(part->operand(0)).second;
+           });
+  }
+
+  const ProgramSystem &system;
+  const Place &place;
+  TermContext &terms;
+  Term truth, never;
+  Term mayMove; ///< Where the monitor lets the components move.
+  std::optional<uint32_t> onlyReader;
+  std::vector<SystemStep> steps;
+  std::vector<SystemStep> failures; ///< Of the step that is being made.
+};
+
+} // namespace
+
+std::vector<SystemStep> tenon::stepsFrom(const ProgramSystem &system, const Place &place) {
+  return StepCollector(system, place).run();
+}
+
+std::vector<SystemStep> tenon::stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
+                                          const ProgramTransition &transition, std::optional<uint32_t> reader) {
+  return StepCollector(system, place).run({component, &transition}, reader);
+}
+
+//===----------------------------------------------------------------------===//
+// Description
+//===----------------------------------------------------------------------===//
+
+std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &step) {
+  auto [component, position] = step.movers.front();
+  bool isMonitor = component == system.components.size();
+  const Program &program = isMonitor ? system.monitor->program : system.components[component];
+  const ProgramTransition &transition = program.transitions[position];
+  ProgramAction action = transition.action;
+  if (has(system.hidden, action.label) && !action.isAccess())
+    return "tau";
+  action.label = system.visible(action.label);
+  std::string prefix = program.name + ".";
+  return describeAction(action, transition.text, *system.labels, [&](VariableId id) {
+    llvm::StringRef name = system.variables[id].name;
+    if (!isMonitor)
+      name.consume_front(prefix);
+    return name.str();
+  });
+}
+
+/// Takes the single values of one of this type off the front of `rest`.
+static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
+  if (!type.isArray() && type.kind != DataType::Kind::Record)
+    return printValue(std::exchange(rest, rest.drop_front()).front(), type.named.get());
+  std::vector<std::string> parts;
+  for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
+    parts.push_back(takeValue(part, rest));
+  return "{" + llvm::join(parts, ", ") + "}";
+}
+
+MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message) {
+  if (!action.message)
+    return {message.empty() ? "" : printValue(message.front()), {}};
+  std::vector<std::string> values;
+  for (const DataType &type : action.message->parameters)
+    values.push_back(takeValue(type, message));
+  return {llvm::join(values, ", "),
+          action.isOperation() && !message.empty() ? takeValue(*action.message->result, message) : ""};
+}
+
+std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep &step,
+                                   llvm::ArrayRef<DataValue> message) {
+  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  bool isCompound = false;
+  std::string remarks;
+  for (auto mover : step.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    isCompound |= transition.action.isCompound;
+    if (!transition.remark.empty())
+      remarks += " (" + transition.remark.str() + ")";
+  }
+  if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
+    return {};
+  auto [values, result] = messageTextOf(action, message);
+  std::string text = nameOfRule(system.labels->text(action.label));
+  if (action.isOperation())
+    text += "(" + values + ")" + (result.empty() ? "" : " = " + result);
+  else if (!values.empty())
+    text += (action.kind == ActionKind::Read ? "?" : "!") + values;
+  return (has(system.hidden, action.label) ? "tau (" + text + ")" : text) + remarks;
+}

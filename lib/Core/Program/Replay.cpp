@@ -1,0 +1,330 @@
+//===- Replay.cpp - Concrete runs, straight from the definitions ----------===//
+
+#include "tenon/Core/Program/Replay.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/Error.h"
+
+using namespace tenon;
+
+namespace {
+
+using Mover = std::pair<uint32_t, uint32_t>;
+
+/// Whether a single number is a value of the sort.
+bool hasSort(const Sort &sort, const Rational &number) {
+  bool isInteger = number.denominator == 1;
+  switch (sort.kind) {
+  case SortKind::Bool:
+    return isInteger && (number.numerator == 0 || number.numerator == 1);
+  case SortKind::Int:
+    return isInteger;
+  case SortKind::Real:
+    return true;
+  case SortKind::Bits: {
+    llvm::DynamicAPInt limit(1);
+    for (unsigned i = 0; i < sort.width; ++i)
+      limit *= 2;
+    return isInteger && number.numerator >= 0 && number.numerator < limit;
+  }
+  case SortKind::Array:
+    return false;
+  }
+  llvm_unreachable("all kinds are listed");
+}
+
+bool isBetween(const std::optional<Rational> &low, const std::optional<Rational> &high, const Rational &number) {
+  return (!low || !(number < *low)) && (!high || !(*high < number));
+}
+
+/// Whether a value is one of a variable's sort (its element's sort) and range.
+bool fits(const ProgramVariable &variable, bool element, const DataValue &value) {
+  Sort sort = element ? variable.sort.elementSort() : variable.sort;
+  bool isArray = sort.kind == SortKind::Array;
+  if (value.sort != sort || value.elements.size() != (isArray ? sort.length : 1))
+    return false;
+  Sort scalar = isArray ? sort.elementSort() : sort;
+  return llvm::all_of(value.elements, [&](const Rational &number) {
+    return hasSort(scalar, number) && isBetween(variable.low, variable.high, number);
+  });
+}
+
+/// One move in one state. The methods that answer a sentence say why the move is impossible; an empty one is no reason.
+class Interpreter {
+public:
+  using Reason = std::string;
+
+  Interpreter(const ProgramSystem &system, const ConcreteState &state) : system(system), next(state), state(state) {}
+
+  llvm::Expected<ConcreteState> run(const ConcreteMove &move) {
+    Reason reason = attempt(move);
+    if (!reason.empty())
+      return llvm::createStringError(reason);
+    return std::move(next);
+  }
+
+private:
+  //===--------------------------------------------------------------------===//
+  // Who is who
+  //===--------------------------------------------------------------------===//
+
+  uint32_t monitorNumber() const { return static_cast<uint32_t>(system.components.size()); }
+  const Program &programOf(uint32_t number) const {
+    return number == monitorNumber() ? system.monitor->program : system.components[number];
+  }
+  const ProgramTransition &transitionOf(const Mover &mover) const {
+    return programOf(mover.first).transitions[mover.second];
+  }
+  const ProgramAction &actionOf(const Mover &mover) const { return transitionOf(mover).action; }
+
+  DataValue valueOf(Term term, llvm::ArrayRef<DataValue> inputs = {}) const {
+    return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
+  }
+  bool holds(Term condition, llvm::ArrayRef<DataValue> inputs = {}) const {
+    return !condition || valueOf(condition, inputs).scalar().numerator != 0;
+  }
+
+  std::vector<uint32_t> usersOf(LabelId channel) const {
+    std::vector<uint32_t> users;
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      if (llvm::is_contained(system.components[i].channels, channel))
+        users.push_back(i);
+    return users;
+  }
+
+  bool isReady(const ProgramAction &action) const { return !holds(action.defined) || holds(action.guard); }
+
+  LabelId labelFor(uint32_t number) const { return number == monitorNumber() ? system.visible(label) : label; }
+
+  /// Whether this is an event that goes with the label and the message of the move.
+  bool joins(uint32_t number, const ProgramAction &action) const {
+    return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
+           (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
+  }
+  bool canJoin(uint32_t number) const {
+    return llvm::any_of(programOf(number).transitions, [&](const ProgramTransition &t) {
+      return t.from == state.place[number] && joins(number, t.action);
+    });
+  }
+
+  bool isMonitorFirst() const {
+    return system.monitor && system.reading == ConstraintReading::Urgent &&
+           state.place.back() != system.monitor->program.initial &&
+           llvm::any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
+             return t.from == state.place.back() && t.action.kind == ActionKind::Constraint &&
+                    (!system.monitor->partial || isReady(t.action));
+           });
+  }
+
+  //===--------------------------------------------------------------------===//
+  // The move
+  //===--------------------------------------------------------------------===//
+
+  Reason attempt(const ConcreteMove &move) {
+    if (move.movers.empty())
+      return "nobody moves";
+    for (size_t i = 0; i < move.movers.size(); ++i) {
+      auto [number, position] = move.movers[i];
+      if (number > monitorNumber() || (number == monitorNumber() && !system.monitor) ||
+          position >= programOf(number).transitions.size())
+        return "no such transition";
+      if (transitionOf(move.movers[i]).from != state.place[number])
+        return programOf(number).name + " is somewhere else";
+      if (llvm::any_of(llvm::ArrayRef(move.movers).take_front(i), [&](const Mover &m) { return m.first == number; }))
+        return programOf(number).name + " moves twice";
+    }
+    llvm::ArrayRef<Mover> parts = move.movers;
+    const ProgramAction &first = actionOf(parts.front());
+    label = first.label;
+    if (parts.front().first == monitorNumber() && first.kind != ActionKind::Constraint)
+      return "the monitor has to come last";
+    if (parts.front().first != monitorNumber() && isMonitorFirst())
+      return "a constraint of the property comes first";
+    bool isPair = first.communicates() && usersOf(label).size() > 1;
+    if (Reason reason = checkInputs(isPair ? llvm::ArrayRef<StepInput>() : llvm::ArrayRef(first.inputs), move.inputs);
+        !reason.empty())
+      return reason;
+    if (label == LabelTable::Tau)
+      return parts.size() > 1 ? "this action is of one component alone" : perform(parts.front());
+    if (first.communicates() == usersOf(label).empty())
+      return first.communicates() ? "no channel" : "this happens with a communication only";
+    if (isPair && (parts.size() < 2 || first.kind != ActionKind::Write || actionOf(parts[1]).kind != ActionKind::Read ||
+                   actionOf(parts[1]).label != label))
+      return "one writes and one reads on this channel";
+    size_t count = isPair ? 2 : 1;
+    Reason reason = first.communicates() ? communicate(parts.take_front(count), move.inputs) : perform(parts.front());
+    return reason.empty() ? follow(parts, count) : reason;
+  }
+
+  static Reason checkInputs(llvm::ArrayRef<StepInput> wanted, llvm::ArrayRef<DataValue> given) {
+    if (wanted.size() != given.size())
+      return wanted.empty() ? "nothing is read from the environment" : "the environment has to send a value";
+    for (auto [input, value] : llvm::zip(wanted, given))
+      if (!fits(input.type(), false, value))
+        return "the environment sends only values that the variable can have and the channel has";
+    return {};
+  }
+
+  /// The component goes to ERROR instead, and nothing else happens.
+  Reason fail(const Mover &mover) {
+    failed = true;
+    next = state;
+    next.place[mover.first] = ErrorLocation;
+    return {};
+  }
+
+  /// All that one transition does, with the values that it receives.
+  Reason perform(const Mover &mover, llvm::ArrayRef<DataValue> inputs = {}) {
+    const ProgramAction &action = actionOf(mover);
+    for (auto [defined, guard] :
+         {std::pair(action.defined, action.guard), std::pair(action.definedAfter, action.guardAfter)}) {
+      if (!holds(defined, inputs))
+        return fail(mover);
+      if (!holds(guard, inputs))
+        return "the constraint does not hold";
+    }
+    next.place[mover.first] = transitionOf(mover).to;
+    for (const ProgramAction::Store &store : action.stores) {
+      DataValue value = valueOf(store.value, inputs), &target = next.values[store.variable];
+      if (!fits(system.variables[store.variable], store.index != nullptr, value))
+        return fail(mover);
+      if (!store.index)
+        target = std::move(value);
+      else if (llvm::DynamicAPInt index = valueOf(store.index).scalar().numerator;
+               index >= 0 && index < static_cast<int64_t>(target.elements.size()))
+        target.elements[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
+    }
+    return {};
+  }
+
+  /// Definition 6, for a writer and a reader, or one of them and the environment.
+  Reason communicate(llvm::ArrayRef<Mover> parts, llvm::ArrayRef<DataValue> inputs) {
+    const ProgramAction &writer = actionOf(parts.front()), &reader = actionOf(parts.back());
+    if (!isReady(writer) || !isReady(reader))
+      return "the constraint does not hold";
+    if (writer.kind == ActionKind::Write) {
+      isWhole = holds(writer.defined);
+      if (!isWhole)
+        return fail(parts.front());
+      for (Term value : writer.sent)
+        message.push_back(valueOf(value));
+    }
+    llvm::append_range(message, inputs);
+    if (reader.kind == ActionKind::Read) {
+      Reason reason = perform(parts.back(), message);
+      isWhole = !failed || reader.sent.empty();
+      if (failed || !reason.empty())
+        return reason;
+      for (Term value : reader.sent)
+        message.push_back(valueOf(value, message));
+    }
+    return writer.kind == ActionKind::Write
+               ? perform(parts.front(), llvm::ArrayRef(message).drop_front(writer.sent.size()))
+               : "";
+  }
+
+  /// Those behind the first `count` parts have the label as an event; the monitor is one of them (Definition 9).
+  Reason follow(llvm::ArrayRef<Mover> parts, size_t count) {
+    for (const Mover &mover : parts.drop_front(count)) {
+      if (!hasEvent(mover.first))
+        return programOf(mover.first).name + " does not know this label";
+      if (!joins(mover.first, actionOf(mover)))
+        return programOf(mover.first).name + " waits for something else";
+      bool hadFailed = failed;
+      if (!hadFailed)
+        perform(mover, message);
+      if (hadFailed || (failed && parts.size() > count + 1))
+        return "nobody else sees a step that fails";
+    }
+    for (uint32_t number = 0; number < state.place.size(); ++number) {
+      if (!hasEvent(number) || llvm::is_contained(llvm::make_first_range(parts), number))
+        continue;
+      if (!canJoin(number) && (number != monitorNumber() || system.monitor->partial))
+        return programOf(number).name + " blocks this";
+      if (!failed && canJoin(number))
+        return programOf(number).name + " has to take part";
+      if (failed && number < parts.front().first && !actionOf(parts.front()).communicates())
+        return programOf(number).name + " comes first";
+      if (!failed)
+        next.place[number] = ErrorLocation; // A property that does not list it.
+    }
+    return {};
+  }
+
+  bool hasEvent(uint32_t number) const {
+    const Program &program = programOf(number);
+    return llvm::is_contained(program.events, labelFor(number)) ||
+           (number == monitorNumber() && llvm::is_contained(program.channels, labelFor(number)));
+  }
+
+  const ProgramSystem &system;
+  ConcreteState next;
+  const ConcreteState &state;
+  LabelId label = LabelTable::Tau;
+  std::vector<DataValue> message;
+  bool isWhole = true; ///< All of the message could be computed.
+  bool failed = false; ///< By leaving a range or being undefined, not by a transition into ERROR.
+};
+
+} // namespace
+
+llvm::Expected<ConcreteState> tenon::replayMove(const ProgramSystem &system, const ConcreteState &state,
+                                                const ConcreteMove &move) {
+  return Interpreter(system, state).run(move);
+}
+
+bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataValue> values) {
+  if (values.size() != system.variables.size())
+    return false;
+  for (size_t i = 0; i < values.size(); ++i) {
+    const ProgramVariable &variable = system.variables[i];
+    if (!fits(variable, false, values[i]))
+      return false;
+    if (variable.initial && evaluate(variable.initial, [&](VariableId id) { return values[id]; }) != values[i])
+      return false;
+  }
+  return true;
+}
+
+//===----------------------------------------------------------------------===//
+// Runs
+//===----------------------------------------------------------------------===//
+
+/// Definition 9: F = F_M × B_P, and ERROR of a component by itself.
+static bool endsBadly(const ProgramSystem &system, const Place &place) {
+  size_t accepting = 0;
+  for (size_t i = 0; i < system.components.size(); ++i) {
+    if (place[i] == ErrorLocation)
+      return true;
+    accepting += system.components[i].locations[place[i]].accepting;
+  }
+  return accepting == system.components.size() && system.monitor &&
+         (place.back() == ErrorLocation || !system.monitor->program.locations[place.back()].accepting);
+}
+
+ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue> initialValues,
+                             llvm::ArrayRef<ConcreteMove> moves) {
+  ReplayedRun run;
+  if (!isInitialValuation(system, initialValues)) {
+    run.problem = "the variables cannot start with these values";
+    return run;
+  }
+  run.initial.values = std::move(initialValues);
+  for (const Program &component : system.components)
+    run.initial.place.push_back(component.initial);
+  if (system.monitor)
+    run.initial.place.push_back(system.monitor->program.initial);
+  for (const ConcreteMove &move : moves) {
+    const ConcreteState &before = run.steps.empty() ? run.initial : run.steps.back().after;
+    llvm::Expected<ConcreteState> after = replayMove(system, before, move);
+    if (!after) {
+      run.problem = "step " + std::to_string(run.steps.size() + 1) + ": " + llvm::toString(after.takeError());
+      return run;
+    }
+    ReplayedStep step;
+    step.after = std::move(*after);
+    run.steps.push_back(std::move(step));
+  }
+  run.isViolation = endsBadly(system, run.steps.empty() ? run.initial.place : run.steps.back().after.place);
+  return run;
+}

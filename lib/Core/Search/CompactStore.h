@@ -1,0 +1,124 @@
+//===- CompactStore.h - States without numbers ------------------*- C++ -*-===//
+//
+// A store for an Explorer whose visitor needs no numbers, and is told of no transitions. A state is known by a key: its
+// vector if that is one word, its code if it has a few, or else the root of its tree. Keys are kept whole only until
+// they are expanded; what remains is an entry of a LevelTable. The key of the initial state is 0.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_COMPACTSTORE_H
+#define TENON_LIB_CORE_SEARCH_COMPACTSTORE_H
+
+#include "LevelTable.h"
+#include "StateStore.h"
+#include "VectorCodes.h"
+
+#include "llvm/Support/Endian.h"
+
+namespace tenon::detail {
+
+class CompactStore {
+public:
+  CompactStore(const Product &product, unsigned workers);
+
+  class Worker {
+  public:
+    Worker(CompactStore &owner, unsigned ownNumber) : store(owner), number(ownNumber) {
+      if (owner.tree)
+        tree.emplace(*owner.tree, ownNumber);
+    }
+    const uint64_t *load(uint64_t key) {
+      if (tree)
+        return tree->unfold(key);
+      loaded[0] = key;
+      if (store.words > 1)
+        store.codes->decode(key, loaded.data());
+      return loaded.data();
+    }
+    Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
+      return tree ? tree->stage(buffer, first, budget) : Room::Enough;
+    }
+    /// The keys of the staged successors but ERROR, good until the next call. Empties the buffer.
+    llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer);
+    /// Sets `isTaken[i]` to whether a state is of this level and has not been taken before.
+    void take(llvm::ArrayRef<uint64_t> candidates, size_t ownLevel, uint8_t *isTaken) {
+      store.table.take(shorten(candidates), ownLevel, isTaken);
+    }
+    template <typename OnTransition> Room flush(SuccessorBuffer &buffer, const Budget &budget, OnTransition) {
+      return insert(buffer, budget) ? Room::Enough : Room::OutOfMemory;
+    }
+
+  private:
+    llvm::ArrayRef<uint64_t> shorten(llvm::ArrayRef<uint64_t> whole);
+    bool insert(SuccessorBuffer &buffer, const Budget &budget);
+
+    CompactStore &store;
+    unsigned number;
+    std::array<uint64_t, CompressFrom> loaded{};
+    std::optional<VectorTree::Worker> tree;
+    llvm::SmallVector<uint64_t> keys, shortKeys;
+    llvm::SmallVector<uint8_t> isNew;
+  };
+
+  CompactStore &states() { return *this; }
+  size_t size() const;
+  size_t size(unsigned worker) const { return queues[worker].count.load(std::memory_order_relaxed); }
+  /// The key that a worker found as its n-th, which has to be of the present level.
+  uint64_t state(unsigned worker, size_t n) const {
+    const Queue &queue = queues[worker];
+    n -= queue.begin;
+    return llvm::support::endian::read64le(queue.present[n / keysInPage].keys + n % keysInPage * keyBytes) &
+           ~uint64_t(0) >> (64 - 8 * keyBytes);
+  }
+  /// What has been found since the last call becomes the present level.
+  void beginLevel();
+  /// These states of a worker will not be asked for again.
+  void forget(unsigned worker, size_t first, size_t last);
+  /// Threads insert many successors at once, so that they seldom lock.
+  size_t batchSize() const { return queues.size() == 1 ? 512 : 8192; }
+
+  /// Whether the search has ended, as if for lack of memory, because the vectors are too varied for codes.
+  bool isExhausted() const { return codes && codes->isExhausted(); }
+
+  /// The most that has been used at one time.
+  size_t bytes() const {
+    return pool.bytes() + table.bytes() + (tree ? tree->bytes() : 0) + (codes ? codes->bytes() : 0);
+  }
+  double load() const { return static_cast<double>(size()) / std::max(1.0, static_cast<double>(table.capacity())); }
+  bool beginGrowth(const Budget &budget) { return !tree || tree->grow(budget); }
+  bool growShare(unsigned, const Budget &) const { return !tree || tree->isWhole(); }
+
+private:
+  struct Page {
+    uint8_t *keys;
+    size_t count; ///< Of the keys that have not been forgotten.
+  };
+  /// What one worker has found. All read the present level, while the worker writes the next.
+  struct Queue {
+    alignas(64) std::vector<Page> present;
+    size_t begin = 0, end = 0;
+    alignas(64) std::vector<Page> next;
+    std::atomic<size_t> count{0};
+  };
+
+  bool enqueue(Queue &queue, llvm::ArrayRef<uint64_t> keys, const Budget &budget);
+
+  unsigned words, bits;
+  std::optional<VectorTree> tree;
+  std::optional<VectorCodes> codes;
+  size_t keyBytes, keysInPage;
+  size_t level = 0; ///< Of the states that are being found.
+  std::vector<Queue> queues;
+  PagePool pool;
+  LevelTable table;
+};
+
+/// Tells an Explorer the length of the vectors, which is 0 if it is known only at run time.
+template <unsigned Words> struct CompactStoreOf : CompactStore {
+  static constexpr unsigned VectorWords = Words;
+  using CompactStore::CompactStore;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_COMPACTSTORE_H

@@ -1,0 +1,285 @@
+//===- CompositionalGroup.cpp - Components that have become one -----------===//
+
+#include "CompositionalGroup.h"
+#include "CompositionalRestraint.h"
+
+#include "tenon/Core/Lts/Refinement.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <deque>
+
+namespace tenon::detail {
+
+//===----------------------------------------------------------------------===//
+// CommonAlphabet
+//===----------------------------------------------------------------------===//
+
+/// The labels are replaced by their numbers, so that the table of the network does not get new ones.
+CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
+    : net(source), rule(source.restRule()), cover(std::move(cover)) {
+  names = net.rules();
+  labelCount = names.size();
+  auto numbers = std::make_shared<LabelTable>();
+  std::vector<LabelId> all;
+  for (Action a = 1; a <= labelCount + 2; ++a)
+    all.push_back(numbers->intern(std::to_string(a)));
+  actions = Alphabet(numbers, std::move(all));
+}
+
+Lts CommonAlphabet::component(uint32_t index) const {
+  const Lts &lts = *net.components[index].lts;
+  std::vector<Action> global(lts.alphabet().size() + size_t(1));
+  for (Action a = 1; a < global.size(); ++a)
+    global[a] = *names.find(lts.alphabet().label(a));
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  transitions.reserve(lts.transitionCount() + 1);
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    for (const Transition &t : lts.successors(s))
+      transitions.push_back({global[t.action], t.target});
+    RestRule::Standing standing = rule.standing(index, lts, s);
+    if (sharesEndMark(index) ? (rule.allowed(index) & standing) != 0
+                             : llvm::is_contained(cover, std::pair(index, standing)))
+      transitions.push_back({endMark(), s});
+    rowStart.push_back(transitions.size());
+  }
+  return LtsBuilder::fromRows(lts.name(), actions, std::move(rowStart), std::move(transitions), std::nullopt,
+                              LtsBuilder::Keep::All);
+}
+
+std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
+  const Lts &lts = *net.components[index].lts;
+  std::vector<Action> result;
+  for (LabelId label : lts.alphabet().labels())
+    result.push_back(*names.find(label));
+  if (sharesEndMark(index))
+    result.push_back(endMark());
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Group, PairSteps and WorkMeter
+//===----------------------------------------------------------------------===//
+
+const Group::Label &Group::label(Action action) const {
+  return *llvm::partition_point(labels, [&](const Label &label) { return label.action < action; });
+}
+
+PairSteps::PairSteps(const CommonAlphabet &common) {
+  for (Action a = 0; a < common.markCount(); ++a)
+    fates.push_back({a, a, false});
+}
+
+void PairSteps::turnTo(const Group &group) {
+  left = &group.left->lts;
+  right = group.right ? &group.right->lts : nullptr;
+  for (const LabelFate &fate : group.fates)
+    fates[fate.label] = fate;
+}
+
+WorkMeter::WorkMeter(const Budget &limits) : budget(limits), reached(limits.exceeded()) {
+  cheap.onWork = [this](Work work) { return !ranOut(work); };
+}
+
+//===----------------------------------------------------------------------===//
+// GroupBuilder
+//===----------------------------------------------------------------------===//
+
+GroupBuilder::GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget)
+    : common(alphabet), wants(std::move(goals)), meter(budget), steps(alphabet), positionOf(alphabet.markCount()) {
+  meter.ranOut(1000 * Work(common.markCount()));
+}
+
+GroupRef GroupBuilder::leaf(uint32_t component) {
+  auto group = std::make_shared<Group>();
+  group->component = component;
+  group->lts = common.component(component);
+  for (Action a : common.labelsOf(component))
+    group->labels.push_back({a});
+  meter.ranOut(1000 + 10 * group->size() + 100 * group->labels.size());
+  describe(*group);
+  return group;
+}
+
+namespace {
+
+/// Builds the reachable product of the parts of a group, relabelled and restrained.
+class PairProduct {
+public:
+  PairProduct(const Group &group, const PairSteps &pairSteps, size_t sizeLimit, WorkMeter &workMeter)
+      : steps(pairSteps), cap(sizeLimit), meter(workMeter), width(group.right ? group.right->lts.stateCount() : 1) {
+    // A table of all pairs is faster than hashing.
+    if (size_t all = width * group.left->lts.stateCount(); all <= std::min(2 * cap, size_t(1) << 24))
+      table.resize(all, None);
+    meter.ranOut(2000 + table.size());
+    numberOf(Lts::initial(), Lts::initial());
+  }
+
+  /// Returns nullopt if it is larger than the cap, or if the budget runs out.
+  std::optional<Lts> build(Restraint &restraint, const Alphabet &alphabet);
+
+  std::vector<std::pair<StateId, StateId>> states;
+  size_t transitionCount = 0;
+  bool isRestrained = false, lacksRoom = false;
+
+private:
+  StateId numberOf(StateId l, StateId r) {
+    if (l == ErrorState || r == ErrorState)
+      return ErrorState;
+    StateId &number = table.empty() ? hashed.try_emplace(pairOf(l, r), None).first->second : table[l * width + r];
+    if (number == None) {
+      number = static_cast<StateId>(states.size());
+      states.emplace_back(l, r);
+    }
+    return number;
+  }
+  bool mayGoOn(size_t looked, size_t taken) {
+    lacksRoom = !meter.budget.allowsStates(states.size());
+    return !lacksRoom && !meter.ranOut(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
+           states.size() + transitionCount <= cap;
+  }
+  bool findPlaces(Restraint &restraint);
+
+  const PairSteps &steps;
+  size_t cap;
+  WorkMeter &meter;
+  size_t width;
+  std::vector<StateId> table;
+  llvm::DenseMap<uint64_t, StateId> hashed;
+  std::vector<Restraint::Places> places; ///< By state: where the neighbors may be.
+};
+
+/// A state is expanded again whenever it has got further places.
+bool PairProduct::findPlaces(Restraint &restraint) {
+  places = {restraint.initial()};
+  std::vector<Restraint::Places> expandedWith{0};
+  for (std::deque<StateId> queue{0}; !queue.empty(); queue.pop_front()) {
+    StateId s = queue.front();
+    bool isFirst = std::exchange(expandedWith[s], places[s]) == 0;
+    size_t taken = 0;
+    size_t looked = steps.expand(states[s].first, states[s].second, [&](Action a, bool, bool, StateId l, StateId r) {
+      Restraint::Places after = restraint.after(expandedWith[s], a);
+      StateId target = after == 0 ? ErrorState : numberOf(l, r);
+      if (target == ErrorState)
+        return;
+      ++taken;
+      if (target == places.size()) {
+        places.push_back(0);
+        expandedWith.push_back(0);
+      }
+      if ((after & ~places[target]) != 0 && places[target] == expandedWith[target])
+        queue.push_back(target);
+      places[target] |= after;
+    });
+    transitionCount += isFirst ? taken : 0;
+    if (!mayGoOn(2 * looked, taken))
+      return false;
+  }
+  return true;
+}
+
+std::optional<Lts> PairProduct::build(Restraint &restraint, const Alphabet &alphabet) {
+  if (!restraint.empty() && !findPlaces(restraint))
+    return std::nullopt;
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  for (size_t s = 0; s < states.size(); ++s) {
+    size_t looked = steps.expand(states[s].first, states[s].second, [&](Action a, bool, bool, StateId l, StateId r) {
+      if (!places.empty() && restraint.after(places[s], a) == 0)
+        isRestrained = true;
+      else
+        transitions.push_back({steps.becomes(a), numberOf(l, r)});
+    });
+    transitionCount = transitions.size();
+    if (!mayGoOn(looked, transitionCount - rowStart.back()))
+      return std::nullopt;
+    rowStart.push_back(transitionCount);
+  }
+  meter.ranOut(10 * transitionCount);
+  return LtsBuilder::fromRows("", alphabet, std::move(rowStart), std::move(transitions), std::nullopt,
+                              LtsBuilder::Keep::All);
+}
+
+} // namespace
+
+bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap) {
+  steps.turnTo(group);
+  Restraint restraint(group, neighbors, common, meter);
+  PairProduct product(group, steps, cap, meter);
+  std::optional<Lts> lts = product.build(restraint, common.alphabet());
+  if (group.right) {
+    ++statistics.steps;
+    totals.states += product.states.size();
+    totals.transitions += product.transitionCount;
+    lacksRoom |= product.lacksRoom;
+  } else if (product.lacksRoom) {
+    meter.stop(Budget::Limit::Memory);
+  }
+  if (!lts)
+    return false;
+  group.lts = std::move(*lts);
+  group.isRestrained = product.isRestrained;
+  if (wants.keepsRuns()) {
+    group.stateOf.reserve(product.states.size());
+    for (auto [s, pair] : llvm::enumerate(product.states))
+      group.stateOf[pairOf(pair.first, pair.second)] = s;
+    meter.ranOut(50 * product.states.size());
+  }
+  statistics.restrained += product.isRestrained;
+  statistics.largestStates = std::max<uint64_t>(statistics.largestStates, product.states.size());
+  statistics.largestTransitions = std::max<uint64_t>(statistics.largestTransitions, product.transitionCount);
+  return true;
+}
+
+GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelFate> fates, const Neighbors &neighbors,
+                               size_t cap) {
+  auto group = std::make_shared<Group>();
+  group->left = std::move(left);
+  group->right = std::move(right);
+  group->fates = std::move(fates);
+  for (const LabelFate &fate : group->fates)
+    if (fate.becomes == fate.label)
+      group->labels.push_back({fate.label});
+  if (!compose(*group, neighbors, cap) || !minimize(*group))
+    return nullptr;
+  describe(*group);
+  return group;
+}
+
+/// Twins are found by hashing the transitions of each label, and then checked.
+void GroupBuilder::describe(Group &group) {
+  const Lts &lts = group.lts;
+  meter.ranOut(10 * group.size() + 40 * group.labels.size());
+  for (auto [position, label] : llvm::enumerate(group.labels))
+    positionOf[label.action] = position;
+  auto isLabel = [&](Action a) { return a != TauAction && a < common.endMark(); };
+  std::vector<uint64_t> hashes(group.labels.size());
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    for (const Transition &t : lts.successors(s)) {
+      group.hasError |= t.target == ErrorState;
+      if (isLabel(t.action)) {
+        ++group.labels[positionOf[t.action]].transitions;
+        hashes[positionOf[t.action]] += scattered(pairOf(s, t.target));
+      }
+    }
+    group.hasStableState |= isStable(lts.successors(s), common);
+  }
+  llvm::SmallDenseMap<std::pair<uint64_t, uint64_t>, Action, 32> firstWith;
+  bool hasTwins = false;
+  for (auto [label, hash] : llvm::zip(group.labels, hashes)) {
+    if (!isLabel(label.action))
+      label.twin = label.action;
+    else if (label.transitions != 0)
+      label.twin = firstWith.try_emplace({hash, label.transitions}, label.action).first->second;
+    hasTwins |= label.twin != label.action && label.twin != Blocked;
+  }
+  for (StateId s = 0; hasTwins && s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      if (isLabel(t.action))
+        if (Action &twin = group.labels[positionOf[t.action]].twin;
+            twin != t.action && !llvm::binary_search(lts.successors(s), Transition{twin, t.target}))
+          twin = t.action;
+}
+
+} // namespace tenon::detail

@@ -1,0 +1,272 @@
+//===- CompositionalMinimize.cpp - A smaller LTS for a group --------------===//
+//
+// Bisimilarity alone would take a part that moves silently for ever for one that has stopped, and so invent deadlocks.
+// With the divergence mark, minimization keeps traces, ERROR, and where a part can stand still with which labels
+// refused. Composition and hiding preserve all of these.
+//
+// Branching bisimilarity comes first, because it is cheap. A coarser equivalence can take quadratic or exponential
+// time, so it gets work in proportion to the size of the LTS, and is given up if that does not suffice.
+//
+//===----------------------------------------------------------------------===//
+
+#include "CompositionalGroup.h"
+
+#include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/Allocator.h"
+
+#include <algorithm>
+
+namespace tenon::detail {
+
+namespace {
+
+/// Silent steps lead to the same or to a lower number.
+Components silentCyclesOf(const Lts &lts) {
+  return findComponents(lts.stateCount(), [&](StateId s, size_t i) -> std::optional<uint32_t> {
+    llvm::ArrayRef<Transition> row = lts.successors(s);
+    if (i >= row.size() || row[i].action != TauAction)
+      return std::nullopt;
+    return row[i].target == ErrorState ? s : row[i].target;
+  });
+}
+
+/// Contracts silent cycles, and marks those that have no silent way out. A state with one cannot be stable whether it
+/// has a silent loop or not. If only ERROR is wanted, silent ways to ERROR hide everything else.
+Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &wants) {
+  Components cycles = silentCyclesOf(lts);
+  std::vector<StateId> firstMember(cycles.count(), None), nextMember(lts.stateCount());
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    nextMember[s] = std::exchange(firstMember[cycles.of[s]], s);
+  auto nodeOf = [&](StateId s) { return s == ErrorState ? s : cycles.of[s]; };
+  std::vector<bool> fails(cycles.count());
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  transitions.reserve(lts.transitionCount());
+  for (uint32_t node = 0; node < cycles.count(); ++node) {
+    bool diverges = false, leaves = false;
+    for (StateId s = firstMember[node]; s != None; s = nextMember[s])
+      for (const Transition &t : lts.successors(s)) {
+        StateId target = nodeOf(t.target);
+        if (t.action == common.divergenceMark() || (t.action == TauAction && target == node)) {
+          diverges = true;
+        } else if (wants.deadlock || t.action != common.endMark()) {
+          transitions.push_back({t.action, target});
+          leaves |= t.action == TauAction;
+          if (t.action == TauAction && !wants.deadlock && (target == ErrorState || fails[target]))
+            fails[node] = true;
+        }
+      }
+    if (fails[node]) {
+      transitions.resize(rowStart.back());
+      transitions.push_back({TauAction, ErrorState});
+    } else if (wants.deadlock && diverges && !leaves) {
+      transitions.push_back({common.divergenceMark(), node});
+    }
+    rowStart.push_back(transitions.size());
+  }
+  for (Transition &t : transitions)
+    if (!wants.deadlock && t.target != ErrorState && fails[t.target])
+      t.target = ErrorState;
+  return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
+                              LtsBuilder::Keep::Reachable, cycles.of[Lts::initial()]);
+}
+
+/// Gives the divergence mark to each state on a silent cycle. The states keep their numbers.
+Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
+  Components cycles = silentCyclesOf(lts);
+  std::vector<size_t> rowStart{0};
+  std::vector<Transition> transitions;
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    llvm::append_range(transitions, lts.successors(s));
+    if (llvm::any_of(lts.successors(s, TauAction), [&](const Transition &t) {
+          return t.target != ErrorState && cycles.of[s] == cycles.of[t.target];
+        }))
+      transitions.push_back({common.divergenceMark(), s});
+    rowStart.push_back(transitions.size());
+  }
+  return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
+                              LtsBuilder::Keep::All);
+}
+
+/// The subset construction, as in the normal form of Roscoe ("Model-checking CSP", 1994). It keeps the traces and, if
+/// deadlock is wanted, the least sets of labels that can be on offer in a stable state after each. A subset has a
+/// silent step to a state for each of these sets, unless it can only offer all of its labels.
+class NormalForm {
+public:
+  NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
+      : lts(source), common(alphabet), keepsOffers(wantsDeadlock), watch(budget), result(source.alphabet()),
+        isMember(source.stateCount()) {}
+
+  /// Returns nullopt if the budget runs out.
+  std::optional<Lts> build() {
+    members = {Lts::initial()};
+    stateOfMembers();
+    for (size_t next = 0; next != subsets.size() && !watch.ranOut();) {
+      auto [subset, state] = subsets[next++];
+      addState(state, stepsOf(subset), keepsOffers ? leastOffersOf(subset) : std::vector<Offer>());
+    }
+    return watch.ranOut() ? std::nullopt : std::optional(result.build(""));
+  }
+
+private:
+  using Offer = llvm::SmallVector<Action, 8>;
+
+  StateId stateOfMembers();
+  std::vector<Transition> stepsOf(llvm::ArrayRef<StateId> subset);
+  std::vector<Offer> leastOffersOf(llvm::ArrayRef<StateId> subset);
+  void addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers);
+
+  const Lts &lts;
+  const CommonAlphabet &common;
+  bool keepsOffers;
+  BudgetWatch watch;
+  LtsBuilder result;
+  llvm::BumpPtrAllocator arena;
+  llvm::DenseMap<llvm::ArrayRef<StateId>, StateId> stateOf;
+  std::vector<std::pair<llvm::ArrayRef<StateId>, StateId>> subsets;
+  std::vector<StateId> members;
+  llvm::BitVector isMember;
+  std::vector<Transition> moves;
+};
+
+/// Closes `members` under silent steps, and numbers the subset.
+StateId NormalForm::stateOfMembers() {
+  size_t looked = 0;
+  for (StateId s : members)
+    isMember.set(s);
+  for (size_t next = 0; next != members.size();)
+    for (const Transition &t : lts.successors(members[next++])) {
+      if (t.action != TauAction || t.target == ErrorState)
+        break;
+      ++looked;
+      if (!isMember[t.target]) {
+        isMember.set(t.target);
+        members.push_back(t.target);
+      }
+    }
+  for (StateId s : members)
+    isMember.reset(s);
+  llvm::sort(members);
+  watch.ranOut(looked / 2 + 2 * members.size() + 8);
+  if (auto known = stateOf.find(members); known != stateOf.end())
+    return known->second;
+  subsets.emplace_back(llvm::ArrayRef(members).copy(arena), result.addState());
+  stateOf.insert(subsets.back());
+  return subsets.back().second;
+}
+
+/// The marks are no steps here. What follows beside ERROR matters only for deadlock.
+std::vector<Transition> NormalForm::stepsOf(llvm::ArrayRef<StateId> subset) {
+  moves.clear();
+  for (StateId s : subset)
+    llvm::copy_if(lts.successors(s), std::back_inserter(moves), [&](const Transition &t) {
+      return t.action < common.endMark() && (t.action != TauAction || t.target == ErrorState);
+    });
+  watch.ranOut(3 * moves.size() + subset.size() + 12);
+  llvm::sort(moves);
+  moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
+  std::vector<Transition> steps;
+  for (size_t next = 0; next != moves.size() && !watch.ranOut();) {
+    Action action = moves[next].action;
+    members.clear();
+    while (next != moves.size() && moves[next].action == action)
+      members.push_back(moves[next++].target);
+    bool fails = members.back() == ErrorState;
+    if (fails) {
+      steps.push_back({action, ErrorState});
+      members.pop_back();
+    }
+    if (!members.empty() && (keepsOffers || !fails))
+      steps.push_back({action, stateOfMembers()});
+  }
+  return steps;
+}
+
+std::vector<NormalForm::Offer> NormalForm::leastOffersOf(llvm::ArrayRef<StateId> subset) {
+  std::vector<Offer> least;
+  for (StateId s : subset) {
+    llvm::ArrayRef<Transition> row = lts.successors(s);
+    if (!isStable(row, common))
+      continue;
+    if (watch.ranOut(2 * least.size() + row.size() / 2 + 2))
+      break;
+    Offer offer;
+    for (const Transition &t : row)
+      if (offer.empty() || offer.back() != t.action)
+        offer.push_back(t.action);
+    if (llvm::any_of(least, [&](const Offer &other) { return std::ranges::includes(offer, other); }))
+      continue;
+    std::erase_if(least, [&](const Offer &other) { return std::ranges::includes(other, offer); });
+    least.push_back(std::move(offer));
+  }
+  return least;
+}
+
+void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers) {
+  watch.ranOut(steps.size() * (offers.size() + 2));
+  auto isIn = [](const Offer &offer) {
+    return [&offer](const Transition &t) { return llvm::binary_search(offer, t.action); };
+  };
+  for (const Offer &offer : offers) {
+    StateId stable = state;
+    if (offers.size() > 1 || !llvm::all_of(steps, isIn(offer)))
+      result.addAction(state, TauAction, stable = result.addState());
+    for (const Transition &t : llvm::make_filter_range(steps, isIn(offer)))
+      result.addAction(stable, t.action, t.target);
+    if (!offer.empty() && offer.back() == common.endMark())
+      result.addAction(stable, common.endMark(), stable);
+  }
+  for (const Transition &t : steps)
+    if (llvm::none_of(offers, [&](const Offer &offer) { return isIn(offer)(t); }))
+      result.addAction(state, t.action, t.target);
+  if (keepsOffers && offers.empty())
+    result.addAction(state, common.divergenceMark(), state);
+}
+
+} // namespace
+
+/// A run may later be led into a given state, so where runs are kept, the states are numbered as their classes are.
+bool GroupBuilder::divide(Group &group, llvm::Expected<Partition> classes) {
+  std::optional<Partition> found = llvm::expectedToOptional(std::move(classes));
+  if (!found)
+    return false;
+  if (found->blockCount == group.lts.stateCount() && !found->errorBlock && !wants.keepsRuns())
+    return true;
+  for (auto &entry : group.stateOf)
+    entry.second = found->blockOf[entry.second];
+  meter.ranOut(15 * (group.size() + group.stateOf.size()));
+  group.lts = quotient(group.lts, *found, /*silentInside=*/true,
+                       wants.keepsRuns() ? LtsBuilder::Keep::All : LtsBuilder::Keep::Reachable);
+  return true;
+}
+
+bool GroupBuilder::minimize(Group &group) {
+  constexpr Work SharePerTransition = 1000;
+  Lts &lts = group.lts;
+  if (meter.ranOut(50 * Work(lts.stateCount()) + 25 * lts.transitionCount()))
+    return false;
+  lts = wants.keepsRuns() ? withCyclesMarked(lts, common) : contracted(lts, common, wants);
+  if (!divide(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, meter.cheap)
+                                  : refineStrong(lts, meter.cheap)))
+    return false;
+
+  Budget share;
+  share.inherit(meter.cheap);
+  share.limitWork(WorkPerMillisecond / 4 + SharePerTransition * lts.transitionCount());
+  if (wants.keepsRuns()) {
+    if (lts.hasTau() && divide(group, refineBySignatures(lts, Equivalence::Weak, share)))
+      if (auto essential = llvm::expectedToOptional(essentialTransitions(lts, share, LtsBuilder::Keep::All)))
+        lts = std::move(*essential);
+  } else if (!lts.isDeterministic()) {
+    if (std::optional<Lts> normal = NormalForm(lts, common, wants.deadlock, share).build())
+      if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, meter.cheap));
+          small && small->stateCount() + small->transitionCount() < group.size())
+        lts = std::move(*small);
+  }
+  return !meter.ranOut();
+}
+
+} // namespace tenon::detail

@@ -1,0 +1,111 @@
+//===- CompositionalReducer.h - Which groups to compose ---------*- C++ -*-===//
+
+#ifndef TENON_LIB_CORE_SEARCH_COMPOSITIONALREDUCER_H
+#define TENON_LIB_CORE_SEARCH_COMPOSITIONALREDUCER_H
+
+#include "CompositionalGroup.h"
+
+#include <set>
+
+namespace tenon::detail {
+
+/// A way to choose and make the next composition.
+struct Strategy {
+  enum class Order {
+    FewLabels, ///< The pair whose product shows few labels, and has few transitions. It keeps groups compact.
+    FewStates, ///< The pair whose product has few states, and shows few labels. It keeps groups of the same size.
+    CloseLink, ///< The pair in which one group has most of its labels with the other. It lets a hub take in the rest.
+  };
+  Order order;
+  bool restrains;
+  size_t cap = 8192; ///< How many states and transitions a product may have at first.
+};
+
+/// These take turns. Only one restrains, because to cut a step from one of two equivalent states keeps them apart.
+constexpr Strategy StandardStrategies[] = {
+    {Strategy::Order::FewLabels, true}, {Strategy::Order::CloseLink, false}, {Strategy::Order::FewStates, false}};
+
+/// A network on its way to fewer and smaller groups. A copy goes on independently, but both use the compositions that
+/// the other has made.
+class CompositionalReducer {
+public:
+  /// Minimizes each component by itself, unless the budget runs out.
+  explicit CompositionalReducer(GroupBuilder &groupBuilder);
+
+  /// Replaces two groups by one. Returns false if the promising pairs are all larger than the cap, or the budget runs
+  /// out.
+  bool composeTwo();
+  void raiseCap();
+
+  size_t groupCount() const { return alive; }
+  std::vector<const Group *> groups() const;
+  /// All groups that have taken the place of their parts, in that order.
+  llvm::ArrayRef<GroupRef> history() const { return made; }
+  /// Whether the label has been found to be impossible, or has been replaced. Groups may still have transitions for it.
+  bool isBlocked(Action action) const { return blocked[action]; }
+
+  Strategy strategy = StandardStrategies[0];
+
+private:
+  static constexpr uint32_t NoSlot = ~uint32_t(0);
+  /// A group takes the slot of its first part, so that those which were declared side by side stay so.
+  struct Slot {
+    GroupRef group;        ///< It is null after a merge into another slot.
+    size_t since = 0;      ///< The length of the history when the group came.
+    size_t openLabels = 0; ///< How many of its labels are not blocked.
+    size_t lostLabels = 0; ///< How many of the others it has transitions for.
+  };
+  struct Candidate {
+    double score;
+    uint32_t left, right;
+    size_t since;
+    friend auto operator<=>(const Candidate &, const Candidate &) = default;
+  };
+  struct Link;
+
+  std::vector<LabelFate> fatesOf(uint32_t left, uint32_t right);
+  bool areAlikeOutside(Action a, Action b, uint32_t left, uint32_t right) const;
+  void enter(uint32_t slot, GroupRef group);
+  void leave(uint32_t slot);
+  void block(Action action);
+  void replace(uint32_t left, uint32_t right, GroupRef group);
+  void refreshStale();
+  bool canHide(Action a) const;
+
+  double scoreOf(uint32_t left, uint32_t right, const Link &link) const;
+  void addCandidatesWith(uint32_t slot, bool onlyEarlier);
+  void findCandidates();
+  Neighbors neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelFate> fates);
+  GroupRef attempt(uint32_t left, uint32_t right);
+
+  GroupBuilder &builder;
+  std::vector<Slot> slots;
+  size_t alive = 0, failing = 0; ///< The numbers of groups, and of those with ERROR.
+  std::vector<GroupRef> made;
+  std::vector<std::vector<uint32_t>> holders; ///< By action: the slots that have it, ascending.
+  /// By action: a hash of its holders and of its twin in each. Labels with the same hash do the same to all groups.
+  std::vector<uint64_t> effects;
+  llvm::BitVector blocked;
+  std::set<uint32_t> stale; ///< Slots whose groups are to be minimized again, because they have lost many labels.
+
+  std::set<Candidate> candidates;
+  llvm::DenseMap<uint64_t, uint32_t> lastWithEffect; ///< A slot that has a label with this effect on the other groups.
+  Work credit = 0; ///< Once compositions have taken this much more work, all candidates are rated anew.
+  std::set<std::pair<uint32_t, uint32_t>> tooLarge; ///< The pairs of slots whose products exceed the cap.
+  /// The compositions of all copies, by their parts.
+  std::shared_ptr<llvm::DenseMap<std::pair<const Group *, const Group *>, std::weak_ptr<const Group>>> known;
+};
+
+/// searchCompositional() with goals and strategies of one's own; the network must have components, and neither priority
+/// nor an observer.
+SafetySearch searchCompositional(const Network &network, const SafetyOptions &options, ReductionGoals goals,
+                                 llvm::ArrayRef<Strategy> strategies, const Budget &budget,
+                                 CompositionalStatistics *statistics);
+
+/// project() with strategies of one's own.
+ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, uint64_t maxStates,
+                         llvm::ArrayRef<Strategy> strategies, const Budget &budget);
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_COMPOSITIONALREDUCER_H

@@ -1,0 +1,299 @@
+//===- OrderedSearch.h - Threads that keep the order of states --*- C++ -*-===//
+//
+// A breadth-first search that visits the states in the same order with any number of threads. The queue is cut into
+// blocks. Any thread computes the successors of a block and looks them up in the table, so the numbers that the table
+// gives differ from run to run. The calling thread reads the blocks in order, and it alone adds to the queue.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_ORDEREDSEARCH_H
+#define TENON_LIB_CORE_SEARCH_ORDEREDSEARCH_H
+
+#include "Product.h"
+#include "StateTable.h"
+
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Portable.h"
+
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <shared_mutex>
+
+namespace tenon::detail {
+
+/// Appends the successors of a state, which must depend on nothing else. Each thread works with a copy of its own.
+template <unsigned Words>
+using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *, SuccessorBuffer &)>;
+
+/// How far a search has come from state 0.
+struct Frontier {
+  std::deque<StateId> queue{0};
+  std::vector<bool> seen{true};
+  uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
+  double represented = 0; ///< If states stand for others, this is about how many the visited ones stand for.
+};
+
+/// Grows a table with `jobs` writers, none of which may use it meanwhile. If that fails, it cannot be searched any
+/// more.
+template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs, const Budget &budget) {
+  if (!table.beginGrowth(budget))
+    return false;
+  std::atomic<unsigned> next = 0, grown = 0;
+  auto work = [&](unsigned) {
+    for (unsigned writer = next++; writer < jobs; writer = next++)
+      grown += table.growShare(writer, budget);
+  };
+  std::vector<Thread> threads = startThreads(table.size(0) == table.size() ? 1 : jobs, work);
+  work(0);
+  threads.clear();
+  return grown == jobs;
+}
+
+/// Gives successors their numbers, many at once, so that memory is read ahead. Each writer of a table needs its own.
+class SuccessorLookup {
+public:
+  /// Sets `out` to the transitions in the buffer, if the table has room.
+  template <unsigned Words>
+  Room run(StateTable<Words> &table, unsigned writer, const Budget &budget, SuccessorBuffer &buffer,
+           std::vector<Transition> &out) {
+    if (Room room = table.reserve(writer, buffer.size(), budget); room != Room::Enough)
+      return room;
+    out.resize(buffer.size());
+    for (size_t first = 0; first < out.size(); first += Batch) {
+      size_t n = std::min(Batch, out.size() - first);
+      for (size_t k = 0; k < n; ++k) {
+        hashes[k] = table.hash(buffer.vector(first + k));
+        slots[k] = table.home(hashes[k]);
+        table.prefetchSlot(slots[k]);
+      }
+      for (size_t k = 0; k < n; ++k)
+        slots[k] = table.probe(slots[k], hashes[k]);
+      for (size_t k = 0, i = first; k < n; ++k, ++i)
+        out[i] = {buffer.action(i),
+                  buffer.isError(i) ? ErrorState : table.insertFrom(slots[k], hashes[k], buffer.vector(i), writer)};
+    }
+    return Room::Enough;
+  }
+
+private:
+  static constexpr size_t Batch = 128;
+  uint64_t hashes[Batch] = {};
+  uint32_t slots[Batch] = {};
+};
+
+/// What one thread needs to expand states.
+template <unsigned Words> struct alignas(64) SuccessorJob {
+  SuccessorJob(const Product &source, unsigned number, SuccessorFunction<Words> function)
+      : writer(number), successors(std::move(function)), expander(source), buffer(source.words()) {}
+  unsigned writer;
+  SuccessorFunction<Words> successors;
+  Expander<Words> expander;
+  SuccessorBuffer buffer;
+  SuccessorLookup lookup;
+};
+
+template <unsigned Words> class OrderedSearch {
+public:
+  /// The table must have a writer for each job.
+  OrderedSearch(const Product &source, StateTable<Words> &known, const Budget &limits, unsigned jobCount,
+                SuccessorFunction<Words> function)
+      : product(source), table(known), budget(limits), jobs(jobCount), caller(source, 0, std::move(function)) {}
+
+  /// Calls `visit(s, row, fresh)` for each state of the queue until that is false. `fresh` are the targets of the row
+  /// that have just joined the queue. Call it once.
+  template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
+
+private:
+  /// A block is to have about so many successors, so that it stays in the cache.
+  static constexpr size_t BlockSuccessors = 1024;
+  static constexpr size_t BlocksForJob = 32;
+  static constexpr size_t CheckInterval = 4096;
+
+  struct alignas(64) Block {
+    std::vector<StateId> sources;
+    std::vector<Transition> transitions;
+    std::vector<size_t> rowEnds;
+    Work work = 0;
+    bool isReady = false;
+  };
+  using Job = SuccessorJob<Words>;
+
+  void hire();
+  void issue(const Frontier &frontier);
+  void compute(Block &block, Job &job);
+  void workUntil(const bool &isDone, std::condition_variable &news, Job &job);
+  template <typename Visitor> bool deliver(const Block &block, Frontier &frontier, Visitor &visit);
+
+  const Product &product;
+  StateTable<Words> &table;
+  const Budget &budget;
+  unsigned jobs;
+  Job caller;
+  size_t underWay = 0; ///< So many states at the front of the queue are in blocks.
+  size_t blockSize = 1;
+  std::vector<StateId> fresh;
+
+  std::vector<Block> ring{1};
+  size_t issued = 0, taken = 0, delivered = 0; ///< They count blocks.
+  bool isOver = false;
+  std::atomic<bool> hasFailed = false;
+  std::mutex mutex;
+  std::shared_mutex growth;
+  std::condition_variable hasWork, hasResult;
+  std::vector<Thread> threads;
+};
+
+/// No block may be under way, because the ring grows.
+template <unsigned Words> void OrderedSearch<Words>::hire() {
+  ring.resize(jobs * BlocksForJob);
+  // Each thread makes its copy itself, so that what they write lies far apart.
+  auto pattern = std::make_shared<const SuccessorFunction<Words>>(caller.successors);
+  threads = startThreads(jobs, [this, pattern](unsigned number) {
+    Job job(product, number, *pattern);
+    workUntil(isOver, hasWork, job);
+  });
+}
+
+/// Waking a thread costs about as much as a block. So many are issued at once, and a single one wakes nobody.
+template <unsigned Words> void OrderedSearch<Words>::issue(const Frontier &frontier) {
+  size_t waiting = issued - delivered, size = frontier.found - frontier.visited, end = issued;
+  if (waiting > ring.size() / 2 || size - underWay < waiting * blockSize)
+    return;
+  for (; end - delivered < ring.size() && underWay < size; ++end) {
+    Block &block = ring[end % ring.size()];
+    block.isReady = false;
+    block.sources.resize(std::min(blockSize, size - underWay));
+    for (StateId &s : block.sources)
+      s = frontier.queue[underWay++];
+  }
+  std::unique_lock lock(mutex);
+  issued = end;
+  lock.unlock();
+  if (end - delivered > 1)
+    hasWork.notify_all();
+}
+
+template <unsigned Words> void OrderedSearch<Words>::compute(Block &block, Job &job) {
+  job.buffer.clear();
+  block.rowEnds.clear();
+  for (StateId s : block.sources) {
+    job.successors(job.expander, table.vector(s), job.buffer);
+    block.rowEnds.push_back(job.buffer.size());
+  }
+  block.work = product.workOf(block.sources.size(), job.buffer.size()) + std::exchange(job.buffer.reductionWork, 0);
+  auto lookUp = [&] {
+    auto lock = jobs > 1 ? std::shared_lock(growth) : std::shared_lock(growth, std::defer_lock);
+    return hasFailed ? Room::OutOfMemory : job.lookup.run(table, job.writer, budget, job.buffer, block.transitions);
+  };
+  for (Room room = lookUp(); room != Room::Enough && !hasFailed; room = lookUp()) {
+    std::lock_guard lock(growth);
+    hasFailed = hasFailed || room == Room::OutOfMemory || (table.wantsGrowth() && !growTable(table, jobs, budget));
+  }
+}
+
+template <unsigned Words>
+void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable &news, Job &job) {
+  std::unique_lock lock(mutex);
+  while (!isDone) {
+    if (taken == issued) {
+      news.wait(lock, [&] { return isDone || taken != issued; });
+      continue;
+    }
+    Block &block = ring[taken++ % ring.size()];
+    lock.unlock();
+    compute(block, job);
+    lock.lock();
+    block.isReady = true;
+    hasResult.notify_one();
+  }
+}
+
+template <unsigned Words>
+template <typename Visitor>
+bool OrderedSearch<Words>::deliver(const Block &block, Frontier &frontier, Visitor &visit) {
+  underWay -= block.sources.size();
+  size_t known = frontier.seen.size();
+  for (size_t k = 0, begin = 0; k < block.sources.size(); begin = block.rowEnds[k++]) {
+    llvm::ArrayRef<Transition> row(block.transitions.data() + begin, block.rowEnds[k] - begin);
+    if (frontier.visited++ == frontier.levelEnd) {
+      ++frontier.depth;
+      frontier.levelEnd = frontier.found;
+    }
+    frontier.queue.pop_front();
+    fresh.clear();
+    for (const Transition &t : row) {
+      if (t.target < known ? frontier.seen[t.target] : t.target == ErrorState)
+        continue;
+      if (t.target >= known) {
+        known = t.target + BlockSuccessors;
+        frontier.seen.resize(known);
+      }
+      frontier.seen[t.target] = true;
+      frontier.queue.push_back(t.target);
+      fresh.push_back(t.target);
+    }
+    frontier.found += fresh.size();
+    frontier.transitions += row.size();
+    if (!visit(block.sources[k], row, llvm::ArrayRef(fresh)))
+      return false;
+  }
+  return true;
+}
+
+template <unsigned Words>
+template <typename Visitor>
+Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
+  auto dismiss = [&] {
+    std::unique_lock lock(mutex);
+    isOver = true;
+    lock.unlock();
+    hasWork.notify_all();
+    threads.clear();
+  };
+  ScopeExit atExit(dismiss);
+  Work unpaid = product.setUpWork();
+  for (size_t nextCheck = 0; !frontier.queue.empty();) {
+    if (!budget.allowsStates(frontier.found))
+      return Budget::Limit::Memory;
+    if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
+      nextCheck = frontier.visited + CheckInterval;
+      budget.progress({frontier.found, frontier.transitions, frontier.depth, frontier.represented});
+      if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
+        return limit;
+    }
+    // A small search is over before threads would have started.
+    if (jobs > 1 && ring.size() == 1 && frontier.transitions >= BlocksForJob * BlockSuccessors)
+      hire();
+    issue(frontier);
+    Block &block = ring[delivered++ % ring.size()];
+    if (ring.size() == 1) {
+      ++taken;
+      compute(block, caller);
+    } else {
+      workUntil(block.isReady, hasResult, caller);
+    }
+    unpaid += block.work;
+    if (hasFailed || !deliver(block, frontier, visit))
+      break;
+    blockSize = 1 + BlockSuccessors * block.sources.size() / (block.sources.size() + block.transitions.size());
+  }
+  // A block that nobody waits for can still fail to grow the table.
+  dismiss();
+  budget.spend(unpaid);
+  return hasFailed ? budget.causeOfFailure() : Budget::Limit::None;
+}
+
+/// Puts the first state into a table; false if there is no room.
+template <unsigned Words>
+bool startTable(StateTable<Words> &table, const std::vector<uint64_t> &initial, const Budget &budget) {
+  if (!table.reserve(1, budget))
+    return false;
+  uint64_t hash = table.hash(initial.data());
+  table.insertFrom(table.home(hash), hash, initial.data());
+  return true;
+}
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_ORDEREDSEARCH_H

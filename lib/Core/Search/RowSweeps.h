@@ -1,0 +1,56 @@
+//===- RowSweeps.h - Proofs of liveness that jobs can share -----*- C++ -*-===//
+
+#ifndef TENON_LIB_CORE_SEARCH_ROWSWEEPS_H
+#define TENON_LIB_CORE_SEARCH_ROWSWEEPS_H
+
+#include "StoredRows.h"
+
+namespace tenon::detail {
+
+/// Proves that nothing is violated by sweeps over the rows of all states, which clear the states that cannot be part
+/// of a violation. The work is linear, because they give up in time: false means only that there is no proof. An object
+/// serves for one question.
+class RowSweeps {
+public:
+  using StateTest = llvm::function_ref<bool(StateId)>;
+  /// Tells whether a terminal set would be harmless that has these states, and no others if `isWhole`.
+  using SetTest = llvm::function_ref<bool(llvm::ArrayRef<StateId>, bool isWhole)>;
+
+  RowSweeps(const StoredRows &source, const Budget &limits) : rows(source), budget(limits), marks(source.bound()) {}
+
+  /// Whether all terminal sets are harmless. For the states without steps, `mayStop` decides.
+  bool clearTerminalSets(bool mayStop, SetTest isHarmless);
+  /// Whether no terminal set with a cycle has an accepting state. All jobs call the test.
+  bool excludeAcceptingSets(StateTest isAccepting);
+  /// Whether no cycle has an accepting state. All jobs call the test.
+  bool excludeAcceptingCycles(StateTest isAccepting);
+
+private:
+  using Row = llvm::ArrayRef<StateId>;
+  enum Mark : uint8_t { Open, Cleared, Waiting, Reached };
+  /// Reading each row so often takes about as long as the depth-first search.
+  static constexpr uint64_t MaxReadings = 32;
+
+  Mark mark(StateId s) const { return s == ErrorState ? Cleared : marks[s].load(std::memory_order_relaxed); }
+  void set(StateId s, Mark value) { marks[s].store(value, std::memory_order_relaxed); }
+  bool leadsTo(Row row, Mark value) const;
+  template <typename Rule> uint64_t sweep(Mark from, Rule rule);
+  template <typename Rule> void repeat(Mark from, Rule rule);
+  void clearPredecessors();
+  void spread();
+  void clearUnlessBehind(StateTest isAccepting);
+  void clearUnlessAhead(StateTest isAccepting);
+  std::vector<StateId> walk(StateId start) const;
+  std::vector<StateId> closure(StateId start);
+  std::optional<StateId> findOpen() const;
+
+  const StoredRows &rows;
+  const Budget &budget;
+  std::vector<std::atomic<Mark>> marks;
+  uint64_t work = 0;
+  bool backwards = true, hasGivenUp = false;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_ROWSWEEPS_H

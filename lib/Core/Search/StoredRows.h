@@ -1,0 +1,184 @@
+//===- StoredRows.h - Successors that all jobs compute and keep -*- C++ -*-===//
+//
+// The arenas of the table are the queue. In each round the states without a row are cut into segments, which any
+// thread may expand. Numbers and order differ from run to run, but a state is in a later round than its finder.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_STOREDROWS_H
+#define TENON_LIB_CORE_SEARCH_STOREDROWS_H
+
+#include "OrderedSearch.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+namespace tenon::detail {
+
+class StoredRows {
+public:
+  /// The rows of states with consecutive numbers.
+  struct Segment {
+    StateId first, count;
+    uint32_t sibling;         ///< It is the previous segment of the same span plus 1, or 0.
+    uint32_t *data = nullptr; ///< The count + 1 borders of the rows come first, and then the targets.
+    llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
+  };
+
+  explicit StoredRows(unsigned jobs) : shares(jobs) {}
+
+  /// Stores rows until there are about `count`. It ends earlier if more than `maxStates` are known, if memory gets
+  /// short, or if the rounds are too small for threads. `pay` is called before each round. After a limit the rows must
+  /// not be read.
+  template <unsigned Words>
+  Budget::Limit extend(const Product &product, StateTable<Words> &table, const SuccessorFunction<Words> &successors,
+                       const Budget &budget, uint64_t count, uint64_t maxStates,
+                       llvm::function_ref<Budget::Limit(const SearchProgress &)> pay);
+
+  /// It is null for a state without a row.
+  const Segment *find(StateId s) const {
+    uint32_t next = s / Span < spans.size() ? spans[s / Span] : 0;
+    for (; next != 0; next = segments[next - 1].sibling)
+      if (s - segments[next - 1].first < segments[next - 1].count)
+        return &segments[next - 1];
+    return nullptr;
+  }
+  /// Lets the jobs call a function for all segments, one round after the other.
+  void forEach(bool backwards, llvm::function_ref<void(const Segment &)> function) const {
+    for (size_t k = 1; k < rounds.size(); ++k) {
+      size_t round = backwards ? rounds.size() - k : k, begin = rounds[round - 1], n = rounds[round] - begin;
+      divide(n, 32, [&](unsigned, size_t i) { function(segments[begin + (backwards ? n - 1 - i : i)]); });
+    }
+  }
+
+  uint64_t size() const { return sum(&Share::queued); }
+  uint64_t transitions() const { return sum(&Share::transitions); }
+  uint64_t bytes() const { return sum(&Share::bytes); }
+  bool reachesError() const { return sum(&Share::errors) != 0; }
+  /// The states with a row have numbers less than this.
+  size_t bound() const { return spans.size() * Span; }
+
+private:
+  /// No segment crosses a multiple of this number.
+  static constexpr size_t Span = 128;
+  static constexpr size_t RoundForJob = 1024 * Span;
+  static constexpr size_t PageLength = size_t(1) << 19;
+
+  /// What belongs to one job.
+  struct alignas(64) Share {
+    uint64_t queued = 0; ///< So many states of its arena are in segments.
+    uint64_t transitions = 0, errors = 0, bytes = 0;
+    std::vector<Transition> found;
+    std::vector<PageBuffer> pages;
+    llvm::MutableArrayRef<uint32_t> room;
+  };
+
+  uint64_t sum(uint64_t Share::*member) const {
+    uint64_t total = 0;
+    for (const Share &share : shares)
+      total += share.*member;
+    return total;
+  }
+  /// Calls `function(job, i)` for each i less than n. A job takes `grain` at once, and starts only for several grains.
+  void divide(size_t n, size_t grain, llvm::function_ref<void(unsigned, size_t)> function) const {
+    std::atomic<size_t> next = 0;
+    auto work = [&](unsigned job) {
+      for (size_t first; (first = next.fetch_add(grain)) < n;)
+        for (size_t i = first; i < std::min(n, first + grain); ++i)
+          function(job, i);
+    };
+    std::vector<Thread> threads = startThreads(std::min(shares.size(), n / grain / 4), work);
+    work(0);
+  }
+  template <unsigned Words> void beginRound(const StateTable<Words> &table);
+  template <unsigned Words>
+  static Room fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
+                   const Budget &budget);
+
+  std::vector<Share> shares;
+  std::vector<Segment> segments;
+  std::vector<uint32_t> spans;   ///< Each span has its last segment plus 1 here, or 0.
+  std::vector<size_t> rounds{0}; ///< These are their borders among the segments.
+};
+
+template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &table) {
+  for (auto [writer, share] : llvm::enumerate(shares)) {
+    for (size_t end = std::min<size_t>(table.size(writer), share.queued + RoundForJob); share.queued < end;) {
+      StateId first = table.state(writer, share.queued),
+              count = std::min<size_t>(end - share.queued, Span - first % Span);
+      // With very long vectors, a chunk of the arena is shorter than a span.
+      while (table.state(writer, share.queued + count - 1) != first + count - 1)
+        --count;
+      spans.resize(std::max(spans.size(), first / Span + 1));
+      segments.push_back({first, count, std::exchange(spans[first / Span], segments.size() + 1)});
+      share.queued += count;
+    }
+  }
+  rounds.push_back(segments.size());
+}
+
+template <unsigned Words>
+Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
+                      const Budget &budget) {
+  uint32_t borders[Span + 1] = {segment.count + 1};
+  job.buffer.clear();
+  for (StateId k = 0; k < segment.count; ++k) {
+    job.successors(job.expander, table.vector(segment.first + k), job.buffer);
+    borders[k + 1] = borders[0] + job.buffer.size();
+  }
+  if (Room room = job.lookup.run(table, job.writer, budget, job.buffer, share.found); room != Room::Enough)
+    return room;
+  size_t length = borders[segment.count];
+  if (share.room.size() < length) {
+    PageBuffer &page = share.pages.emplace_back(std::max(length, PageLength) * sizeof(uint32_t));
+    if (!page)
+      return Room::OutOfMemory;
+    share.room = {page.as<uint32_t>(), page.bytes() / sizeof(uint32_t)};
+    share.bytes += page.bytes();
+  }
+  segment.data = share.room.data();
+  share.room = share.room.drop_front(length);
+  uint32_t *out = std::copy_n(borders, borders[0], segment.data);
+  for (const Transition &t : share.found) {
+    *out++ = t.target;
+    share.errors += t.target == ErrorState;
+  }
+  share.transitions += share.found.size();
+  return Room::Enough;
+}
+
+template <unsigned Words>
+Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &table,
+                                 const SuccessorFunction<Words> &successors, const Budget &budget, uint64_t count,
+                                 uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
+  std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
+  // Most of the memory is left to the depth-first search, which cannot do without it.
+  while (size() < std::min<uint64_t>(count, table.size()) && table.size() <= maxStates &&
+         rounds.size() < 1024 + size() / Span &&
+         budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
+    if (Budget::Limit limit = pay({table.size(), transitions(), rounds.size()}); limit != Budget::Limit::None)
+      return limit;
+    size_t begin = segments.size();
+    beginRound(table);
+    for (std::atomic<bool> hasFailed = false;;) {
+      divide(segments.size() - begin, 1, [&](unsigned job, size_t i) {
+        if (segments[begin + i].data || hasFailed || table.wantsGrowth())
+          return;
+        // Each thread makes its copy itself, so that what they write lies far apart.
+        if (!jobs[job])
+          jobs[job].emplace(product, job, successors);
+        if (((begin + i) % 32 == 0 && budget.exceeded() != Budget::Limit::None) ||
+            fill(segments[begin + i], shares[job], *jobs[job], table, budget) == Room::OutOfMemory)
+          hasFailed = true;
+      });
+      if (!hasFailed && !table.wantsGrowth())
+        break;
+      if (hasFailed || !growTable(table, shares.size(), budget))
+        return budget.causeOfFailure();
+    }
+  }
+  return Budget::Limit::None;
+}
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_STOREDROWS_H

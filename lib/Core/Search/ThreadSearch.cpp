@@ -1,0 +1,334 @@
+//===- ThreadSearch.cpp - What single threads can do for ever -------------===//
+
+#include "tenon/Core/Search/ThreadSearch.h"
+
+#include "ComponentSearch.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static LtsRef withSilentRule(const Lts &lts, LabelId rule) {
+  LtsBuilder builder(lts.alphabet().table());
+  builder.reserveStates(lts.stateCount());
+  builder.copyMarks(lts);
+  for (LabelId label : lts.alphabet().labels())
+    builder.addLabel(label);
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      builder.add(s, t.action == TauAction ? rule : lts.alphabet().label(t.action), t.target);
+  return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
+}
+
+ThreadRoles separateThreads(Network &network, function_ref<bool(const Component &)> onlyWatches) {
+  ThreadRoles threads;
+  BitVector nobody(network.components.size()), watchers = nobody;
+  std::vector<LtsRef> parts;
+  for (uint32_t thread = 0; thread < nobody.size(); ++thread) {
+    Component &component = network.components[thread];
+    threads.names.push_back(component.name);
+    watchers[thread] = onlyWatches(component);
+    LabelId silent = LabelTable::Tau;
+    if (component.lts->hasTau()) {
+      silent = network.table->intern("tau.#" + std::to_string(thread));
+      network.seenAs[silent] = LabelTable::Tau;
+      component.lts = withSilentRule(*component.lts, silent);
+    }
+    for (LabelId rule : parts.emplace_back(component.lts)->alphabet().labels()) {
+      ThreadRoles::Role &role =
+          threads.byRule.try_emplace(rule, ThreadRoles::Role{nobody, nobody, nobody}).first->second;
+      role.moves.set(thread);
+      role.acts[thread] = rule != silent;
+    }
+  }
+  for (ThreadRoles::Role &role : make_second_range(threads.byRule)) {
+    if (role.moves.test(watchers))
+      role.moves.reset(watchers);
+    role.due = role.moves;
+  }
+  threads.mayRest = [parts, watchers](uint32_t thread, ArrayRef<StateId> states) {
+    return watchers[thread] || parts[thread]->mayRest(states[thread]);
+  };
+  return threads;
+}
+
+namespace {
+
+/// What both searches have: the product with its strongly connected components, and the roles of its actions.
+class ThreadedProduct {
+public:
+  ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)
+      : product(network), threads(roles), budget(limits), options(how), states(product, limits, how),
+        components(states, limits), paths(states, limits), everybody(roles.names.size(), true) {
+    for (Action action = 0; action <= product.alphabet().size(); ++action)
+      byAction.push_back(&roleOf(product.alphabet().label(action)));
+  }
+
+  bool grown(const detail::ComponentView &) const { return false; }
+
+protected:
+  using Entry = detail::PathSearch<0>::Entry;
+
+  const ThreadRoles::Role &roleOf(LabelId rule) const {
+    auto found = threads.byRule.find(rule);
+    return found == threads.byRule.end() ? nobodys : found->second;
+  }
+  template <typename Visitor, typename Result> void visitComponents(Visitor &visitor, Result &result) {
+    Budget::Limit reached = components.run(visitor, options);
+    limit = reached == Budget::Limit::None ? limit : reached;
+    result.reachesError = components.reachesError();
+    result.statistics = components.statistics();
+    components.releaseStacks();
+  }
+  /// Asks the budget now and then.
+  bool mayGoOn() {
+    if (++calls % 4096 == 0 && limit == Budget::Limit::None)
+      limit = budget.exceeded();
+    return limit == Budget::Limit::None;
+  }
+  /// The transitions of a state that the search has expanded before.
+  ArrayRef<Transition> successorsOf(StateId s) {
+    if (states.expand(s))
+      return states.successors();
+    limit = Budget::Limit::Memory;
+    return {};
+  }
+  StateId goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps, bool mayStay = true);
+  Lasso lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt);
+
+  detail::Product product;
+  const ThreadRoles &threads;
+  const Budget &budget;
+  const LivenessOptions &options;
+  detail::NumberedProduct<0> states;
+  detail::ComponentSearch<0> components;
+  detail::PathSearch<0> paths;
+  const BitVector everybody;
+  const ThreadRoles::Role nobodys{};
+  std::vector<const ThreadRoles::Role *> byAction;
+  Budget::Limit limit = Budget::Limit::None;
+  uint64_t calls = 0;
+};
+
+/// Appends a shortest path to a goal, and returns that.
+StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
+                              bool mayStay) {
+  if (limit != Budget::Limit::None || (mayStay && isGoal(from)))
+    return from;
+  StateId last = from;
+  Budget::Limit reached = paths.run(from, [&](StateId s) { return isGoal(last = s) ? Entry::Stop : Entry::Visit; });
+  if (reached != Budget::Limit::None)
+    limit = reached;
+  else
+    append_range(steps, paths.pathTo(paths.last()));
+  return last;
+}
+
+/// A cycle within the component of `start` on which each `open` thread moves or is not due. Its prefix is left empty.
+Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
+  auto isInside = [&](StateId s) { return s != ErrorState && components.tag(s) == components.tag(start); };
+  Lasso run{{}, {}, states.componentStates(start)};
+  StateId at = start;
+  while ((open &= dueAt(at)).any() && limit == Budget::Limit::None) {
+    std::optional<Transition> move;
+    auto serves = [&](StateId s) {
+      if (!isInside(s) || open.test(dueAt(s)))
+        return isInside(s);
+      for (const Transition &t : successorsOf(s))
+        if (!move && isInside(t.target) && byAction[t.action]->moves.anyCommon(open))
+          move = t;
+      return move.has_value();
+    };
+    at = goTo(at, serves, run.cycle);
+    if (move) {
+      run.cycle.push_back(states.step(at, move->action, move->target));
+      open.reset(byAction[move->action]->moves);
+      at = move->target;
+    }
+  }
+  goTo(
+      at, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/!run.cycle.empty());
+  return run;
+}
+
+//===----------------------------------------------------------------------===//
+// Weak fairness
+//===----------------------------------------------------------------------===//
+
+class FairCycles : public ThreadedProduct {
+public:
+  FairCycles(const Network &network, const std::vector<bool> &acceptingStates, const ThreadRoles &roles,
+             const Budget &limits, const LivenessOptions &how)
+      : ThreadedProduct(network, roles, limits, how), accepting(acceptingStates), unobserved(withoutObserver(network)),
+        bare(unobserved), expander(bare), buffer(bare.words()) {}
+
+  AcceptanceSearch run();
+
+  static constexpr bool StopsEarly = true;
+  bool isAccepting(StateId s) const { return accepting[states.observerState(s)]; }
+  bool prove(detail::RowSweeps &sweeps) const {
+    return sweeps.excludeAcceptingCycles([&](StateId s) { return isAccepting(s); });
+  }
+  std::optional<uint32_t> complete(const detail::ComponentView &component);
+
+private:
+  static Network withoutObserver(Network network) {
+    network.observer.reset();
+    return network;
+  }
+  BitVector dueAt(StateId s);
+
+  const std::vector<bool> &accepting;
+  /// A thread is able to move even where the observer blocks it. The observer's field is the last, so the vectors of
+  /// the product are those of this one, too.
+  Network unobserved;
+  detail::Product bare;
+  detail::Expander<0> expander;
+  SuccessorBuffer buffer;
+  BitVector isMember;
+  bool hasFound = false;
+};
+
+BitVector FairCycles::dueAt(StateId s) {
+  BitVector due(everybody.size());
+  buffer.clear();
+  expander.expand(states.vector(s), buffer);
+  for (size_t i = 0; i < buffer.size(); ++i)
+    due |= byAction[buffer.action(i)]->due;
+  return due;
+}
+
+std::optional<uint32_t> FairCycles::complete(const detail::ComponentView &component) {
+  if (!component.hasCycle || !component.isAccepting)
+    return 0;
+  isMember.resize(states.bound());
+  for (StateId s : component.members)
+    isMember.set(s);
+  BitVector open = everybody;
+  for (size_t i = 0; i < component.members.size() && (open &= dueAt(component.members[i])).any() && mayGoOn(); ++i)
+    for (const Transition &t : successorsOf(component.members[i]))
+      if (t.target != ErrorState && isMember[t.target])
+        open.reset(byAction[t.action]->moves);
+  for (StateId s : component.members)
+    isMember.reset(s);
+  hasFound = open.none();
+  return hasFound || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
+}
+
+AcceptanceSearch FairCycles::run() {
+  AcceptanceSearch result;
+  visitComponents(*this, result);
+  if (hasFound && limit == Budget::Limit::None) {
+    Trace prefix;
+    StateId start = goTo(
+        Lts::initial(), [&](StateId s) { return components.tag(s) != 0 && isAccepting(s); }, prefix.steps);
+    result.found = lassoThrough(start, everybody, [&](StateId s) { return dueAt(s); });
+    result.found->prefix = std::move(prefix);
+  }
+  if ((result.limit = limit) != Budget::Limit::None)
+    result.found.reset();
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Stuck threads
+//===----------------------------------------------------------------------===//
+
+/// The tag of a terminal set with stuck threads is its number plus 2, because 1 is for a set that ends the search.
+class StuckSets : public ThreadedProduct {
+public:
+  using ThreadedProduct::ThreadedProduct;
+
+  StuckSearch run();
+
+  static constexpr bool StopsEarly = true;
+  bool isAccepting(StateId) const { return false; }
+  bool prove(detail::RowSweeps &) const { return false; }
+  std::optional<uint32_t> complete(const detail::ComponentView &component);
+
+private:
+  struct Found {
+    BitVector stuck, spinning;
+  };
+  std::vector<Found> sets;
+  uint64_t completed = 0;
+};
+
+std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &component) {
+  constexpr uint64_t StatesForNearest = uint64_t(1) << 17;
+  completed += component.members.size();
+  if (!component.isTerminal)
+    return 0;
+  Found found{everybody, BitVector(everybody.size())};
+  for (size_t i = 0; i < component.members.size() && found.stuck.any() && mayGoOn(); ++i) {
+    std::vector<StateId> configuration = states.componentStates(component.members[i]);
+    for (uint32_t thread = 0; thread < everybody.size(); ++thread)
+      found.stuck[thread] = found.stuck[thread] && !threads.mayRest(thread, configuration);
+    states.forEachAction(component.members[i], [&](Action action) {
+      found.stuck.reset(byAction[action]->acts);
+      found.spinning |= byAction[action]->moves;
+    });
+  }
+  if (limit != Budget::Limit::None)
+    return std::nullopt;
+  if (found.stuck.none())
+    return 0;
+  found.spinning &= found.stuck;
+  sets.push_back(std::move(found));
+  return completed > StatesForNearest ? std::nullopt : std::optional<uint32_t>(sets.size() + 1);
+}
+
+StuckSearch StuckSets::run() {
+  StuckSearch result;
+  visitComponents(*this, result);
+  if (!sets.empty() && limit == Budget::Limit::None) {
+    Trace prefix;
+    StateId start = goTo(
+        Lts::initial(), [&](StateId s) { return components.tag(s) != 0; }, prefix.steps);
+    const Found &set = components.tag(start) < 2 ? sets.back() : sets[components.tag(start) - 2];
+    result.stuck = set.stuck;
+    result.found = set.spinning.none() ? Lasso{{}, {}, states.componentStates(start)}
+                                       : lassoThrough(start, set.spinning, [&](StateId) { return everybody; });
+    result.found->prefix = std::move(prefix);
+  }
+  if ((result.limit = limit) != Budget::Limit::None)
+    result.found.reset();
+  return result;
+}
+
+} // namespace
+
+AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool> &accepting, const ThreadRoles &threads,
+                                 const Budget &budget, const LivenessOptions &options) {
+  assert(network.observer && !options.partialOrder && "an observer decides, and every step is looked at");
+  return FairCycles(network, accepting, threads, budget, options).run();
+}
+
+/// One more component allows crashes until it silently forbids them for ever. All terminal sets lie behind that step.
+StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
+                        const LivenessOptions &options) {
+  LtsBuilder calm(network.table);
+  calm.reserveStates(2);
+  calm.add(0, LabelTable::Tau, 1);
+  for (const auto &[rule, role] : threads.byRule)
+    if (role.isCrash)
+      calm.add(0, rule, 0);
+  Network phased = network;
+  if (auto lts = std::make_shared<const Lts>(calm.build("")); !lts->alphabet().empty())
+    phased.components.push_back({"", lts});
+  StuckSearch result = StuckSets(phased, threads, budget, options).run();
+  if (!result.found)
+    return result;
+  for (Step &step : result.found->prefix.steps)
+    if (step.movers.back() == network.components.size()) {
+      step.movers.pop_back();
+      step.targets.pop_back();
+    }
+  erase_if(result.found->prefix.steps, [](const Step &step) { return step.movers.empty(); });
+  result.found->entry.resize(network.components.size());
+  return result;
+}
+
+} // namespace tenon

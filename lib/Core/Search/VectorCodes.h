@@ -1,0 +1,54 @@
+//===- VectorCodes.h - Short codes for sparse vectors -----------*- C++ -*-===//
+//
+// Neighboring components reach few of the combinations of their states. So a vector is cut into pieces, and the values
+// of each piece are numbered as they turn up. A code consists of these numbers. A piece that needs one more bit takes
+// the lowest that no other has, so that codes are short and never change.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_VECTORCODES_H
+#define TENON_LIB_CORE_SEARCH_VECTORCODES_H
+
+#include "Product.h"
+
+#include <array>
+#include <mutex>
+
+namespace tenon::detail {
+
+/// The length of a product's vectors, up to the last bit that can be set.
+unsigned bitsOfVectors(const Product &product);
+
+/// Threads may share it. The first vector gets the code 0.
+class VectorCodes {
+public:
+  explicit VectorCodes(const Product &product);
+
+  /// The codes of `count` vectors that lie one after the other.
+  void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
+  void decode(uint64_t code, uint64_t *vector) const;
+  /// Whether 64 bits were not enough, so that codes are wrong. This cannot happen to vectors of one word.
+  bool isExhausted() const { return exhausted; }
+  size_t bytes() const;
+
+private:
+  struct Piece {
+    unsigned word, shift;
+    /// By value: the complement of its part of the code, or 0 if it has not turned up.
+    std::vector<uint64_t> parts;
+    std::vector<uint16_t> values; ///< By number.
+    uint64_t ownBits = 0, count = 0, last = 0;
+  };
+  uint64_t add(Piece &piece, uint64_t value);
+
+  std::vector<Piece> pieces;
+  /// For each bit of a code, the piece that has taken it and what it adds to that one's number.
+  std::array<std::pair<uint16_t, uint16_t>, 64> meanings;
+  unsigned words, usedBits = 0;
+  std::atomic<bool> exhausted{false};
+  std::mutex lock;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_VECTORCODES_H

@@ -1,0 +1,76 @@
+//===- Walkable.cpp - A system in one state at a time ---------------------===//
+
+#include "tenon/Core/Search/Walkable.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <numeric>
+
+namespace tenon {
+
+void Walkable::addCells(size_t count) {
+  cells.resize(cells.size() + count);
+}
+
+void Walkable::write(uint32_t cell, uint32_t value) {
+  cellHash ^= hashOf(cell, cells[cell]) ^ hashOf(cell, value);
+  cells[cell] = value;
+  // A system that only repeats a path never empties the list.
+  if (stale.size() >= 2 * cells.size()) {
+    stale.resize(cells.size());
+    std::iota(stale.begin(), stale.end(), 0);
+  }
+  stale.push_back(cell);
+  done += 7;
+}
+
+void Walkable::set(uint32_t cell, uint32_t value) {
+  if (cells[cell] == value)
+    return;
+  changed.push_back({cell, cells[cell]});
+  write(cell, value);
+}
+
+bool Walkable::take(Move move) {
+  changed.clear();
+  done += 16;
+  return !failed && apply(move);
+}
+
+void Walkable::undo() {
+  for (Change change : changed)
+    write(change.cell, change.before);
+  changed.clear();
+  failed = false;
+}
+
+void Walkable::load(const State &other) {
+  for (uint32_t cell = 0; cell < cells.size(); ++cell)
+    if (cells[cell] != other[cell])
+      write(cell, other[cell]);
+  done += 10 + cells.size();
+  changed.clear();
+  failed = false;
+}
+
+void Walkable::restart() {
+  load(State(cells.size()));
+}
+
+uint64_t Walkable::pick(uint64_t &choice, uint64_t count) {
+  if (count == 1)
+    return 0;
+  if (choice < RandomChoice)
+    return std::exchange(choice, choice / count) % count;
+  choice = scramble(choice) | RandomChoice;
+  return choice % count;
+}
+
+Budget::Limit Walkable::report() {
+  if (ended == Budget::Limit::None)
+    ended = budget.spend(done - reported);
+  reported = done;
+  return ended;
+}
+
+} // namespace tenon

@@ -1,0 +1,193 @@
+//===- Walker.cpp - Random walks with changing biases ---------------------===//
+
+#include "tenon/Core/Search/Walkable.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/MathExtras.h"
+
+namespace tenon {
+
+/// The walks watch for new states only until they have seen so many.
+static constexpr size_t FewWalkedStates = size_t(1) << 14;
+
+std::string WalkCounts::text() const {
+  return std::to_string(walks) + (walks == 1 ? " walk with " : " walks with ") + std::to_string(steps) +
+         (steps == 1 ? " step" : " steps");
+}
+
+/// The sequence 1, 1, 2, 1, 1, 2, 4, 1, ..., whose first member has the index 1.
+static uint64_t lubyAt(uint64_t index) {
+  while (!llvm::isPowerOf2_64(index + 1))
+    index -= llvm::bit_floor(index) - 1;
+  return (index + 1) / 2;
+}
+
+//===----------------------------------------------------------------------===//
+// Biases
+//===----------------------------------------------------------------------===//
+
+void Walker::drawBias() {
+  constexpr unsigned Biases = 6, Strengths = 5;
+  bias = static_cast<Bias>(below(Biases));
+  strength = bias == Bias::None ? 1 : 2U << below(Strengths);
+  stretch = random();
+}
+
+/// Weights differ by orders of magnitude, so that one trait of a rule often outweighs all others.
+int64_t Walker::weightOf(uint64_t trait) const {
+  uint64_t bits = scramble(stretch + trait);
+  return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
+}
+
+int64_t Walker::scoreOf(uint32_t rule) {
+  RuleInfo &info = infoOf(rule);
+  if (bias == Bias::Seldom)
+    return -info.uses;
+  if (bias == Bias::Novel)
+    return info.novelty;
+  if (std::exchange(info.stretch, stretch) == stretch)
+    return info.score;
+  info.score = bias == Bias::Rules ? weightOf(rule) : 0;
+  system.count(15);
+  if (bias == Bias::Parts) {
+    for (uint32_t part : system.partsOf(rule))
+      info.score += weightOf(part);
+    system.count(3 * system.partsOf(rule).size());
+  }
+  // Without their numbers, the words of a label tell a family of components, such as the producers, and an operation.
+  if (bias == Bias::Words) {
+    for (llvm::StringRef word : llvm::split(system.labelOf(rule), '.')) {
+      uint64_t hash = 0;
+      for (char letter : word)
+        hash = llvm::isDigit(letter) ? hash : hash * 131 + static_cast<unsigned char>(letter);
+      info.score += hash == 0 ? 0 : weightOf(hash);
+      system.count(20);
+    }
+  }
+  return info.score;
+}
+
+/// A tournament takes a bounded time, and leaves every rule a chance.
+uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
+  uint32_t best = rules[below(rules.size())];
+  int64_t bestScore = scoreOf(best);
+  size_t rivals = std::min<size_t>(strength - 1, 4 * (rules.size() - 1));
+  for (size_t i = 0; i < rivals; ++i) {
+    uint32_t rival = rules[below(rules.size())];
+    if (int64_t score = scoreOf(rival); score > bestScore) {
+      best = rival;
+      bestScore = score;
+    }
+  }
+  ++infos[best].uses;
+  system.count(25 + 6 * rivals);
+  return best;
+}
+
+//===----------------------------------------------------------------------===//
+// Walks
+//===----------------------------------------------------------------------===//
+
+void Walker::noteRareValues(uint32_t rule) {
+  bool isRarest = false;
+  int64_t &novelty = infoOf(rule).novelty = 0;
+  for (Walkable::Change change : system.changes()) {
+    size_t slot = Walkable::hashOf(change.cell, system.state()[change.cell]) & (visits.size() - 1);
+    visits[slot] += visits[slot] != UINT32_MAX;
+    int64_t before = visits[Walkable::hashOf(change.cell, change.before) & (visits.size() - 1)], after = visits[slot];
+    novelty += (before - after) * 1024 / (before + after);
+    if (visits[slot] <= rarestVisits) {
+      rarestVisits = visits[slot];
+      rarest.slot = slot;
+      isRarest = true;
+    }
+  }
+  system.count(12 * system.changes().size());
+  if (!isRarest)
+    return;
+  rarest.state = system.state();
+  rarest.steps = taken.size();
+  system.count(10 + rarest.state.size() / 4);
+}
+
+bool Walker::walk(size_t length) {
+  // So many tries in a row that change nothing end a walk, because it is probably trapped.
+  constexpr unsigned MaxIdleTries = 64;
+  ++counted.walks;
+  taken.clear();
+  size_t stretchEnd = 0, longestStretch = length >> below(4);
+  for (size_t step = 0, idle = 0; !system.isFault(); ++step) {
+    llvm::ArrayRef<uint32_t> rules = system.enabled();
+    if (step == length || rules.empty() || idle > MaxIdleTries + rules.size() || !system.goesOn())
+      return false;
+    if (step == stretchEnd) {
+      drawBias();
+      stretchEnd += 1 + longestStretch / 2 + below(longestStretch + 1);
+    }
+    ++counted.steps;
+    // The bias may prefer a rule that gets nowhere.
+    Walkable::Move move{idle == 0 ? choose(rules) : rules[below(rules.size())], random() | Walkable::RandomChoice};
+    idle = system.take(move) && !system.changes().empty() ? 0 : idle + 1;
+    if (idle != 0)
+      continue;
+    taken.push_back(move);
+    if (!visits.empty())
+      noteRareValues(move.rule);
+    if (watchesStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
+      lastNews = counted.steps + counted.walks;
+  }
+  return true;
+}
+
+void Walker::moveOutpost(bool beganThere) {
+  constexpr size_t FarthestOutpost = size_t(1) << 20;
+  if (rarest.steps == 0 || (!toOutpost.empty() && visits[rarest.slot] > visits[outpost.slot]))
+    return;
+  if (!beganThere)
+    toOutpost.clear();
+  llvm::append_range(toOutpost, llvm::ArrayRef(taken).take_front(rarest.steps));
+  system.count(4 * rarest.steps);
+  std::swap(outpost, rarest);
+  if (toOutpost.size() > FarthestOutpost)
+    toOutpost.clear();
+}
+
+bool Walker::isTired() const {
+  constexpr uint64_t LeastSteps = 1000, StepsOfState = 100;
+  return seen.size() < FewWalkedStates &&
+         counted.steps + counted.walks - lastNews > LeastSteps + StepsOfState * seen.size();
+}
+
+bool Walker::run(Work until, bool mayTire) {
+  constexpr uint64_t ShortestWalk = 128, LongestWalk = uint64_t(1) << 20, Slots = uint64_t(1) << 16;
+  system.count(Slots - visits.size());
+  visits.resize(Slots);
+  watchesStates = mayTire;
+  while (system.work() < until && system.goesOn() && !(mayTire && isTired())) {
+    bool resumes = !toOutpost.empty() && below(2) == 0;
+    if (resumes) {
+      system.load(outpost.state);
+      ++visits[outpost.slot];
+    } else {
+      system.restart();
+    }
+    rarest.steps = 0;
+    rarestVisits = UINT32_MAX;
+    system.count(100);
+    Work before = system.work();
+    bool isFault = walk(std::min(ShortestWalk * lubyAt(counted.walks + 1), LongestWalk));
+    counted.depth = std::max<uint64_t>(counted.depth, taken.size() + (resumes ? toOutpost.size() : 0));
+    if (isFault) {
+      if (resumes)
+        taken.insert(taken.begin(), toOutpost.begin(), toOutpost.end());
+      return true;
+    }
+    moveOutpost(resumes);
+    if (before / WorkPerMillisecond != system.work() / WorkPerMillisecond)
+      system.theBudget().progress({.text = counted.text()});
+  }
+  return false;
+}
+
+} // namespace tenon

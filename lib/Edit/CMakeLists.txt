@@ -1,1 +1,0 @@
-tenon_add_library(Edit OPTIMIZE g DEPENDS Support Syntax)

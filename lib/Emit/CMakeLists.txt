@@ -1,1 +1,0 @@
-tenon_add_library(Emit OPTIMIZE g DEPENDS Support Lts Program Check Sema Edit Repair)

@@ -1,0 +1,123 @@
+//===- AssumptionCheck.cpp - Whether a component keeps to an assumption ---===//
+
+#include "AssumptionCheck.h"
+
+#include "tenon/Core/Solver/Smt.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<TransitionRow> findRowOutside(const Program &program, const Program &other,
+                                            function_ref<bool(const ProgramAction &, const ProgramAction *)> follows) {
+  using Position = std::pair<Location, std::set<Location>>;
+  auto accepts = [](const Program &one, Location at) { return at == ErrorLocation || one.locations[at].accepting; };
+  std::vector<std::pair<Position, TransitionRow>> pending{{{program.initial, {other.initial}}, {}}};
+  std::set<Position> seen{pending.front().first};
+  for (size_t i = 0; i < pending.size(); ++i) {
+    auto [position, row] = std::move(pending[i]);
+    Location at = position.first;
+    std::set<Location> &theirs = position.second;
+    std::erase_if(theirs, [&](Location their) { return (their == ErrorLocation) != (at == ErrorLocation); });
+    if (accepts(program, at) && none_of(theirs, [&](Location their) { return accepts(other, their); }))
+      return row;
+    for (const ProgramTransition &step : program.from(at)) {
+      Position next{step.to, follows(step.action, nullptr) ? theirs : std::set<Location>()};
+      for (Location their : theirs)
+        for (const ProgramTransition &answer : other.from(their))
+          if (follows(step.action, &answer.action))
+            next.second.insert(answer.to);
+      if (seen.insert(next).second)
+        pending.emplace_back(std::move(next), row).second.push_back(&step);
+    }
+  }
+  return std::nullopt;
+}
+
+namespace {
+
+/// What a step does, however it was written.
+struct StepMeaning {
+  Term failsBefore, begins, failsAfter, succeeds;
+  std::vector<Term> values; ///< Of all variables after it.
+
+  StepMeaning(const ProgramAction &action, ArrayRef<ProgramVariable> variables, TermContext &terms) {
+    auto holds = [&](Term condition) { return condition ? condition : terms.boolean(true); };
+    for (auto [id, variable] : enumerate(variables))
+      values.push_back(terms.variable(static_cast<VariableId>(id), variable.sort));
+    Term defined = holds(action.definedAfter);
+    for (auto [id, index, value] : action.stores) {
+      if (!action.isCompound)
+        defined = terms.andOf({defined, withinRange(terms, variables[id], value, index != nullptr)});
+      values[id] = index ? terms.store(values[id], index, value) : value;
+    }
+    failsBefore = terms.notOf(holds(action.defined));
+    begins = terms.andOf({holds(action.defined), holds(action.guard)});
+    failsAfter = terms.andOf({begins, terms.notOf(defined)});
+    succeeds = terms.andOf({begins, defined, holds(action.guardAfter)});
+    if (!action.communicates())
+      failsBefore = failsAfter = terms.orOf({failsBefore, failsAfter});
+  }
+};
+
+} // namespace
+
+/// Whether a partner of the action can fail as soon as the action is ready, even if it then refuses the message.
+static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &system) {
+  return action.communicates() && any_of(system.components, [&](const Program &program) {
+           return any_of(program.transitions, [&](const ProgramTransition &t) {
+             return t.action.communicates() && t.action.kind != action.kind &&
+                    (t.action.defined || action.kind == ActionKind::Write);
+           });
+         });
+}
+
+/// What has to be valid for `wide` to do all that `narrow` does.
+static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide, ArrayRef<ProgramVariable> variables,
+                         const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  StepMeaning own(narrow, variables, terms), their(wide, variables, terms);
+  std::vector<Term> known,
+      claims{terms.implies(own.failsBefore, their.failsBefore), terms.implies(own.failsAfter, their.failsAfter),
+             terms.implies(own.succeeds, their.succeeds)};
+  if (mayPartnerFail(narrow, system))
+    claims.push_back(terms.implies(own.begins, their.begins));
+  for (auto [a, b] : zip(narrow.sent, wide.sent))
+    claims.push_back(terms.implies(narrow.kind == ActionKind::Write ? own.begins : own.succeeds, terms.equal(a, b)));
+  for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
+    claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
+    // Other inputs have the bounds of their variable, to which a writer need not keep.
+    if (narrow.isOperation() || (narrow.message && narrow.message->parameters.front().named))
+      known.push_back(a.admits(terms, a.name));
+  }
+  for (auto [id, variable] : enumerate(variables)) {
+    known.push_back(withinRange(terms, variable, terms.variable(static_cast<VariableId>(id), variable.sort)));
+    claims.push_back(terms.implies(own.succeeds, terms.equal(own.values[id], their.values[id])));
+  }
+  return terms.implies(terms.andOf(known), terms.andOf(claims));
+}
+
+std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
+                                               const ProgramSystem &system, const Budget &budget) {
+  SmtContext context(*system.terms);
+  DenseMap<Term, bool> answers;
+  return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
+    if (!their)
+      return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
+    if (own == *their)
+      return true;
+    if (own.label != their->label || (own.label != LabelTable::Tau && own.kind != their->kind))
+      return false;
+    auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system));
+    if (isNew)
+      answer->second = isValid(context, answer->first, budget).value_or(false);
+    return answer->second;
+  });
+}
+
+} // namespace tenon

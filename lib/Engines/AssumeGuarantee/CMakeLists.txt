@@ -1,0 +1,2 @@
+tenon_add_library(AssumeGuarantee OPTIMIZE 2
+                  DEPENDS Support Sema Lts Formats Search Program Solver Lower Certify Goals Provers Learn)

@@ -1,0 +1,388 @@
+//===- DataRule.cpp - The asymmetric rule for any data --------------------===//
+
+#include "tenon/Engines/AssumeGuarantee/DataRule.h"
+
+#include "AssumptionCheck.h"
+
+#include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
+#include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Engines/Provers/ProgramChecker.h"
+#include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/Targets.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A name as printProgram() writes it.
+static std::string asIdentifier(std::string name) {
+  std::ranges::replace_if(
+      name, [](char c) { return !isAlnum(c); }, '_');
+  return name;
+}
+
+static std::string assumptionNameOf(const SystemLeaf &leaf) {
+  return asIdentifier(leaf.component ? leaf.component->name : leaf.definition) + "Assumption";
+}
+
+static bool isOfferedOperation(const ProgramTransition &t) {
+  return t.action.kind == ActionKind::Read && t.action.isOperation();
+}
+
+static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
+  return their && own == *their;
+}
+
+namespace {
+
+/// Teaches the traces of a component. The operations that it offers are no part of them, as they are always there.
+class TraceTeacher : public Teacher {
+public:
+  TraceTeacher(const Program &part, const Budget &budget)
+      : part(part), budget(budget), automaton(withoutOffers(part), alphabet) {}
+
+  std::optional<bool> isMember(ArrayRef<Letter> word) override {
+    return budget.exceeded() == Budget::Limit::None ? std::optional(automaton.accepts(word)) : std::nullopt;
+  }
+
+  /// The first conjecture that has all traces of the component, and is enough for the proof or has no others.
+  Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, Answer &result) {
+    // Traces do not tell of failures where nothing is accepted any more, nor that a crash ends the operations.
+    if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) ||
+        (any_of(part.transitions, isOfferedOperation) && any_of(part.locations, std::mem_fn(&ProgramLocation::end))))
+      return part;
+    Word letters;
+    while (letters.size() < alphabet.size())
+      letters.push_back(static_cast<Letter>(letters.size()));
+    std::unique_ptr<Learner> learner = makeLearner(kind, *this, letters);
+    Program found = part;
+    while (const Dfa *conjecture = learner->conjecture()) {
+      std::optional<Word> wrong = findAcceptedOutside(automaton, *conjecture);
+      if (!wrong) {
+        Program traces = programOf(*conjecture, alphabet, part);
+        std::optional<TransitionRow> more = findRowOutside(traces, part, isSameAction);
+        if (!more || isEnough(completed(traces))) {
+          found = completed(traces);
+          break;
+        }
+        wrong.emplace();
+        for (const ProgramTransition *step : *more)
+          wrong->push_back(alphabet.letterOf(*step));
+      }
+      if (!learner->refine(*wrong))
+        break;
+    }
+    *result.membershipQueries += learner->statistics().membershipQueries;
+    *result.equivalenceQueries += learner->statistics().equivalenceQueries;
+    return found;
+  }
+
+private:
+  static Program withoutOffers(Program program) {
+    erase_if(program.transitions, isOfferedOperation);
+    return program;
+  }
+
+  Program completed(Program traces) const {
+    traces.variables = part.variables;
+    for (ProgramTransition offer : make_filter_range(part.from(part.initial), isOfferedOperation))
+      for (Location at = 0; at < traces.locations.size(); ++at) {
+        offer.from = offer.to = at;
+        traces.transitions.push_back(offer);
+      }
+    std::ranges::stable_sort(traces.transitions, {}, &ProgramTransition::from);
+    return traces;
+  }
+
+  const Program &part;
+  const Budget &budget;
+  TraceAlphabet alphabet;
+  TraceAutomaton automaton;
+};
+
+/// Members that return false have reported an error or reached a limit.
+class DataRule {
+public:
+  DataRule(const Question &question, Lowering &lowering, const VerifyOptions &options)
+      : question(question), lowering(lowering), options(options), model(lowering.theModel()),
+        budget(lowering.theBudget()), system(*model.findSystem(question.system)) {}
+
+  /// Without assumptions, they are learned.
+  std::optional<Answer> run(ArrayRef<const ComponentModel *> given) {
+    result.kind = CheckKind::Safety;
+    result.system = question.system;
+    result.property = question.property;
+    result.method = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
+    if (lower() && (given.empty() ? learn() : check(given)))
+      return std::move(result);
+    if (lowering.limit() == Budget::Limit::None)
+      return std::nullopt;
+    result.reason = lowering.describeLimit();
+    return std::move(result);
+  }
+
+private:
+  bool refuse(const Twine &message) {
+    lowering.theDiagnostics().error(question.range(), message);
+    return false;
+  }
+
+  bool lower() {
+    bool hasProperty = question.aim != Goal::Kind::ErrorFree;
+    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property))
+      return refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
+    std::optional<SystemParts> lowered = lowerParts(system, lowering);
+    std::optional<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : std::nullopt;
+    if (!joined)
+      return false;
+    whole = std::move(*joined);
+    whole.reading = question.meaning.reading;
+    if (hasProperty && !addMonitor(whole, system, result.property, question.observer(), lowering))
+      return false;
+    // The traces that an assumption has to have are those that count under this monitor.
+    for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
+      for (auto [location, same] : zip(part.locations, joinedPart.locations))
+        location.accepting = same.accepting;
+    parts = assumed = std::move(*lowered);
+    return !model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget);
+  }
+
+  /// The positions of leaves. Buffers and shared variables belong to no side, and stay as they are.
+  std::vector<size_t> leavesWith(function_ref<bool(const SystemLeaf &)> test) const {
+    std::vector<size_t> found;
+    for (auto [i, leaf] : enumerate(system.leaves))
+      if (!(leaf.component && (leaf.component->isBuffer || leaf.component->isShared)) && test(leaf))
+        found.push_back(i);
+    return found;
+  }
+
+  std::string namesOf(ArrayRef<size_t> leaves, StringRef separator) const {
+    return join(map_range(leaves, [&](size_t i) { return system.leaves[i].name; }), separator);
+  }
+
+  bool addSide(StringRef side, std::vector<size_t> &leaves) {
+    for (StringRef name : llvm::split(side, '+')) {
+      auto isMeant = [&](const SystemLeaf &leaf) { return isLeafNamed(leaf, name.trim(), model); };
+      if (none_of(system.leaves, isMeant))
+        return refuse("'" + name + "' is no component of '" + system.name + "', which has " + namesOf(all, ", "));
+      append_range(leaves, leavesWith(isMeant));
+    }
+    return true;
+  }
+
+  bool divide(std::vector<size_t> &covered) {
+    if (all.size() < 2)
+      return refuse("'" + system.name + "' cannot be divided: it has a single component");
+    if (options.split.items.size() == 1)
+      return refuse("the split leaves '" + system.name + "' on one side; two or more are needed");
+    std::vector<size_t> named;
+    if (!all_of(options.split.items, [&](StringRef side) { return addSide(side, named); }))
+      return false;
+    for (size_t i : all)
+      if (!options.split.items.empty() && count(named, i) != 1)
+        return refuse("'" + system.leaves[i].name + "' is on " + (is_contained(named, i) ? "two sides" : "no side") +
+                      " of the split");
+    if (!options.assume.empty())
+      return addSide(options.assume, covered);
+    if (!options.split.items.empty())
+      return all_of(drop_begin(options.split.items), [&](StringRef side) { return addSide(side, covered); });
+    covered = leavesWith([](const SystemLeaf &leaf) { return leaf.component && leaf.operand > 0; });
+    if (covered.empty())
+      covered = {leavesWith([](const SystemLeaf &leaf) { return leaf.component != nullptr; }).back()};
+    return true;
+  }
+
+  std::string textOf(const ProgramTransition &step, const Program &part) const {
+    return describeAction(step.action, step.action.isCompound ? step.text : "", *model.labels,
+                          [&](VariableId id) { return part.variables[id].name; });
+  }
+
+  void report(ArrayRef<size_t> leaves, std::string name) {
+    Program assumption = assumed.programs[leaves.front()];
+    AssumptionReport &added = result.assumptions.emplace_back();
+    added.about = system.leaves[leaves.front()].definition;
+    added.automaton.name = assumption.name = std::move(name);
+    added.automaton.states = assumption.locations.size();
+    added.automaton.transitions = assumption.transitions.size();
+    for (const ProgramTransition &step : assumption.transitions)
+      if (std::string text = textOf(step, assumption); !is_contained(added.automaton.alphabet, text))
+        added.automaton.alphabet.push_back(text);
+    added.automaton.source = printPart(std::move(assumption), model);
+  }
+
+  /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
+  ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
+    ProgramSystem trial = whole;
+    std::optional<ProgramSystem> joined = joinParts(system, with, lowering);
+    if (!joined)
+      return {};
+    trial.components = std::move(joined->components);
+    trial.hidden = joined->hidden; // The steps that use shared variables have rules of their own.
+    trial.seenAs = joined->seenAs;
+    suitToMonitor(trial);
+    ProgramCheckOptions how;
+    how.jobs = options.jobs;
+    how.maxSets = maxSets;
+    how.wantInvariant = options.certify && maxSets == 0;
+    ProgramAnswer answer = checkProgram(trial, how, budget);
+    if (maxSets != 0)
+      return answer;
+    result.verdict = answer.verdict;
+    result.reason = answer.reason;
+    result.certified.reset();
+    if (options.certify && answer.verdict == Verdict::Holds) {
+      if (answer.invariant)
+        result.certified = certifyInvariant(trial, how.goal, *answer.invariant, budget);
+      if (!result.certified)
+        leaveOpen("it holds, but was not certified: the queries about the invariant are too hard, or there is no time");
+    }
+    return answer;
+  }
+
+  void leaveOpen(std::string reason) {
+    result.verdict = Verdict::Unknown;
+    result.reason = std::move(reason);
+  }
+
+  /// The trace is the one that `check` shows.
+  void decideWhole() {
+    ProgramAnswer answer = decide(parts);
+    if (!answer.run)
+      return;
+    result.counterexample = runOf(whole, *answer.run);
+    if (result.counterexample->culprit != result.property)
+      result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
+    if (options.certify)
+      result.certified = !answer.run->replay.problem && answer.run->replay.isViolation;
+  }
+
+  bool learn() {
+    // A conjecture that is too weak can be much harder to decide than the system.
+    constexpr size_t SetsForConjecture = 50;
+    std::vector<size_t> covered, done;
+    if (!divide(covered))
+      return false;
+    result.membershipQueries = result.equivalenceQueries = 0;
+    for (size_t first : covered) {
+      if (is_contained(done, first))
+        continue;
+      const SystemLeaf &leaf = system.leaves[first];
+      std::vector<size_t> copies = leavesWith([&](const SystemLeaf &other) {
+        return leaf.component ? other.component == leaf.component
+                              : other.definition == leaf.definition && other.arguments == leaf.arguments;
+      });
+      auto place = [&](const Program &assumption) -> const SystemParts & {
+        for (size_t i : copies)
+          assumed.programs[i] = assumption;
+        return assumed;
+      };
+      auto isEnough = [&](const Program &one) {
+        return decide(place(one), SetsForConjecture).verdict == Verdict::Holds;
+      };
+      place(TraceTeacher(parts.programs[first], budget).learn(options.learning.learner, isEnough, result));
+      report(copies, assumptionNameOf(leaf));
+      append_range(done, copies);
+    }
+    result.iterations = result.equivalenceQueries;
+    result.notes.push_back("assumption about: " + namesOf(done, " || "));
+    if (decide(assumed).verdict != Verdict::Holds) {
+      result.assumptions.clear();
+      decideWhole();
+    } else if (result.certified == true) {
+      result.certified =
+          none_of(done, [&](size_t i) { return findRowOutside(parts.programs[i], assumed.programs[i], isSameAction); });
+    }
+    return true;
+  }
+
+  /// The assumption gets the variables and the alphabet of the leaf.
+  bool placeGiven(const ComponentModel &given, size_t leaf) {
+    std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
+    if (!assumption)
+      return false;
+    Program &part = assumed.programs[leaf];
+    std::vector<VariableId> ids;
+    for (const ProgramVariable &variable : assumption->variables) {
+      auto same = find_if(part.variables, [&](const ProgramVariable &other) {
+        return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort &&
+               other.isShared == variable.isShared;
+      });
+      // Compound steps test the ranges that they were written with.
+      if (same == part.variables.end() ||
+          (given.extended.isValid() && (same->low != variable.low || same->high != variable.high)))
+        return refuse("the assumption is about a variable '" + variable.name + "', which '" + system.leaves[leaf].name +
+                      "' does not have with this type");
+      ids.push_back(static_cast<VariableId>(same - part.variables.begin()));
+    }
+    part.initial = assumption->initial;
+    part.locations = std::move(assumption->locations);
+    part.transitions = std::move(assumption->transitions);
+    erase_if(part.transitions, [&](const ProgramTransition &t) {
+      return t.action.label != LabelTable::Tau &&
+             !is_contained(t.action.communicates() ? part.channels : part.events, t.action.label);
+    });
+    for (ProgramTransition &transition : part.transitions)
+      transition.action.renumber(*parts.terms, [&](VariableId id) { return ids[id]; });
+    return true;
+  }
+
+  bool check(ArrayRef<const ComponentModel *> given) {
+    std::vector<size_t> covered;
+    for (const ComponentModel *assumption : given) {
+      StringRef name = assumption->declaredName;
+      std::vector<size_t> leaves;
+      if (given.size() > 1 || name.ends_with("_Assumption"))
+        leaves = leavesWith([&](const SystemLeaf &leaf) { return assumptionNameOf(leaf) == name; });
+      name.consume_back("Assumption");
+      if ((leaves.empty() && !addSide(given.size() > 1 || options.assume.empty() ? name : options.assume, leaves)) ||
+          !all_of(leaves, [&](size_t i) { return placeGiven(*assumption, i); }))
+        return false;
+      if (leaves.empty())
+        return refuse("an assumption cannot be about a buffer");
+      report(leaves, assumption->declaredName);
+      append_range(covered, leaves);
+    }
+    bool mayFailUnseen = false;
+    for (size_t i : covered) {
+      const Program &part = parts.programs[i];
+      if (std::optional<TransitionRow> row = findRowNotImplied(part, assumed.programs[i], whole, budget)) {
+        std::string steps = join(map_range(*row, [&](const auto *step) { return textOf(*step, part); }), ", ");
+        Budget::Limit limit = budget.exceeded();
+        leaveOpen(limit != Budget::Limit::None ? budget.describe(limit)
+                  : !hasSolver()               ? needsSolver()
+                                 : system.leaves[i].definition + " does not keep to the assumption: it does " +
+                                       (steps.empty() ? "nothing, and accepts that" : steps));
+        return true;
+      }
+      TraceAlphabet alphabet;
+      mayFailUnseen |= hasDeadPart(TraceAutomaton(part, alphabet));
+    }
+    if (decide(assumed).verdict == Verdict::Violated)
+      leaveOpen("the assumption does not prove it: the rest of the system violates the property with it");
+    else if (mayFailUnseen)
+      decideWhole();
+    return true;
+  }
+
+  const Question &question;
+  Lowering &lowering;
+  const VerifyOptions &options;
+  const Model &model;
+  const Budget &budget;
+  const SystemModel &system;
+  std::vector<size_t> all = leavesWith([](const SystemLeaf &) { return true; });
+  SystemParts parts, assumed; ///< As they are written, and with assumptions in the place of some.
+  ProgramSystem whole;
+  Answer result;
+};
+
+} // namespace
+
+std::optional<Answer> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
+                                     ArrayRef<const ComponentModel *> given) {
+  return DataRule(question, lowering, options).run(given);
+}
+
+} // namespace tenon

@@ -1,0 +1,273 @@
+//===- GrowingSubset.cpp - Proofs by some of the components ---------------===//
+
+#include "GrowingSubset.h"
+
+#include "PartialRun.h"
+#include "Projection.h"
+
+#include "tenon/Core/Search/Interpreter.h"
+
+#include "llvm/ADT/Sequence.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether each state of the component has a step that needs nobody else.
+static bool movesAlone(const PartsSystem &system, uint32_t component) {
+  const Lts &lts = system.lts(component);
+  return all_of(seq(lts.stateCount()), [&](StateId s) {
+    return any_of(lts.successors(s), [&](const Transition &t) {
+      return t.action == TauAction || system.holders(lts.alphabet().label(t.action)).size() == 1;
+    });
+  });
+}
+
+GrowingSubset::GrowingSubset(PartsSystem &whole, std::optional<uint32_t> failing)
+    : system(whole), target(failing), isInside(whole.size()) {
+  for (uint32_t component = 0; component < system.size() && inside.empty(); ++component)
+    if (target ? component == target : movesAlone(system, component))
+      add(component);
+}
+
+void GrowingSubset::add(uint32_t component) {
+  if (isInside[component])
+    return;
+  isInside[component] = true;
+  inside.push_back(component);
+  parts.emplace_back();
+  for (LabelId label : system.lts(component).alphabet().labels())
+    ++sharers[label];
+}
+
+/// Two instances of a process are often enough for a proof. Where a third is needed, usually all are that have to do
+/// with the subset, and each would cost a round.
+void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
+  auto kindOf = [&](uint32_t component) {
+    StringRef name = system.network.components[component].name;
+    return std::pair(name.substr(name.rfind(':') + 1).split('(').first, system.lts(component).stateCount());
+  };
+  std::vector<uint32_t> replicas;
+  for (uint32_t component : components) {
+    auto isAlike = [&, kind = kindOf(component)](uint32_t other) { return kindOf(other) == kind; };
+    if (count_if(inside, isAlike) < 2)
+      continue;
+    for (uint32_t other = 0; other < system.size(); ++other)
+      if (!isInside[other] && isAlike(other) &&
+          any_of(system.lts(other).alphabet().labels(), [&](LabelId label) { return sharers.contains(label); }))
+        replicas.push_back(other);
+  }
+  for (uint32_t component : components)
+    add(component);
+  for (uint32_t component : replicas)
+    add(component);
+}
+
+//===----------------------------------------------------------------------===//
+// Premises
+//===----------------------------------------------------------------------===//
+
+/// What a member does with outsiders alone is no longer seen, and the states in between would multiply in the product.
+/// So the member is replaced by the minimal automaton of its words over the other labels, if that is smaller.
+void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget) {
+  Part &part = parts[member];
+  LtsRef source = system.view(inside[member], watched, budget);
+  std::vector<LabelId> shown = source->alphabet().labels();
+  budget.spend(200 + 20 * shown.size());
+  erase_if(shown, [&](LabelId label) { return sharers.lookup(label) < 2; });
+  if (part.source == source && part.shown == shown.size())
+    return;
+  part = {source, source, shown.size(), part.isHard};
+  if (part.isHard || (shown.size() == source->alphabet().size() && !source->hasTau()))
+    return;
+  std::optional<Lts> projected = projectedLts(*source, {system.network.table, std::move(shown)},
+                                              (1 << 16) + 4 * source->transitionCount(), budget);
+  if (projected && projected->stateCount() < source->stateCount())
+    part.reduced = std::make_shared<const Lts>(std::move(*projected));
+  else
+    part.isHard = !projected && inside.size() > 1;
+}
+
+/// A monitor that fails where a component leaves its projection, and blocks the steps by which the projection fails.
+static LtsRef monitorOfProjection(const Lts &projection) {
+  LtsBuilder builder(projection.alphabet());
+  builder.reserveStates(projection.stateCount());
+  for (StateId s = 0; s < projection.stateCount(); ++s)
+    for (Action action : projection.alphabet().actions())
+      if (ArrayRef<Transition> next = projection.successors(s, action); next.empty())
+        builder.addAction(s, action, ErrorState);
+      else if (next.front().target != ErrorState)
+        builder.addAction(s, action, next.front().target);
+  return std::make_shared<const Lts>(builder.build(projection.name()));
+}
+
+PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWhole, const Budget &budget) {
+  std::vector<LtsRef> premise;
+  for (auto [member, component] : enumerate(inside)) {
+    reduce(member, Watched(is_contained(watched, component)), budget);
+    premise.push_back(parts[member].reduced);
+  }
+  auto isReduced = [](const Part &part) { return part.reduced != part.source; };
+  if (!mayBeWhole && inside.size() == system.size() && none_of(parts, isReduced))
+    return {.limit = budget.exceeded()};
+  PartsOutcome outcome = system.ask(std::move(premise), /*isDeadlock=*/false, budget);
+  if (!outcome.proof)
+    return outcome;
+  outcome.proof->components.insert(inside.begin(), inside.end());
+  for (const Part &part : parts)
+    if (system.task.certify && isReduced(part))
+      outcome.proof->addPremise({part.source, monitorOfProjection(*part.reduced)});
+  return outcome;
+}
+
+/// One more process allows the labels that need an outsider, until it silently stops. The premise thus has a deadlock
+/// exactly if the subset can get to where it cannot move by itself.
+PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget) {
+  if (!mayBeWhole && inside.size() == system.size())
+    return {};
+  std::vector<LtsRef> premise;
+  LtsBuilder outside(system.network.table);
+  outside.reserveStates(2);
+  outside.add(0, LabelTable::Tau, 1);
+  for (uint32_t component : inside)
+    premise.push_back(system.view(component, Watched::Yes, budget));
+  for (auto [label, count] : sharers)
+    if (count < system.holders(label).size())
+      outside.add(0, label, 0);
+  premise.push_back(std::make_shared<const Lts>(outside.build("outside")));
+  budget.spend(20 * sharers.size() + 600 * premise.back()->alphabet().size());
+  PartsOutcome outcome = system.ask(std::move(premise), /*isDeadlock=*/true, budget);
+  if (outcome.proof)
+    outcome.proof->components.insert(inside.begin(), inside.end());
+  return outcome;
+}
+
+//===----------------------------------------------------------------------===//
+// Counterexamples
+//===----------------------------------------------------------------------===//
+
+/// The steps of a premise with the movers as the system numbers them, and without those that are no members.
+static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
+  for (Step &step : trace.steps) {
+    std::map<uint32_t, StateId> moves;
+    for (auto [mover, state] : zip(step.movers, step.targets))
+      if (mover < members.size())
+        moves[members[mover]] = state;
+    step.movers = to_vector<2>(make_first_range(moves));
+    step.targets = to_vector<2>(make_second_range(moves));
+  }
+  erase_if(trace.steps, [](const Step &step) { return step.movers.empty(); });
+  return trace;
+}
+
+/// Returns the outcome if there is one, and otherwise makes the next premise more exact.
+std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &budget) {
+  // For ERROR the members were reduced, so only their common steps are known. A deadlock needs their very states.
+  DenseSet<LabelId> settled;
+  for (auto [label, count] : sharers)
+    if (!target || count > 1)
+      settled.insert(label);
+  if (target) {
+    erase_if(trace.steps, [&](const Step &step) { return !settled.contains(step.visibleLabel); });
+    for (Step &step : trace.steps)
+      step = {LabelTable::Tau, step.visibleLabel, {}};
+  } else {
+    trace = renumbered(std::move(trace), inside);
+  }
+  budget.spend(30 * sharers.size() + 100 * trace.size() + 50 * system.size());
+  PartialRun run(system, std::move(trace), std::move(settled), target.has_value(), budget);
+  for (uint32_t member : target ? members() : ArrayRef<uint32_t>()) {
+    [[maybe_unused]] bool follows = run.join(member, member == target);
+    assert((follows || run.limit() != Budget::Limit::None) && "a member can do the words of its projection");
+  }
+
+  // Often one refuser is enough, but the rounds must be few.
+  std::vector<uint32_t> wanted = run.refusers(isInside);
+  wanted.resize(std::min(wanted.size(), 1 + inside.size() / 4));
+  bool isRefused = !wanted.empty();
+  if (!isRefused && run.limit() == Budget::Limit::None)
+    wanted = run.complete(isInside);
+  if (run.limit() != Budget::Limit::None)
+    return PartsOutcome{.limit = run.limit()};
+  if (wanted.empty())
+    return target ? PartsOutcome{.violation = run.trace()} : addMover(run.trace(), budget);
+  if (isRefused || !system.excludeDeadLabels(run.trace(), budget))
+    addWithReplicas(wanted);
+  return std::nullopt;
+}
+
+/// The system has this run, after which the subset cannot move by itself. This adds those who take a step there, if any
+/// do. It prefers a step of the subset that needs few others.
+std::optional<PartsOutcome> GrowingSubset::addMover(const Trace &run, const Budget &budget) {
+  Configuration states(system.size(), Lts::initial());
+  for (const Step &step : run.steps)
+    for (auto [mover, state] : zip(step.movers, step.targets))
+      states[mover] = state;
+  DenseMap<LabelId, size_t> offers;
+  std::optional<std::tuple<bool, size_t, size_t>> least;
+  SmallVector<uint32_t, 2> movers;
+  WorkTally tally(budget);
+  for (uint32_t component = 0; component < system.size(); ++component) {
+    const Lts &lts = system.lts(component);
+    ArrayRef<Transition> row = lts.successors(states[component]);
+    tally.add(20 + 60 * row.size());
+    for (size_t i = 0; i < row.size(); ++i) {
+      LabelId label = lts.alphabet().label(row[i].action);
+      ArrayRef<uint32_t> holders = label == LabelTable::Tau ? ArrayRef(component) : system.holders(label);
+      if (label != LabelTable::Tau &&
+          ((i > 0 && row[i - 1].action == row[i].action) || ++offers[label] < holders.size()))
+        continue;
+      size_t known = sharers.lookup(label);
+      std::tuple cost(known == 0, holders.size() - known, system.size() - known);
+      if (!least || cost < *least) {
+        least = cost;
+        movers.assign(holders.begin(), holders.end());
+      }
+    }
+  }
+  assert((!least || !all_of(movers, [&](uint32_t mover) { return isInside[mover]; })) && "the subset cannot move");
+  for (uint32_t mover : movers)
+    add(mover);
+  if (least)
+    return std::nullopt;
+  RestRule rule = system.network.restRule();
+  if (rule.mayRest([&](size_t leaf) { return rule.standing(leaf, system.lts(leaf), states[leaf]); }))
+    return PartsOutcome();
+  return PartsOutcome{.violation = run};
+}
+
+PartsOutcome GrowingSubset::run(const Budget &budget, bool mayBeWhole) {
+  while (true) {
+    if (onRound)
+      onRound();
+    PartsOutcome outcome = target ? checkErrors(*target, mayBeWhole, budget) : checkDeadlock(mayBeWhole, budget);
+    if (!outcome.violation)
+      return outcome;
+    if (std::optional<PartsOutcome> end = refine(std::move(*outcome.violation), budget))
+      return std::move(*end);
+  }
+}
+
+PartsProof GrowingSubset::proveOthers(const Budget &budget) {
+  std::vector<uint32_t> watched = inside;
+  erase_if(watched, [&](uint32_t member) { return system.isTrusted(member) || !system.lts(member).hasError(); });
+  while (!watched.empty()) {
+    PartsOutcome outcome = checkErrors(watched, /*mayBeWhole=*/true, budget);
+    if (outcome.proof) {
+      for (uint32_t member : watched)
+        system.trust(member);
+      return std::move(*outcome.proof);
+    }
+    if (!outcome.violation)
+      break;
+    const Step &last = outcome.violation->steps.back();
+    for (auto [mover, state] : zip(last.movers, last.targets))
+      if (state == ErrorState)
+        llvm::erase(watched, inside[mover]);
+  }
+  return {};
+}
+
+} // namespace tenon

@@ -1,0 +1,256 @@
+//===- PartsEngine.cpp - Proofs by parts ----------------------------------===//
+
+#include "tenon/Engines/AssumeGuarantee/PartsEngine.h"
+
+#include "GrowingSubset.h"
+#include "PartsRules.h"
+#include "RuleReport.h"
+
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// One run of the engine.
+class PartsSearch {
+public:
+  PartsSearch(const Task &asked, const Budget &outer, bool named)
+      : task(asked), reporter(outer), isNamed(named), system(*asked.network, asked, outer) {
+    budget.inherit(outer);
+    if (task.maxStates != 0)
+      budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+  }
+  Expected<Finding> run(bool isDeadlock);
+
+private:
+  PartsOutcome decideErrors();
+  PartsOutcome decideTarget(uint32_t target);
+  PartsOutcome tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share);
+  PartsOutcome decideDeadlock();
+  std::vector<std::vector<uint32_t>> givenSides(uint32_t target) const;
+  void showProgress(const GrowingSubset &subset) const;
+  void report(PartsProof proof, Finding &finding) const;
+
+  const Task &task;
+  const Budget &reporter;
+  Budget budget;
+  bool isNamed;
+  PartsSystem system;
+};
+
+} // namespace
+
+void PartsSearch::showProgress(const GrowingSubset &subset) const {
+  reporter.progress({.text = "a subset of " + std::to_string(subset.members().size()) + " of " +
+                             std::to_string(system.size()) + " components"});
+}
+
+/// The division that the user has given, if any. The target's side comes first, and a property joins the first side.
+std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) const {
+  if (!task.question || task.question->sides.empty())
+    return {};
+  StringMap<size_t> sideOf;
+  for (auto [side, names] : enumerate(task.question->sides))
+    for (const std::string &name : names)
+      sideOf[name] = side;
+  std::vector<std::vector<uint32_t>> sides(task.question->sides.size());
+  for (auto [number, component] : enumerate(system.network.components))
+    sides[sideOf.lookup(component.name)].push_back(number);
+  std::swap(sides.front(), sides[sideOf.lookup(system.network.components[target].name)]);
+  return sides;
+}
+
+/// The members that were added first, as far as their product is sure to be small.
+static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uint32_t> members) {
+  constexpr uint64_t FewStates = 1 << 16;
+  uint64_t states = 1;
+  size_t count = 0;
+  while (count < members.size() && ((states *= system.lts(members[count]).stateCount()) <= FewStates || count < 2))
+    ++count;
+  return members.take_front(std::min<size_t>(count, system.size() - 1));
+}
+
+/// Tries the rules from the beginning, each with its part of this share of work. The outcome is empty if more work
+/// would not help.
+PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
+  std::vector<std::vector<uint32_t>> sides = givenSides(target);
+  std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
+  if (sides.empty())
+    for (uint32_t component = 0; component < system.size(); ++component)
+      sides.push_back({component});
+  const std::pair<Work, std::function<PartsOutcome(const Budget &)>> rules[] = {
+      {share / 2, [&](const Budget &turn) { return assumeByModes(system, target, turn); }},
+      {share, [&](const Budget &turn) { return reasonInCircle(system, target, sides, turn); }},
+      {share / 2, [&](const Budget &turn) { return learnAboutRest(system, target, checked, turn); }}};
+  PartsOutcome open;
+  for (const auto &[work, attempt] : rules) {
+    Budget turn;
+    turn.inherit(budget);
+    turn.limitWork(work);
+    PartsOutcome outcome = attempt(turn);
+    if (outcome.isDecided() || budget.exceeded() != Budget::Limit::None)
+      return outcome;
+    if (outcome.limit == Budget::Limit::States)
+      open = std::move(outcome);
+  }
+  return open;
+}
+
+/// The subset wins far more often than the rules, so it is never interrupted. They get their turns while it waits in
+/// Budget::spend(), whenever its work has grown fourfold, and go on alone if it gives up.
+PartsOutcome PartsSearch::decideTarget(uint32_t target) {
+  constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
+  GrowingSubset subset(system, target);
+  subset.onRound = [&] { showProgress(subset); };
+  Work spent = 0, share = FirstShare;
+  PartsOutcome ruled{.limit = Budget::Limit::States};
+  auto haveRulesHope = [&] { return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None; };
+  auto giveRulesTurn = [&] {
+    ruled = tryRules(target, subset.members(), share);
+    share = SaturatingMultiply(share, Growth);
+  };
+  Budget own;
+  own.inherit(budget);
+  own.onWork = [&](Work work) {
+    if ((spent += work) / 2 > share && haveRulesHope())
+      giveRulesTurn();
+    return !ruled.isDecided();
+  };
+  PartsOutcome outcome = subset.run(own, isNamed);
+  while (!outcome.isDecided() && haveRulesHope())
+    giveRulesTurn();
+  if (outcome.proof || ruled.proof)
+    system.trust(target);
+  if (outcome.proof) {
+    Budget more;
+    more.inherit(budget);
+    more.limitWork(2 * spent);
+    outcome.proof->add(subset.proveOthers(more));
+  }
+  return outcome.isDecided() ? outcome : ruled.isDecided() ? ruled : PartsOutcome{.limit = budget.causeOfFailure()};
+}
+
+/// Each component's ERROR has a subset of its own, because together they would often need the whole system.
+PartsOutcome PartsSearch::decideErrors() {
+  PartsProof proof;
+  for (uint32_t target = 0; target < system.size(); ++target) {
+    if (system.isTrusted(target) || !system.lts(target).hasError())
+      continue;
+    PartsOutcome outcome = decideTarget(target);
+    if (!outcome.proof)
+      return outcome;
+    proof.add(std::move(*outcome.proof));
+  }
+  return {std::move(proof)};
+}
+
+/// A part that can always move is either small or not there, so after a short time the work is better spent on the
+/// whole.
+PartsOutcome PartsSearch::decideDeadlock() {
+  GrowingSubset subset(system, std::nullopt);
+  subset.onRound = [&] { showProgress(subset); };
+  Budget own;
+  own.inherit(budget);
+  own.limitWork(100 * WorkPerMillisecond);
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/false);
+  return outcome.isDecided() ? outcome : PartsOutcome{.limit = budget.exceeded()};
+}
+
+void PartsSearch::report(PartsProof proof, Finding &finding) const {
+  system.justifyExclusions(proof, budget);
+  bool hasProperty = task.question && !task.question->property.empty(); // It comes first, and is not listed.
+  if (hasProperty)
+    proof.components.erase(0);
+  if (proof.components.size() + hasProperty < system.size())
+    for (uint32_t component : proof.components)
+      finding.components.push_back(system.network.components[component].name);
+  for (auto [index, assumption] : enumerate(proof.assumptions)) {
+    std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
+    finding.assumptions.push_back(describeIn(system.network, assumption.lts->renamed(name), assumption.about));
+  }
+  if (task.certify)
+    finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
+}
+
+Expected<Finding> PartsSearch::run(bool isDeadlock) {
+  PartsOutcome outcome = isDeadlock ? decideDeadlock() : decideErrors();
+  if (outcome.violation && system.network.priority &&
+      !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
+    outcome = {};
+  bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
+  if (isOpen && isNamed)
+    outcome = system.ask(system.network, isDeadlock, budget);
+  if (!system.internalError.empty())
+    return make_error<InternalError>(system.internalError);
+  if (isOpen && !isNamed)
+    return problem("no part of the system decides the question");
+  Finding finding{SafetySearch(), outcome.limit};
+  auto &search = std::get<SafetySearch>(finding.found);
+  search.limit = outcome.limit;
+  search.statistics = system.statistics;
+  finding.isRough = true;
+  if (outcome.proof) {
+    report(std::move(*outcome.proof), finding);
+  } else if (outcome.violation && isDeadlock) {
+    search.deadlock = {std::move(*outcome.violation), std::nullopt};
+  } else if (outcome.violation) {
+    const Step &last = outcome.violation->steps.back();
+    uint32_t culprit = last.movers[find(last.targets, ErrorState) - last.targets.begin()];
+    search.error = {std::move(*outcome.violation), culprit};
+  }
+  return finding;
+}
+
+namespace {
+
+class PartsEngine : public Engine {
+public:
+  PartsEngine()
+      : Engine("parts", "prove safety from only the components that matter, or by an assumption", Input::Network) {}
+
+  bool needsParts() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.network)
+      return whyNoNetwork(task);
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (!aim || task.network->observer)
+      return "it is for safety and deadlock";
+    if (task.method.engine == this)
+      return "";
+    if (!task.question)
+      return "a premise is not divided again";
+    if (task.network->components.size() < 2)
+      return "the system cannot be divided";
+    // Otherwise the answer about ERROR, which is far more likely, would wait for the other one.
+    return aim->wantError && aim->wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const auto &aim = std::get<SafetyAim>(task.aim);
+    bool isNamed = task.method.engine == this;
+    Expected<Finding> first = PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/!aim.wantError);
+    if (!first || !aim.wantError || !aim.wantDeadlock || first->limit != Budget::Limit::None)
+      return first;
+    std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->found).error;
+    if (error && aim.stopAtFirst)
+      return first;
+    Finding second = cantFail(PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/true));
+    std::get<SafetySearch>(second.found).error = error;
+    first->engine = this;
+    second.earlier = error ? nullptr : std::make_shared<const Finding>(std::move(*first));
+    return second;
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> partsEngine() {
+  return std::make_unique<PartsEngine>();
+}
+
+} // namespace tenon

@@ -1,0 +1,75 @@
+//===- Verifier.cpp - Safety of a system by a rule ------------------------===//
+
+#include "tenon/Engines/AssumeGuarantee/Verifier.h"
+
+#include "RuleReport.h"
+
+#include "tenon/Support/Stopwatch.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// In the order of Rule.
+static constexpr std::pair<const char *, const char *> RuleWords[] = {
+    {"asym-learn", "learn an assumption about one side of the system"},
+    {"asym-sat", "find the smallest assumption with a SAT solver"},
+    {"symmetric", "learn an assumption for each side"},
+    {"circular", "find the smallest two assumptions that rely on each other"},
+    {"nway", "like circular, for any number of sides; not always smallest"},
+    {"simulation", "check that the property, which may be any process, simulates the system"},
+};
+
+StringRef ruleName(Rule rule) {
+  return RuleWords[static_cast<size_t>(rule)].first;
+}
+
+StringRef ruleSummary(Rule rule) {
+  return RuleWords[static_cast<size_t>(rule)].second;
+}
+
+static Expected<Answer> apply(const Decomposition &decomposition, const VerifyOptions &options, const Budget &budget) {
+  if (decomposition.sides.size() < 2) {
+    bool hasParts = decomposition.whole.components.size() > 2; // The property is one.
+    return createStringError(hasParts
+                                 ? "the split leaves '" + decomposition.system + "' on one side; two or more are needed"
+                                 : "'" + decomposition.system + "' cannot be divided: it has a single component");
+  }
+  switch (options.rule) {
+  case Rule::AsymLearn:
+  case Rule::AsymSat:
+    return applyAsymmetricRule(decomposition, options, budget);
+  case Rule::Symmetric:
+    return applySymmetricRule(decomposition, options, budget);
+  case Rule::Circular:
+  case Rule::NWay:
+    return applyCircularRule(decomposition, options, budget);
+  case Rule::Simulation:
+    return applySimulationRule(decomposition, options, budget);
+  }
+  llvm_unreachable("all rules are covered");
+}
+
+Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, StringRef property, const LtsRef &monitor,
+                        const VerifyOptions &options, const Budget &budget) {
+  Stopwatch watch;
+  Split split = options.split;
+  split.leaves |= options.rule == Rule::NWay;
+  bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
+  if (isAsymmetric && split.items.empty() && !options.assume.empty())
+    split = splitAround(operands, options.assume);
+  Expected<Decomposition> decomposition = decompose(network, operands, property, monitor, split);
+  if (!decomposition)
+    return decomposition.takeError();
+  Expected<Answer> result = apply(*decomposition, options, budget);
+  if (!result)
+    return result.takeError();
+  result->kind = options.rule == Rule::Simulation ? CheckKind::Simulation : CheckKind::Safety;
+  result->system = decomposition->system;
+  result->property = decomposition->propertyName;
+  result->method = ruleName(options.rule).str();
+  result->seconds = watch.seconds();
+  return result;
+}
+
+} // namespace tenon

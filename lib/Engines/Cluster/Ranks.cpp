@@ -1,0 +1,91 @@
+//===- Ranks.cpp - The processes of an MPI job ----------------------------===//
+
+#include "tenon/Engines/Cluster/Ranks.h"
+
+#include "llvm/Support/ErrorHandling.h"
+
+#include <chrono>
+#include <thread>
+
+// The bindings for C++ would need another library.
+#define OMPI_SKIP_MPICXX
+#define MPICH_SKIP_MPICXX
+#include <mpi.h>
+
+namespace tenon {
+
+struct Ranks::Requests {
+  std::vector<MPI_Request> open;
+  MPI_Request *add() { return &open.emplace_back(); }
+};
+
+Ranks::Ranks() : requests(std::make_unique<Requests>()) {
+  int provided = 0;
+  MPI_Init_thread(nullptr, nullptr, MPI_THREAD_SERIALIZED, &provided);
+  if (provided < MPI_THREAD_SERIALIZED)
+    llvm::report_fatal_error("this MPI cannot be used by a program with threads", /*gen_crash_diag=*/false);
+  MPI_Comm_rank(MPI_COMM_WORLD, &ownRank);
+  MPI_Comm_size(MPI_COMM_WORLD, &rankCount);
+  MPI_Comm machine = MPI_COMM_NULL;
+  MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, 0, MPI_INFO_NULL, &machine);
+  MPI_Comm_size(machine, &localCount);
+  MPI_Comm_free(&machine);
+}
+
+Ranks::~Ranks() {
+  MPI_Finalize();
+}
+
+/// MPI counts with `int`.
+template <typename Start> static void inPieces(llvm::MutableArrayRef<uint64_t> words, Start start) {
+  constexpr size_t Piece = size_t(1) << 27;
+  for (size_t at = 0; at < words.size(); at += Piece)
+    start(&words[at], static_cast<int>(std::min(Piece, words.size() - at)));
+}
+
+void Ranks::broadcast(std::vector<uint64_t> &words) {
+  auto start = [&](uint64_t *piece, int n) { MPI_Ibcast(piece, n, MPI_UINT64_T, 0, MPI_COMM_WORLD, requests->add()); };
+  uint64_t size = words.size();
+  start(&size, 1);
+  wait();
+  words.resize(size);
+  inPieces(words, start);
+  wait();
+}
+
+void Ranks::unite(llvm::MutableArrayRef<uint64_t> bits) {
+  inPieces(bits, [&](uint64_t *piece, int n) {
+    MPI_Iallreduce(MPI_IN_PLACE, piece, n, MPI_UINT64_T, MPI_BOR, MPI_COMM_WORLD, requests->add());
+  });
+  wait();
+}
+
+void Ranks::startGathering(const void *value, void *all, int bytes) {
+  MPI_Iallgather(value, bytes, MPI_BYTE, all, bytes, MPI_BYTE, MPI_COMM_WORLD, requests->add());
+}
+
+void Ranks::startExchange(unsigned rank, llvm::ArrayRef<uint64_t> out, llvm::MutableArrayRef<uint64_t> in) {
+  int peer = static_cast<int>(rank);
+  MPI_Irecv(in.data(), static_cast<int>(in.size()), MPI_UINT64_T, peer, 0, MPI_COMM_WORLD, requests->add());
+  MPI_Isend(out.data(), static_cast<int>(out.size()), MPI_UINT64_T, peer, 0, MPI_COMM_WORLD, requests->add());
+}
+
+bool Ranks::poll() {
+  int isDone = 0;
+  MPI_Testall(static_cast<int>(requests->open.size()), requests->open.data(), &isDone, MPI_STATUSES_IGNORE);
+  if (isDone)
+    requests->open.clear();
+  return isDone;
+}
+
+/// MPI_Wait would spin, on a core that the awaited rank may need. A nap is a fraction of the wait so far, so that it
+/// adds little to it.
+void Ranks::wait() {
+  using Clock = std::chrono::steady_clock;
+  constexpr Clock::duration ShorterThanNap = std::chrono::microseconds(50), LongestNap = std::chrono::milliseconds(10);
+  for (Clock::time_point begin = Clock::now(); !poll();)
+    if (Clock::duration waited = Clock::now() - begin; waited > ShorterThanNap)
+      std::this_thread::sleep_for(std::min(waited / 8, LongestNap));
+}
+
+} // namespace tenon

@@ -1,0 +1,169 @@
+//===- StateCertificate.cpp - All states, visited again -------------------===//
+
+#include "tenon/Engines/Provers/ProgramCertificate.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/TraceFormula.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/Allocator.h"
+
+#include <cstring>
+#include <deque>
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+bool hasFewInputs(const ProgramSystem &system, uint64_t few) {
+  DenseMap<LabelId, unsigned> users;
+  for (const Program &component : system.components)
+    for (LabelId channel : component.channels)
+      ++users[channel];
+  return all_of(system.components, [&](const Program &component) {
+    return all_of(component.transitions, [&](const ProgramTransition &t) {
+      return users.lookup(t.action.label) != 1 || countValues(t.action.inputs) <= few;
+    });
+  });
+}
+
+namespace {
+
+class StateChecker {
+public:
+  StateChecker(const ProgramSystem &source, ReachabilityGoal asked, const Budget &limits);
+  std::optional<bool> run();
+
+private:
+  bool isLive(const Place &place, VariableId id) const {
+    uint32_t owner = system.variables[id].component;
+    return watched[id] || (place[owner] != ErrorLocation && live[owner][place[owner]][id]);
+  }
+  void add(const ConcreteState &state);
+  void addInitialStates();
+  void unpack(StringRef key);
+  ArrayRef<SystemStep> stepsAt(const Place &place);
+  bool expand();
+
+  const ProgramSystem &system;
+  ReachabilityGoal goal;
+  const Budget &budget;
+  PlacesOfRest rest{system};
+  BitVector watched;
+  std::vector<std::vector<BitVector>> live;
+  StringSet<BumpPtrAllocator> seen;
+  std::deque<StringRef> queue;
+  std::map<Place, std::vector<SystemStep>> steps;
+  ConcreteState now;
+  uint64_t moves = 0;
+};
+
+} // namespace
+
+StateChecker::StateChecker(const ProgramSystem &source, ReachabilityGoal asked, const Budget &limits)
+    : system(source), goal(asked), budget(limits), watched(source.variables.size()), now{initialPlace(source), {}} {
+  for (const Program &component : system.components)
+    live.push_back(liveVariables(component, system.variables.size()));
+  if (system.monitor)
+    for (const ProgramTransition &transition : system.monitor->program.transitions)
+      for (VariableId id : transition.action.variablesRead())
+        watched.set(id);
+  for (const ProgramVariable &variable : system.variables)
+    now.values.push_back(variable.initial ? evaluate(variable.initial, nullptr) : leastValue(variable));
+}
+
+/// A key has the locations and the numbers of the live variables.
+void StateChecker::add(const ConcreteState &state) {
+  SmallVector<uint32_t, 64> numbers(state.place.begin(), state.place.end());
+  for (auto [id, value] : enumerate(state.values))
+    if (isLive(state.place, id))
+      for (const Rational &number : value.elements)
+        numbers.push_back(static_cast<uint32_t>(static_cast<int64_t>(number.numerator)));
+  auto [entry, isNew] =
+      seen.insert({reinterpret_cast<const char *>(numbers.data()), numbers.size() * sizeof(uint32_t)});
+  if (isNew)
+    queue.push_back(entry->getKey());
+}
+
+/// Dead variables keep whatever they had in the state before.
+void StateChecker::unpack(StringRef key) {
+  auto next = [at = key.data()]() mutable {
+    int32_t number = 0;
+    std::memcpy(&number, std::exchange(at, at + sizeof number), sizeof number);
+    return number;
+  };
+  for (Location &location : now.place)
+    location = static_cast<Location>(next());
+  for (auto [id, value] : enumerate(now.values))
+    if (isLive(now.place, id))
+      for (Rational &number : value.elements)
+        number.numerator = next();
+}
+
+void StateChecker::addInitialStates() {
+  std::vector<StepInput> choices;
+  std::vector<VariableId> open;
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!variable.initial && isLive(now.place, id))
+      choices.push_back({system.terms->variable(open.emplace_back(id), variable.sort), variable.low, variable.high});
+  forEachValue(choices, [&](ArrayRef<DataValue> values) {
+    for (auto [id, value] : zip(open, values))
+      now.values[id] = value;
+    add(now);
+  });
+}
+
+/// Steps that differ only in whether they fail are one move of the interpreter.
+ArrayRef<SystemStep> StateChecker::stepsAt(const Place &place) {
+  constexpr size_t KeptPlaces = 50'000;
+  if (steps.size() == KeptPlaces)
+    steps.clear();
+  auto [entry, isNew] = steps.try_emplace(place);
+  std::vector<SystemStep> &kept = entry->second;
+  if (isNew)
+    for (SystemStep &step : stepsFrom(system, place))
+      if (kept.empty() || step.movers != kept.back().movers || step.inputs != kept.back().inputs)
+        kept.push_back(std::move(step));
+  return kept;
+}
+
+/// Says whether there is a move.
+bool StateChecker::expand() {
+  bool canMove = false;
+  for (const SystemStep &step : stepsAt(now.place))
+    forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) {
+      ++moves;
+      if (std::optional<ConcreteState> after =
+              expectedToOptional(replayMove(system, now, moveOf(system, step, inputs)))) {
+        canMove = true;
+        add(*after);
+      }
+    });
+  return canMove;
+}
+
+std::optional<bool> StateChecker::run() {
+  constexpr uint64_t MovesBetweenPolls = 1000;
+  constexpr Work WorkOfMove = 4000;
+  for (addInitialStates(); !queue.empty(); queue.pop_front()) {
+    if (++moves > MovesBetweenPolls) {
+      if (budget.spend(WorkOfMove * std::exchange(moves, 0)) != Budget::Limit::None)
+        return std::nullopt;
+    }
+    unpack(queue.front());
+    if (goal == ReachabilityGoal::Violation && isViolation(system, now.place))
+      return false;
+    if (!is_contained(ArrayRef<Location>(now.place).take_front(system.components.size()), ErrorLocation) && !expand() &&
+        goal == ReachabilityGoal::Deadlock && !rest.contains(now.place))
+      return false;
+  }
+  return true;
+}
+
+std::optional<bool> certifyStates(const ProgramSystem &system, ReachabilityGoal goal, const Budget &budget) {
+  return StateChecker(system, goal, budget).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,111 @@
+//===- StateInvariant.cpp - Reachable states as an invariant --------------===//
+
+#include "FiniteSearch.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Writes sets of rows as conditions, number by number.
+class RowCondition {
+public:
+  RowCondition(const ProgramSystem &system, ArrayRef<VariableId> variables) : terms(*system.terms) {
+    for (VariableId id : variables) {
+      Term variable = terms.variable(id, system.variables[id].sort);
+      if (variable->sort().kind != SortKind::Array)
+        numbers.push_back(variable);
+      else
+        for (uint64_t i = 0; i < variable->sort().length; ++i)
+          numbers.push_back(terms.select(variable, terms.integer(static_cast<int64_t>(i))));
+    }
+  }
+
+  /// Of sorted rows that agree up to `column`.
+  Term of(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
+    if (column == numbers.size())
+      return terms.boolean(true);
+    std::vector<Term> cases;
+    std::optional<std::pair<int64_t, int64_t>> range;
+    Term rest = nullptr;
+    for (size_t begin = 0, end = 0; begin < rows.size(); begin = end) {
+      int64_t value = rows[begin][column];
+      while (end < rows.size() && rows[end][column] == value)
+        ++end;
+      Term condition = of(rows.slice(begin, end - begin), column + 1);
+      if (range && condition == rest && range->second + 1 == value) {
+        range->second = value;
+        continue;
+      }
+      if (range)
+        cases.push_back(terms.andOf({within(numbers[column], *range), rest}));
+      range = {value, value};
+      rest = condition;
+    }
+    cases.push_back(terms.andOf({within(numbers[column], *range), rest}));
+    return terms.orOf(cases);
+  }
+
+private:
+  Term within(Term number, std::pair<int64_t, int64_t> range) {
+    auto [low, high] = range;
+    const Sort &sort = number->sort();
+    if (sort.kind == SortKind::Bool)
+      return low != high ? terms.boolean(true) : low != 0 ? number : terms.notOf(number);
+    auto constant = [&](int64_t value) { return terms.number(sort, Rational(DynamicAPInt(value))); };
+    if (low == high)
+      return terms.equal(number, constant(low));
+    return terms.andOf({terms.lessEqual(constant(low), number), terms.lessEqual(number, constant(high))});
+  }
+
+  TermContext &terms;
+  std::vector<Term> numbers;
+};
+
+} // namespace
+
+std::optional<ProgramInvariant> invariantOfStates(const ProgramSystem &system, const Budget &budget) {
+  FiniteStates states(system);
+  states.initialStates([](uint32_t) { return true; });
+  for (uint32_t state = 0; state < states.size(); ++state) {
+    if (state % 1024 == 1023 && budget.exceeded() != Budget::Limit::None)
+      return std::nullopt;
+    uint64_t unlimited = UINT64_MAX;
+    states.successors(state, unlimited, [](const FiniteStates::Successor &) {});
+  }
+  RowLayout layout(system.variables);
+  MapVector<Place, std::vector<uint32_t>, std::map<Place, unsigned>> atPlace;
+  for (uint32_t state = 0; state < states.size(); ++state)
+    atPlace[states.place(state)].push_back(state);
+  ProgramInvariant invariant;
+  for (const auto &[place, members] : atPlace) {
+    std::vector<VariableId> variables;
+    for (VariableId id = 0; id < system.variables.size(); ++id)
+      if (states.isLive(place, id))
+        variables.push_back(id);
+    std::vector<std::vector<int64_t>> rows;
+    for (uint32_t state : members) {
+      std::vector<int64_t> all = states.row(state);
+      std::vector<int64_t> &row = rows.emplace_back();
+      for (VariableId id : variables)
+        append_range(row, ValueRow(all).slice(layout.offset(id), layout.size(id)));
+    }
+    llvm::sort(rows);
+    Term condition = RowCondition(system, variables).of(rows);
+    ProgramInvariant::Entry &entry = invariant.entries.emplace_back();
+    entry.place = place;
+    if (condition != system.terms->boolean(true))
+      entry.lemmas.push_back({{}, condition});
+  }
+  return invariant;
+}
+
+} // namespace tenon

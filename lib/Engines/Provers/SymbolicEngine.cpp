@@ -1,0 +1,221 @@
+//===- SymbolicEngine.cpp - The engines for data, as rows of the table ----===//
+
+#include "tenon/Engines/Provers/SymbolicEngine.h"
+
+#include "FiniteSearch.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer,
+                    const Budget &budget) {
+  if (answer.run)
+    result.certified = replays(*answer.run, asked == ReachabilityGoal::Deadlock);
+  if (answer.verdict != Verdict::Holds)
+    return;
+  if (answer.engine == ProgramEngine::States && hasFewInputs(system))
+    result.certified = certifyStates(system, asked, budget);
+  else if (answer.invariant)
+    result.certified = certifyInvariant(system, asked, *answer.invariant, budget);
+  if (result.certified)
+    return;
+  result.verdict = Verdict::Unknown;
+  Budget::Limit limit = budget.exceeded();
+  result.reason =
+      "it holds, but was not certified: " +
+      (limit != Budget::Limit::None ? budget.describe(limit) : "the queries about the invariant are too hard");
+}
+
+static ReachabilityGoal goalOf(const Task &task) {
+  return std::get<SafetyAim>(task.aim).wantDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
+}
+
+static bool hasWrongTrace(const ProgramAnswer &answer, const Task &task) {
+  return answer.run && !replays(*answer.run, goalOf(task) == ReachabilityGoal::Deadlock);
+}
+
+static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Budget &budget) {
+  const ProgramSystem &system = *task.programs;
+  Answer result;
+  result.verdict = answer.verdict;
+  result.reason = answer.reason;
+  result.statistics.states = answer.states;
+  result.statistics = answer.searched.value_or(result.statistics);
+  result.searched = answer.searched.has_value();
+  if (answer.verdict == Verdict::Unknown)
+    result.notes = answer.notes;
+  if (answer.states > budget.stateLimit())
+    result.notes.emplace_back("--max-states does not apply to the engines for data");
+  if (answer.verdict == Verdict::Holds && answer.reachesError)
+    result.reason = EndsInError;
+  if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
+    result.reachesError = answer.reachesError;
+  if (answer.invariant)
+    result.evidence = InvariantReport{describeInvariant(system, *answer.invariant)};
+  if (answer.engine)
+    result.engine = programEngineName(*answer.engine);
+  if (answer.run)
+    result.counterexample = runOf(system, *answer.run);
+  if (task.certify)
+    certify(result, system, goalOf(task), answer, budget);
+  Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
+  return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
+}
+
+static std::string whyNotFinite(const Task &task) {
+  if (!task.programs || !std::holds_alternative<SafetyAim>(task.aim))
+    return "it is for deadlock and safety of systems with data";
+  return all_of(task.programs->variables, smallDomainOf) && FiniteStates::canEnumerate(*task.programs)
+             ? ""
+             : "the data is not finite";
+}
+
+bool suitsSolver(const Task &task) {
+  constexpr uint64_t FewValues = 256;
+  return task.programs && hasSolver() && !hasCompoundSteps(*task.programs) &&
+         (!hasFewInputs(*task.programs, FewValues) || any_of(task.programs->variables, [](const ProgramVariable &v) {
+           return smallDomainOf(v).value_or(SmallDomain()).size() > FewValues;
+         }));
+}
+
+static StepPasses passesOf(Reductions reductions) {
+  return StepPasses::all(reductions.partialOrder, reductions.symmetry);
+}
+
+namespace {
+
+class StatesEngine : public Engine {
+public:
+  explicit StatesEngine(SearchOptions given) : Engine("", "", Input::Programs), options(std::move(given)) {}
+
+  StringRef title() const override { return programEngineName(ProgramEngine::States); }
+
+  std::string obstacle(const Task &task) const override {
+    if (std::string why = whyNotFinite(task); !why.empty())
+      return why;
+    return task.maxSets != 0                               ? "the limit is on sets of states"
+           : task.certify && !hasFewInputs(*task.programs) ? "the certificate would have to try too many inputs"
+                                                           : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const auto &aim = std::get<SafetyAim>(task.aim);
+    const Engine *named = task.method.engine;
+    bool isReduced = named && named->name == "reduced";
+    // A certificate is about all states, so the search shows that they are within reach.
+    FiniteSearch search(*task.programs,
+                        {aim.wantError, aim.wantDeadlock, task.jobs,
+                         task.certify && !isReduced ? StepPasses() : passesOf(options.reductions), !isReduced,
+                         options.sharedSteps},
+                        budget);
+    FiniteSearch::Status status = search.finish(task.maxStates);
+    if (search.isIncomplete())
+      return problem("a step has too many inputs to try them all");
+    ProgramAnswer answer;
+    answer.states = search.stateCount();
+    if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
+      answer.run = search.run();
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
+    if (status == FiniteSearch::Status::Exhausted) {
+      answer.verdict = Verdict::Holds;
+      answer.reachesError = search.reachesError();
+      answer.isFaultless = search.isFaultless();
+      if (search.isDescribable())
+        answer.invariant = invariantOfStates(*task.programs, budget);
+    } else if (status == FiniteSearch::Status::Violated && (answer.run || task.wantsOnlyProof)) {
+      answer.verdict = Verdict::Violated;
+    } else {
+      Budget::Limit limit = status == FiniteSearch::Status::Running ? Budget::Limit::States : budget.causeOfFailure();
+      answer.reason = budget.describe(limit);
+      Finding finding = findingOf(answer, task, budget);
+      finding.limit = limit;
+      return finding;
+    }
+    answer.engine = ProgramEngine::States;
+    answer.searched = search.statistics();
+    Finding finding = findingOf(answer, task, budget);
+    if (auto &result = std::get<Answer>(finding.found); isReduced)
+      result.method = result.engine = named->name;
+    return finding;
+  }
+
+private:
+  SearchOptions options;
+};
+
+class SolverEngine : public Engine {
+public:
+  SolverEngine() : Engine("", "", Input::Programs) {}
+
+  StringRef title() const override { return "solver"; }
+  std::string obstacle(const Task &task) const override { return hasSolver() ? whyNotFinite(task) : needsSolver(); }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    Budget own;
+    own.inherit(budget);
+    own.onProgress = [&](const SearchProgress &now) {
+      budget.progress({.text = std::to_string(now.states) + " sets of states to depth " + std::to_string(now.depth)});
+    };
+    ProgramAnswer answer =
+        checkProgram(*task.programs, {.goal = goalOf(task), .wantInvariant = task.certify, .countsWork = true}, own);
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
+    Finding finding = findingOf(answer, task, budget);
+    if (finding.verdict() == Verdict::Unknown)
+      return problem("no prover could decide it");
+    return finding;
+  }
+};
+
+class SymbolicEngine : public Engine {
+public:
+  explicit SymbolicEngine(Reductions wanted)
+      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs),
+        reductions(wanted) {}
+
+  bool isTimed() const override { return true; }
+  std::string obstacle(const Task &task) const override {
+    return task.programs ? "" : "it is for deadlock and safety of systems with data";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    auto asSize = [](uint64_t limit) -> size_t { return std::min<uint64_t>(limit, SIZE_MAX); };
+    ProgramCheckOptions how{.goal = goalOf(task),
+                            .jobs = task.jobs,
+                            .maxSets = asSize(task.maxSets),
+                            .maxStates = asSize(task.maxStates),
+                            .wantInvariant = task.certify,
+                            .certifiesStates = task.certify && hasFewInputs(*task.programs),
+                            .passes = passesOf(reductions)};
+    if (task.maxSets != 0)
+      how.engines = {/*States=*/true, /*Search=*/true};
+    ProgramAnswer answer = checkProgram(*task.programs, how, budget);
+    if (hasWrongTrace(answer, task))
+      return wrongTrace();
+    return findingOf(answer, task, budget);
+  }
+
+private:
+  Reductions reductions;
+};
+
+} // namespace
+
+std::unique_ptr<Engine> statesEngine(SearchOptions options) {
+  return std::make_unique<StatesEngine>(std::move(options));
+}
+
+std::unique_ptr<Engine> solverEngine() {
+  return std::make_unique<SolverEngine>();
+}
+
+std::unique_ptr<Engine> symbolicEngine(Reductions reductions) {
+  return std::make_unique<SymbolicEngine>(reductions);
+}
+
+} // namespace tenon

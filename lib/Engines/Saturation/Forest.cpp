@@ -1,0 +1,314 @@
+//===- Forest.cpp - Multi-valued decision diagrams ------------------------===//
+
+#include "tenon/Engines/Saturation/Forest.h"
+
+#include "tenon/Support/Host/SystemLimits.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+#include <bit>
+#include <limits>
+
+using namespace llvm;
+
+namespace tenon::diagram {
+
+static constexpr size_t FirstSlots = 1024;
+
+void *TableMemory::allocate(size_t bytes) {
+  void *start = bytes < LargePage ? ::operator new(bytes) : allocatePages(alignTo(bytes, SmallPage));
+  if (!start)
+    report_bad_alloc_error("no room for a table of decision diagrams");
+  return start;
+}
+
+void TableMemory::release(void *start, size_t bytes) {
+  if (bytes < LargePage)
+    ::operator delete(start);
+  else
+    releasePages(start, alignTo(bytes, SmallPage));
+}
+
+Forest::Forest(Meter &meter, size_t firstCollection)
+    : meter(meter), records(2), sizes{0, 1}, recent(FirstSlots), stored(FirstSlots), nextCollection(firstCollection) {
+  fillUnique(FirstSlots);
+}
+
+size_t Forest::bytes() const {
+  return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) + unique.size() * sizeof(Slot) +
+         recent.size() * sizeof(CacheEntry) + stored.size() * sizeof(ImageEntry);
+}
+
+bool Forest::mayGrow(size_t more) {
+  // Hashes and the numbers of nodes have 32 bits.
+  constexpr size_t Small = 1 << 20, Huge = std::min<uint64_t>(uint64_t(1) << 34, SIZE_MAX / 2);
+  if (more > Small && (more > Huge || !meter.budget.allows(more)))
+    meter.stop(Budget::Limit::Memory);
+  meter.spend(more / 2);
+  // An access costs more with each of the processor's caches that the tables outgrow.
+  accessCost = 16 + 10 * std::bit_width((bytes() + more) >> 20);
+  return meter.limit() == Budget::Limit::None;
+}
+
+//===----------------------------------------------------------------------===//
+// Nodes
+//===----------------------------------------------------------------------===//
+
+void Forest::fillUnique(size_t slots) {
+  if (!mayGrow(slots * sizeof(Slot)) && !unique.empty())
+    return;
+  unique.assign(slots, {});
+  for (Node node = Unit + 1; node < records.size(); ++node) {
+    if (records[node].size == 0)
+      continue;
+    size_t at = records[node].hash & (slots - 1);
+    while (unique[at].node != Empty)
+      at = (at + 1) & (slots - 1);
+    unique[at] = {records[node].hash, node};
+  }
+}
+
+const Edge *Forest::place(ArrayRef<Edge> wanted) {
+  if (arena.empty() || arena.back().size() + wanted.size() > arena.back().capacity())
+    arena.emplace_back().reserve(
+        std::max(wanted.size(), std::min(edgeCount + FirstSlots, 2 * LargePage / sizeof(Edge))));
+  edgeCount += wanted.size();
+  return &*arena.back().insert(arena.back().end(), wanted.begin(), wanted.end());
+}
+
+Node Forest::intern(ArrayRef<Edge> wanted) {
+  uint64_t mixed = 0;
+  for (Edge edge : wanted)
+    mixed = (std::rotl(mixed, 29) ^ std::bit_cast<uint64_t>(edge)) * 0x9E3779B97F4A7C15;
+  uint32_t hash = mix(mixed, 0);
+  size_t mask = unique.size() - 1, at = hash & mask;
+  spend(2);
+  for (; unique[at].node != Empty; at = (at + 1) & mask)
+    if (unique[at].hash == hash && edges(unique[at].node) == wanted)
+      return unique[at].node;
+
+  if (unused.empty()) {
+    if (records.size() == records.capacity() && !mayGrow(records.size() * (sizeof(Record) + sizeof(double))))
+      return Empty;
+    unused.push_back(static_cast<Node>(records.size()));
+    records.emplace_back();
+    sizes.emplace_back();
+  }
+  Node node = unused.back();
+  unused.pop_back();
+  double total = 0;
+  for (Edge edge : wanted)
+    total += sizes[edge.child];
+  records[node] = {place(wanted), static_cast<uint32_t>(wanted.size()), hash};
+  sizes[node] = std::min(total, std::numeric_limits<double>::max());
+  greatest = std::max(greatest, sizes[node]);
+  unique[at] = {hash, node};
+  meter.spend(20 + 6 * wanted.size());
+  if (!meter.budget.allowsStates(nodeCount()))
+    meter.stop(Budget::Limit::Memory);
+  if (2 * nodeCount() > unique.size())
+    fillUnique(2 * unique.size());
+  return node;
+}
+
+Node Forest::finish(size_t start) {
+  Node node = start == pending.size() || meter.isStopped() ? Empty : intern(ArrayRef(pending).drop_front(start));
+  pending.resize(start);
+  return node;
+}
+
+Node Forest::singleton(ArrayRef<uint32_t> point) {
+  Node node = Unit;
+  for (uint32_t value : point) {
+    size_t start = begin();
+    push(value, node);
+    node = finish(start);
+  }
+  return node;
+}
+
+Node Forest::child(Node node, uint32_t value) const {
+  ArrayRef<Edge> all = edges(node);
+  if (value < all.size() && all[value].value == value)
+    return all[value].child;
+  const Edge *edge = partition_point(all, [&](Edge other) { return other.value < value; });
+  return edge != all.end() && edge->value == value ? edge->child : Empty;
+}
+
+bool Forest::contains(Node node, ArrayRef<uint32_t> point) const {
+  size_t level = point.size();
+  while (level != 0 && node != Empty)
+    node = child(node, point[--level]);
+  meter.spend((point.size() - level) * accessCost);
+  return node != Empty;
+}
+
+std::vector<std::vector<Node>> Forest::layers(Node root) {
+  std::vector<std::vector<Node>> all{{root}};
+  while (all.back().front() > Unit) {
+    DenseSet<Node> isListed;
+    std::vector<Node> next;
+    for (Node node : all.back()) {
+      for (Edge edge : edges(node))
+        if (isListed.insert(edge.child).second)
+          next.push_back(edge.child);
+      spend(2 + edges(node).size());
+    }
+    all.push_back(std::move(next));
+  }
+  std::reverse(all.begin(), all.end());
+  return all;
+}
+
+//===----------------------------------------------------------------------===//
+// Operations
+//===----------------------------------------------------------------------===//
+
+Node Forest::merge(Node a, Node b) {
+  CacheEntry key{a, b, Union};
+  if (!spend(1))
+    return Empty;
+  if (recall(key))
+    return key.result;
+  ArrayRef<Edge> left = edges(a), right = edges(b);
+  size_t start = begin();
+  const Edge *l = left.begin(), *r = right.begin();
+  while (l != left.end() && r != right.end()) {
+    if (l->value != r->value) {
+      pending.push_back(l->value < r->value ? *l++ : *r++);
+      continue;
+    }
+    push(l->value, unite(l->child, r->child));
+    ++l, ++r;
+  }
+  for (const Edge &edge : l != left.end() ? ArrayRef(l, left.end()) : ArrayRef(r, right.end()))
+    pending.push_back(edge);
+  meter.spend(2 * accessCost + 3 * (left.size() + right.size()));
+  ArrayRef<Edge> both = ArrayRef(pending).drop_front(start);
+  Node same = both == left ? a : both == right ? b : Empty;
+  if (same == Empty)
+    return remember(key, finish(start));
+  pending.resize(start);
+  return remember(key, same);
+}
+
+Node Forest::subtract(Node a, Node b) {
+  if (a == Empty || b == Empty)
+    return a;
+  CacheEntry key{a, b, Difference};
+  if (a == b || !spend(1))
+    return Empty;
+  if (recall(key))
+    return key.result;
+  size_t start = begin();
+  for (Edge edge : edges(a))
+    push(edge.value, subtract(edge.child, child(b, edge.value)));
+  meter.spend(2 * accessCost + 8 * edges(a).size());
+  return remember(key, finish(start));
+}
+
+//===----------------------------------------------------------------------===//
+// Caches
+//===----------------------------------------------------------------------===//
+
+Node Forest::remember(CacheEntry key, Node result) {
+  if (meter.isStopped())
+    return Empty;
+  key.result = result;
+  recent[key.hash() & (recent.size() - 1)] = key;
+  if (++recentCount > 2 * recent.size() && recent.size() < 4 * unique.size() &&
+      mayGrow(2 * recent.size() * sizeof(CacheEntry))) {
+    for (const CacheEntry &entry : std::exchange(recent, Table<CacheEntry>(2 * recent.size())))
+      if (entry.node != Empty)
+        recent[entry.hash() & (recent.size() - 1)] = entry;
+    recentCount = 0;
+  }
+  return result;
+}
+
+static void insertEntry(Table<ImageEntry> &table, const ImageEntry &entry) {
+  size_t mask = table.size() - 1, at = entry.hash() & mask;
+  while (table[at].node != Empty)
+    at = (at + 1) & mask;
+  table[at] = entry;
+}
+
+bool Forest::lookUp(ImageEntry &key) const {
+  size_t mask = stored.size() - 1, at = key.hash() & mask;
+  while (stored[at].node != Empty && stored[at].key() != key.key())
+    at = (at + 1) & mask;
+  key.result = stored[at].result;
+  return stored[at].node != Empty;
+}
+
+void Forest::fillStored(size_t slots) {
+  if (mayGrow(slots * sizeof(ImageEntry)))
+    for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(slots)))
+      if (entry.node != Empty)
+        insertEntry(stored, entry);
+}
+
+Node Forest::store(ImageEntry key, Node result) {
+  if (meter.isStopped())
+    return Empty;
+  key.result = result;
+  insertEntry(stored, key);
+  if (5 * ++storedCount > 3 * stored.size())
+    fillStored(2 * stored.size());
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Garbage
+//===----------------------------------------------------------------------===//
+
+void Forest::mark(Node root, std::vector<bool> &isAlive) const {
+  if (isAlive[root])
+    return;
+  isAlive[root] = true;
+  for (Edge edge : edges(root))
+    mark(edge.child, isAlive);
+}
+
+void Forest::collect(ArrayRef<Node> roots) {
+  if (!mayGrow(stored.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
+    return;
+  spend(nodeCount() + storedCount);
+  std::vector<bool> isAlive(records.size());
+  isAlive[Empty] = isAlive[Unit] = true;
+  for (Node root : roots)
+    mark(root, isAlive);
+  auto isAboutLiving = [&](const ImageEntry &entry) {
+    return isAlive[entry.node] && isAlive[entry.base] && isAlive[entry.within];
+  };
+  // A result about a living node is likely to be asked for again, and may have taken very long.
+  for (const ImageEntry &entry : stored)
+    if (isAboutLiving(entry))
+      mark(entry.result, isAlive);
+  storedCount = 0;
+  for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(stored.size())))
+    if (entry.node != Empty && isAboutLiving(entry) && isAlive[entry.result]) {
+      insertEntry(stored, entry);
+      ++storedCount;
+    }
+  std::fill(recent.begin(), recent.end(), CacheEntry());
+
+  std::vector<Table<Edge>> old = std::exchange(arena, {});
+  unused.clear();
+  edgeCount = 0;
+  for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {
+    if (isAlive[node]) {
+      records[node].edges = place(edges(node));
+    } else {
+      records[node] = {};
+      unused.push_back(node);
+    }
+  }
+  old.clear();
+  fillUnique(unique.size());
+  // The distance grows even if little survives, so that no run keeps losing the results that it needs next.
+  nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());
+}
+
+} // namespace tenon::diagram

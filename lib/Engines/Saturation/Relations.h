@@ -1,0 +1,135 @@
+//===- Relations.h - Events, merged level by level ------------------------===//
+//
+// A relation says for each value of its top level where it may go, and which relation then applies to the levels
+// below. Events that begin alike are thus fired in one pass, and events that end alike share the results of the cache.
+// A relation is worked out when it is first needed, so merging costs only what the reachable states ask for.
+//
+// Priority is a guard: the condition that some other event is enabled, which must turn out false on the way down.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_ENGINES_SATURATION_RELATIONS_H
+#define TENON_LIB_ENGINES_SATURATION_RELATIONS_H
+
+#include "Encoding.h"
+
+#include <deque>
+#include <functional>
+
+namespace tenon::diagram {
+
+using RelationId = uint32_t;
+constexpr RelationId Never = 0; ///< It relates nothing.
+constexpr RelationId Same = 1;  ///< It relates each state to itself.
+
+struct Move {
+  uint32_t from, to;
+  RelationId next;
+  friend auto operator<=>(const Move &, const Move &) = default;
+};
+
+/// What a relation does at one level.
+struct Rows {
+  RelationId skip = Never; ///< This applies below each value, which stays.
+  std::vector<Move> moves;
+  std::vector<uint32_t> starts; ///< Of the moves of each value; empty if only few values have moves.
+  /// If it is set, it gives the moves of a value, which stay where they are.
+  std::function<llvm::ArrayRef<Move>(uint32_t value)> learn;
+
+  llvm::ArrayRef<Move> of(uint32_t value) const {
+    const Move *first = moves.data(), *last = first + moves.size();
+    if (!starts.empty())
+      return {first + starts[value], first + starts[value + 1]};
+    if (learn)
+      return learn(value);
+    first = std::partition_point(first, last, [&](const Move &move) { return move.from < value; });
+    return {first, std::find_if(first, last, [&](const Move &move) { return move.from != value; })};
+  }
+};
+
+/// All that saturation has to know of relations.
+class RelationTable {
+public:
+  virtual ~RelationTable() = default;
+
+  uint32_t top(RelationId id) const { return tops[id].level; }
+  /// What it does at its top level. The reference stays valid.
+  const Rows &rows(RelationId id) {
+    if (!tops[id].rows) {
+      Rows &fresh = expanded.emplace_back();
+      expand(id, fresh);
+      tops[id].rows = &fresh;
+    }
+    return *tops[id].rows;
+  }
+  /// It hears of each value before a node with that value meets a relation.
+  virtual void noteValue(uint32_t /*level*/, uint32_t /*value*/) {}
+
+protected:
+  RelationId addRelation(uint32_t level) {
+    tops.push_back({level});
+    return tops.size() - 1;
+  }
+
+private:
+  struct Top {
+    uint32_t level = 0;
+    const Rows *rows = nullptr;
+  };
+  virtual void expand(RelationId id, Rows &rows) = 0;
+
+  std::vector<Top> tops = std::vector<Top>(2);
+  std::deque<Rows> expanded;
+};
+
+/// The relations of a network.
+class Relations final : public RelationTable {
+public:
+  enum class Mode : uint8_t {
+    Forward,
+    Backward,
+    /// Forward, with one path for each pair of states. `skip` does not apply to a value that has a move to itself.
+    Distinct
+  };
+  /// A union of conjunctions. Never and Same are two of them.
+  using Choice = uint32_t;
+
+  /// `levels` has the level of each variable, and `sizes` the number of values of each level from 0 on.
+  Relations(std::vector<uint32_t> levels, std::vector<uint32_t> sizes, Meter &meter);
+
+  Choice choiceOf(const Conjunction &conjunction);
+  /// `singles` come from choiceOf(). It takes time for them, and for the part of `rest` that lies above the lowest.
+  Choice unite(llvm::ArrayRef<Choice> singles, Choice rest = Never);
+  uint32_t topOfChoice(Choice choice) const { return terms[choice].level; }
+
+  /// The steps of `choice` from those states in which the condition `unless` does not hold.
+  RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
+
+private:
+  /// `effect` at `level` and `next` below it, or else `other`. The terms of a choice are sorted, the highest first.
+  struct Term {
+    uint32_t level = 0, number = 0;
+    Choice next = Never, other = Never;
+    const Effect *effect = nullptr;
+    bool hasSame = false;
+  };
+  struct Head {
+    Choice choice = Never, unless = Never;
+    Mode mode = Mode::Forward;
+  };
+  Choice intern(Term term);
+  std::vector<Move> split(Choice &choice, uint32_t level) const;
+  std::vector<Choice> guardsBelow(Choice unless, uint32_t level);
+  void expand(RelationId id, Rows &rows) override;
+
+  std::vector<uint32_t> levels, sizes;
+  Meter &meter;
+  std::vector<Term> terms;
+  std::vector<Head> heads;
+  llvm::DenseMap<std::tuple<uint32_t, uint32_t, Choice, Choice>, Choice> termNumbers;
+  llvm::DenseMap<std::tuple<Choice, Choice, uint8_t>, RelationId> headNumbers;
+};
+
+} // namespace tenon::diagram
+
+#endif // TENON_LIB_ENGINES_SATURATION_RELATIONS_H

@@ -1,0 +1,170 @@
+//===- SaturationEngine.cpp - Saturation as an engine ---------------------===//
+
+#include "tenon/Engines/Saturation/SaturationEngine.h"
+
+#include "Reachable.h"
+
+#include "tenon/Check/Certify/CertifyCommands.h"
+#include "tenon/Check/Goals/ProgramWalks.h"
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Engines/Saturation/Saturation.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The checker asks for each verdict that holds, and one check covers them all.
+template <typename Check> static auto checkedOnce(Check check) {
+  return [check = std::move(check), result = std::optional<bool>()](const Budget &budget) mutable {
+    return result ? result : result = check(budget);
+  };
+}
+
+/// Whoever names this method wants its counts, while the schedule wants only the verdict.
+static Work countingWorkOf(const Task &task) {
+  return task.method.engine ? 1000 * WorkPerMillisecond : 0;
+}
+
+static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, const Task &task,
+                                  const Budget &budget) {
+  StateDiagram set;
+  SafetySearch search = saturateSafety(network, {aim.wantError, aim.wantDeadlock, aim.stopAtFirst}, budget,
+                                       {task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)});
+  std::vector<ReplayOutcome> absent;
+  if (aim.wantError && !search.error)
+    absent.push_back(ReplayOutcome::Error);
+  if (aim.wantDeadlock && !search.deadlock)
+    absent.push_back(ReplayOutcome::Deadlock);
+  Budget::Limit limit = search.limit;
+  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
+  if (!set.levels.empty())
+    finding.certificate = checkedOnce([network, set = std::move(set), absent](const Budget &limits) {
+      return certifyInvariant(network, set, absent, limits);
+    });
+  return finding;
+}
+
+static Finding progressBySaturation(ProgressAim aim, const Task &task, const Budget &budget) {
+  StateDiagram set;
+  ProgressSearch search = saturateProgress(*task.network, aim, budget, {task.maxStates, task.certify ? &set : nullptr});
+  std::vector<ProgressRequirement> met;
+  for (auto [requirement, violations] : zip(aim, search.violations))
+    if (violations.count == 0)
+      met.push_back(requirement);
+  Budget::Limit limit = search.limit;
+  Finding finding{.found = std::move(search), .limit = limit, .isRough = true};
+  if (!set.levels.empty())
+    finding.certificate = checkedOnce([network = *task.network, set = std::move(set), met](const Budget &limits) {
+      return certifyProgress(network, set, met, limits);
+    });
+  return finding;
+}
+
+static std::string whyNoCommands(const Task &task) {
+  const ProgramSystem &system = *task.programs;
+  auto count = static_cast<VariableId>(system.variables.size());
+  if (system.components.size() + RowLayout(system.variables).offset(count) >= MaxSaturatedComponents)
+    return "the system has " + std::to_string(MaxSaturatedComponents) + " components and numbers or more";
+  return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
+}
+
+static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task, bool isNamed, const Budget &budget) {
+  constexpr Work Trial = 1000 * WorkPerMillisecond;
+  const ProgramSystem &system = *task.programs;
+  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
+  bool isUnlimited = isNamed && task.question && !task.question->aim;
+  StateDiagram set;
+  SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
+  // Without ranges there may be no end, and then the other engines must get their chance.
+  bool isOnTrial = isNamed && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
+  diagram::Meter meter(budget, isOnTrial ? Trial : diagram::mostWork(options));
+  auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !isNamed}, !isDeadlock,
+                                                  [&](Work work) { return meter.spend(work); });
+  CommandSearch search =
+      commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
+  if (!search.run && (search.hasOverflowed || (isOnTrial && search.limit == Budget::Limit::States)))
+    return problem(whyNoNetwork(task));
+  Answer result;
+  result.method = "saturation";
+  result.statistics = search.statistics;
+  result.searched = search.statistics.states != 0;
+  Finding finding{.found = {}, .limit = search.limit};
+  if (search.run) {
+    // Who has found a fault has won, so shortening its run is no part of a turn.
+    Budget shortening;
+    shortening.inherit(task.lowering && !isNamed ? task.lowering->theBudget() : budget);
+    search.run = shortenRun(system, isDeadlock, std::move(*search.run), shortening);
+    if (!replays(*search.run, isDeadlock))
+      return engine.wrongTrace();
+    result.verdict = Verdict::Violated;
+    result.counterexample = runOf(system, *search.run);
+    if (task.certify)
+      result.certified = true;
+  } else if (search.limit != Budget::Limit::None) {
+    result.reason = budget.describe(search.limit);
+  } else {
+    result.verdict = Verdict::Holds;
+    if (isDeadlock)
+      result.reachesError = search.reachesError;
+    result.reason = search.reachesError ? EndsInError : "";
+    if (task.certify)
+      finding.certificate = [commands, set = std::move(set), isDeadlock](const Budget &limits) {
+        return certifyCommands(*commands, set, isDeadlock, limits);
+      };
+  }
+  finding.found = std::move(result);
+  return finding;
+}
+
+namespace {
+
+class SaturationEngine : public Engine {
+public:
+  SaturationEngine() : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network) {}
+
+  bool alsoReadsPrograms() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (task.programs && !task.network)
+      return whyNoCommands(task);
+    if (!task.network)
+      return whyNoNetwork(task);
+    if (task.network->components.size() >= MaxSaturatedComponents)
+      return "the system has " + std::to_string(MaxSaturatedComponents) + " components or more";
+    const auto *formula = std::get_if<FormulaAim>(&task.aim);
+    return task.network->observer || (formula && !formula->monitor) ? "the formula is about infinite runs" : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!task.network)
+      return faultOfPrograms(*this, task, task.method.engine == this, budget);
+    if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
+      return safetyBySaturation(*task.network, *aim, task, budget);
+    if (const auto *aim = std::get_if<ProgressAim>(&task.aim))
+      return progressBySaturation(*aim, task, budget);
+    Finding finding;
+    Expected<AcceptanceSearch> search =
+        searchBadPrefix(*task.network, *std::get<FormulaAim>(task.aim).monitor, [&](const Network &watched) {
+          finding = safetyBySaturation(watched, {}, task, budget);
+          return std::get<SafetySearch>(finding.found);
+        });
+    if (!search)
+      return search.takeError();
+    if (search->reachesError)
+      return problem("the system can reach ERROR");
+    // The set says nothing of whether the monitor is the formula's.
+    return Finding{.found = std::move(*search), .limit = finding.limit, .isRough = true};
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> saturationEngine() {
+  return std::make_unique<SaturationEngine>();
+}
+
+} // namespace tenon

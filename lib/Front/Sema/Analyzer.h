@@ -1,0 +1,265 @@
+//===- Analyzer.h - The state of one semantic analysis --------------------===//
+//
+// One class, many files: names and definitions (Sema.cpp), expressions and labels
+// (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
+// traces (ResolveProperties.cpp), channels, components and observers
+// (ResolveComponents.cpp), shared variables (SharedVariables.cpp), invariants and targets (Conditions.cpp),
+// goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components, observers and systems
+// work on it.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_ANALYZER_H
+#define TENON_LIB_FRONT_SEMA_ANALYZER_H
+
+#include "DataSyntax.h"
+#include "Scope.h"
+#include "SharedVariables.h"
+
+#include "tenon/Front/Sema/Sema.h"
+#include "tenon/Support/NameSuggestion.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/EquivalenceClasses.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace tenon {
+
+class DataTyper;
+struct IndexDomain;
+
+/// A formula, progress test or fluent with quantifiers or sets may be expanded to this many instances.
+inline constexpr size_t MaxInstances = size_t(1) << 20;
+
+/// The processes that the language itself defines.
+inline constexpr std::array<llvm::StringRef, 3> ReservedNames = {"STOP", "END", "ERROR"};
+inline bool isReserved(llvm::StringRef name) {
+  return llvm::is_contained(ReservedNames, name);
+}
+
+class Analyzer {
+  friend class AutomatonElaborator;
+  friend class ComponentElaborator;
+  friend class ConstantNames;
+  friend class ObserverElaborator;
+  friend class SystemFlattener;
+
+public:
+  Analyzer(const SemaOptions &options, DiagnosticEngine &diagnostics)
+      : options(options), diagnostics(diagnostics), model(std::make_unique<Model>(options.labels)),
+        evaluator(*model->labels, diagnostics, options.language) {}
+
+  std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
+  bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
+                      std::vector<LabelId> &labels);
+
+private:
+  /// A constant, range, set or record. It is visible to definitions of a higher order only.
+  struct Entry {
+    llvm::SMRange range;
+    size_t order = 0;
+    bool valid = false; ///< Evaluated without problems.
+    Value constant;
+    int32_t low = 0, high = 0;
+    llvm::ArrayRef<LabelId> labels;
+    mutable std::shared_ptr<const NamedType> type; ///< Of a record, or of a set once it is used as a type.
+  };
+  using Table = llvm::StringMap<Entry>;
+
+  // Sema.cpp
+  void collect(const ast::Definition &definition);
+  void declareUnique(llvm::StringMap<llvm::SMRange> &table, const ast::Identifier &name, llvm::StringRef what);
+  void define(const ast::Definition &definition);
+  void defineConst(const ast::ConstDefinition &definition);
+  void defineRange(const ast::RangeDefinition &definition);
+  void defineSet(const ast::SetDefinition &definition);
+  bool expandSet(const ast::LabelSet &set, llvm::StringRef note, std::vector<LabelId> &labels);
+  void defineImport(const ast::ImportDefinition &definition);
+  void defineMenu(const ast::MenuDefinition &definition);
+  void checkOverrides();
+  void copyValues(NamedValues &values) const;
+  void keepSource(std::vector<const ast::Definition *> definitions);
+  std::optional<Value> overrideValue(llvm::StringRef name, llvm::SMRange where);
+  std::vector<ParameterModel> resolveParameters(llvm::ArrayRef<ast::Parameter> parameters);
+  const Entry *lookup(const Table &table, llvm::StringRef name) const;
+  Name nameOf(const ast::Identifier &identifier);
+
+  // ResolveLabels.cpp
+  const Expression *resolve(const ast::Expr &expr);
+  const Expression *refuseData(const ast::Expr &expr, llvm::StringRef what, llvm::SMRange where = {});
+  const Expression *resolveName(const ast::NameExpr &expr);
+  const Expression *constantExpression(const Value &value, llvm::SMRange range);
+  IndexPattern resolve(const ast::IndexSpec &index);
+  void resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern);
+  llvm::ArrayRef<IndexPattern> resolveIndices(llvm::ArrayRef<ast::IndexSpec> indices);
+  Slot declareVariable(const ast::Identifier &variable);
+  const LabelPattern *resolve(const ast::LabelElement &label);
+  const SetPattern *resolve(const ast::LabelSet &set);
+  llvm::ArrayRef<const RelabelPattern *> resolve(llvm::ArrayRef<const ast::RelabelClause *> clauses);
+  std::optional<HidingPattern> resolve(const std::optional<ast::HidingClause> &hiding);
+  enum class UpperUse { Value, Values }; ///< A number or label, or what a variable ranges over.
+  void reportUndefinedUpper(llvm::StringRef name, llvm::SMRange range, UpperUse use);
+  bool hasNoVariables() const { return !whyNoVariables.empty(); }
+  void reportUndefinedVariable(llvm::StringRef name, llvm::SMRange range);
+
+  // ResolveProcesses.cpp
+  void defineProcess(const ast::ProcessDefinition &definition);
+  void declareLocals(const ast::ProcessDefinition &definition, ProcessModel &process);
+  const BodyModel *resolve(const ast::ProcessBody &body, const ProcessModel &process);
+  const BodyModel *resolveReference(const ast::ReferenceBody &body, const ProcessModel &process);
+  void reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process);
+  void resolveTarget(const ast::ReferenceBody &body, const ProcessModel &process, BodyModel &reference);
+  const AlternativeModel *resolve(const ast::Alternative &alternative, const ProcessModel &process);
+  void defineComposite(const ast::CompositeDefinition &definition);
+  const CompositeBodyModel *resolve(const ast::CompositeBody &body);
+  void resolveDecoration(const ast::Decoration &decoration, CompositeBodyModel &body);
+  bool resolveInstance(const ast::CompositeInstance &instance, CompositeBodyModel &body);
+  llvm::ArrayRef<const Expression *> resolveArguments(const ast::Identifier &name,
+                                                      llvm::ArrayRef<const ast::Expr *> arguments,
+                                                      size_t parameterCount, llvm::SMRange declaration);
+
+  // ResolveProperties.cpp
+  void defineProgress(const ast::ProgressDefinition &definition);
+  /// Notes what the names of a condition stand for in the present scope, and reports unknown ones.
+  UnboundConstraint unboundConstraint(const ast::Expr &e);
+  void defineFluent(const ast::FluentDefinition &definition);
+  void defineFormula(const ast::FormulaDefinition &definition);
+  const FormulaDeclaration *declarationOf(const ast::FormulaDefinition &definition);
+  const FormulaPattern *resolve(const ast::FormulaNode &formula);
+  const FormulaPattern *resolveFormulaName(const ast::NameFormula &formula);
+  bool forEachInstance(const ast::Identifier &name, llvm::ArrayRef<ast::IndexSpec> indices,
+                       llvm::function_ref<bool(llvm::StringRef instance)> each);
+  bool expandLabels(const ast::LabelElement &label, llvm::StringRef note, std::vector<LabelId> &labels);
+
+  // ResolveComponents.cpp
+  void elaborateData(llvm::ArrayRef<const ast::Definition *> definitions);
+  void defineChannel(const ast::ChannelDefinition &definition);
+  void addChannel(LabelId label, const DataType &type, llvm::SMRange range);
+  void defineRecord(const ast::StructDefinition &definition);
+  void declareOperation(const ast::FunctionStatement &operation);
+  /// False, with an error, if the label is what a channel or operation does with one of its values.
+  bool checkNoValue(LabelId label, llvm::SMRange range);
+  void withConstants(llvm::function_ref<void(DataTyper &)> use);
+  std::optional<DataType> arrayOf(std::optional<DataType> element, llvm::ArrayRef<const ast::Expr *> sizes,
+                                  DataTyper &typer);
+  /// As DataNames::member(), for constants, parameters and index variables.
+  std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
+  bool isInSomeSet(llvm::StringRef name) const;
+  bool isInLibrary(llvm::SMRange place) const;
+  void defineComponent(const ast::ComponentDefinition &definition);
+  void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
+  const ComponentModel *componentInstance(const Name &name, llvm::ArrayRef<Value> arguments);
+  void elaborateObserver(const ast::ProcessDefinition &definition);
+  void flattenSystems();
+  void flattenComposites();
+  void warnUnusedChannels();
+  bool hasComponents(llvm::StringRef composite);
+  bool hasComponents(const CompositeBodyModel &body);
+  std::optional<DataType> resolveType(const ast::TypeName &type, DataTyper &typer);
+  std::optional<DataType> resolveRange(const ast::TypeName &type, DataTyper &typer);
+  std::optional<DataType> resolveNamedType(const ast::TypeName &type);
+  /// As DataNames::domain().
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
+  /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
+  DataExprRef constantNamed(const ast::Identifier &name, bool &found);
+  bool isObserver(const ast::ProcessDefinition &definition) const {
+    return definition.modifiers.observer ||
+           (definition.modifiers.property &&
+            hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
+  }
+  bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
+
+  // SharedVariables.cpp
+  void collectShared(const ast::SharedDefinition &definition);
+  void defineShared(const ast::SharedDefinition &definition);
+  bool checkSharedName(const ast::Identifier &name);
+  /// Whether the name means a shared variable, unless a component or a quantifier has one of its own.
+  bool isShared(llvm::StringRef name) const {
+    Slot slot;
+    return shared->contains(name) && !scope.find(name, slot);
+  }
+
+  // ResolveSpecs.cpp
+
+  void defineMacro(const ast::MacroDefinition &definition);
+  const Expression *resolveCall(const ast::CallExpr &call);
+  void defineSpec(const ast::SpecDefinition &definition);
+  void checkSpecCondition(const Name &name);
+  void resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite);
+
+  // Conditions.cpp
+  void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  void defineInvariant(const ast::InvariantDefinition &definition);
+  /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
+  bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
+  bool expandTarget(const ast::GoalDefinition &definition, llvm::SetVector<uint32_t> &wanted,
+                    std::vector<LabelId> &labels);
+  void reportNoTarget(const ast::Identifier &name, llvm::StringRef system);
+  /// Reports the invariants and the fluents in brackets that are used where their variables are not.
+  void checkConditions();
+  void checkConditionsOf(const Goal &goal);
+  void refuseConditionsIn(const Name &name, llvm::StringRef what);
+
+  // ResolveGoals.cpp
+  void defineGoal(const ast::GoalDefinition &definition);
+  void reportUndefinedProcess(const ast::Identifier &name);
+  void checkModifiers(const ast::GoalDefinition &definition);
+  bool checkSystemName(const ast::Identifier &name);
+  bool checkPropertyName(const ast::Identifier &name);
+  bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);
+  void checkObserverLabels(const BoundObserver &observer, const SystemModel &system, llvm::SMRange goal);
+
+  const SemaOptions &options;
+  DiagnosticEngine &diagnostics;
+  std::unique_ptr<Model> model;
+  Evaluator evaluator;
+
+  Table constants, ranges, sets, records;
+  llvm::StringMap<const ast::FunctionStatement *> functions;                           ///< Those outside of components.
+  std::shared_ptr<SharedDeclarations> shared = std::make_shared<SharedDeclarations>(); ///< Conditions keep it.
+  struct Signature {
+    llvm::SMRange range;
+    std::shared_ptr<const MessageType> message; ///< Null after an error.
+  };
+  llvm::StringMap<Signature> operations;
+  llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Into Model::channels.
+  std::vector<unsigned> libraryBuffers;
+  llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, macroNames;
+  struct Macro {
+    const Expression *body;
+    size_t formals;
+    Slot slots;
+    uint64_t cost; ///< The length of its text with all calls written out.
+  };
+  llvm::StringMap<Macro> macros; ///< Those defined so far.
+  uint64_t callCost = 0;         ///< Of the calls in the macro at work.
+  llvm::StringMap<const ast::ProcessDefinition *> processes;
+  llvm::StringMap<const ast::ImportDefinition *> imports;
+  llvm::StringMap<const ast::CompositeDefinition *> composites;
+  llvm::StringMap<const ast::FluentDefinition *> fluents;
+  llvm::StringMap<const ast::FormulaDefinition *> formulas;
+  llvm::StringMap<const ast::InvariantDefinition *> invariants;
+  llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
+  llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
+  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
+  llvm::StringMap<bool> compositeHasComponents;
+  llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
+  llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
+  llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
+  llvm::StringSet<> usedOverrides;
+  llvm::StringSet<> propertyNames; ///< The processes that are properties.
+
+  size_t order = 0; ///< Of the definition at work.
+  Scope scope;
+  Environment environment;               ///< Values of the scope's variables where they are known (formulas).
+  llvm::StringRef whyNoVariables;        ///< A note, where no variable can be used: in a `set` definition.
+  llvm::StringMap<uint32_t> localGroups; ///< Of the process at work, by name.
+  llvm::EquivalenceClasses<llvm::StringRef> joinedProcesses; ///< Those that an error has proposed to make one.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_ANALYZER_H

@@ -1,0 +1,328 @@
+//===- Conditions.cpp - Invariants and targets ----------------------------===//
+
+#include "tenon/Front/Sema/Conditions.h"
+
+#include "Analyzer.h"
+#include "DataTyper.h"
+#include "ObserverElaborator.h"
+#include "SharedVariables.h"
+
+#include "tenon/Front/Sema/FormulaExpander.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Binding
+//===----------------------------------------------------------------------===//
+
+std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observer, const SystemModel &system,
+                                                    DiagnosticEngine &diagnostics) {
+  auto bound = std::make_shared<BoundObserver>();
+  bound->name = observer.name;
+  bound->range = observer.range;
+  ObserverState &state = bound->states.emplace_back();
+  state.name = "Start";
+  state.range = observer.range;
+  for (const auto &unbound : observer.conditions) {
+    DataExprRef condition = bindCondition(*unbound, system, diagnostics);
+    if (!condition)
+      return nullptr;
+    ObserverTransition &step = state.transitions.emplace_back();
+    step.constraint = observer.isInvariant ? DataTyper::negation(condition) : condition;
+    step.range = unbound->expression->range;
+    step.target = ErrorTarget;
+  }
+  return bound;
+}
+
+static bool readsVariable(const DataExpr &e) {
+  return e.op == DataOp::Variable || e.op == DataOp::Element || any_of(make_pointee_range(e.operands), readsVariable);
+}
+
+/// A shared variable that a system does not use has its initial value there, but it is not one of its variables.
+static bool fits(const ObserverModel &invariant, const SystemModel &system, DiagnosticEngine &diagnostics) {
+  const UnboundConstraint &condition = *invariant.conditions.front();
+  DataExprRef bound = bindCondition(condition, system, diagnostics);
+  StringSet<> used;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (leaf.component)
+      for (const VariableModel &variable : leaf.component->shared)
+        used.insert(declaredNameOf(variable));
+  const ast::Expr *unused = nullptr;
+  bool usesOne = anyPart(*condition.expression, [&](const ast::Expr &part) {
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    const auto *plain = dyn_cast<ast::NameExpr>(&part);
+    StringRef name = path ? path->root.name : plain ? plain->name : "";
+    if (!unused && condition.shared->contains(name))
+      unused = &part;
+    return used.contains(name);
+  });
+  if (!bound || usesOne || !unused || readsVariable(*bound))
+    return bound != nullptr;
+  diagnostics.error(unused->range, "no component of '" + system.name + "' uses this shared variable");
+  return false;
+}
+
+std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &model, const SourceMgr &sources) {
+  std::vector<const ObserverModel *> fitting;
+  for (const ObserverModel &observer : model.observers)
+    if (DiagnosticEngine unheard(sources);
+        observer.isInvariant && model.hasData(system) && fits(observer, *model.findSystem(system), unheard))
+      fitting.push_back(&observer);
+  return fitting;
+}
+
+/// How many paths of a condition begin as the name of a leaf does.
+static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
+  size_t count = 0;
+  anyPart(condition, [&](const ast::Expr &part) {
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    count += path && any_of(system.leaves, [&](const SystemLeaf &leaf) {
+               return leaf.name.substr(0, leaf.name.find_first_of(".[")) == path->root.name;
+             });
+    return false;
+  });
+  return count;
+}
+
+bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, const Model &model,
+                  DiagnosticEngine &diagnostics) {
+  std::vector<Diagnostic> nearest;
+  size_t mostOwners = 0, composites = 0;
+  for (StringRef name : systems) {
+    const SystemModel *system = model.findSystem(name);
+    if (!system)
+      continue;
+    DiagnosticEngine own(diagnostics.sourceManager());
+    if (fits(invariant, *system, own))
+      return true;
+    composites += !system->isAlone;
+    if (size_t owners = ownersIn(*system, *invariant.conditions.front()->expression); owners >= mostOwners) {
+      mostOwners = owners;
+      nearest = own.takeSince(0);
+    }
+  }
+  if (nearest.empty())
+    diagnostics.error(invariant.range, "no system that is checked has variables for '" + invariant.name + "'")
+        .note("an invariant is about the variables of components; `assert " + invariant.name +
+              " = [](…)` says the same of fluents and actions");
+  else if (composites > 1)
+    nearest.front().note(invariant.range, "no other system that is checked fits this invariant either");
+  for (const Diagnostic &error : nearest)
+    diagnostics.add(error);
+  return false;
+}
+
+//===----------------------------------------------------------------------===//
+// Definitions
+//===----------------------------------------------------------------------===//
+
+/// They come after the components, which make sets into enumerations.
+void Analyzer::defineConditions(ArrayRef<const ast::Definition *> definitions) {
+  order = 0;
+  for (const ast::Definition *definition : definitions) {
+    ++order;
+    scope = Scope();
+    environment.clear();
+    if (const auto *fluent = dyn_cast<ast::FluentDefinition>(definition); fluent && fluent->condition)
+      defineFluent(*fluent);
+    if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(definition))
+      defineInvariant(*invariant);
+  }
+  model->indexNames();
+}
+
+void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
+  StringRef name = definition.name.name;
+  if (invariants.lookup(name) != &definition)
+    return;
+  SMRange other = progressNames.lookup(name);
+  if (const ast::Definition *formula = formulas.lookup(name))
+    other = formula->name.range;
+  if (const ast::Definition *composite = composites.lookup(name))
+    other = composite->name.range;
+  if (isDefinedProcess(name, other) || other.isValid()) {
+    diagnostics.error(definition.name.range, "'" + name + "' is the name of a process or property already")
+        .note(other, "it is defined here");
+    return;
+  }
+  unsigned errors = diagnostics.errorCount();
+  auto condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition));
+  if (diagnostics.errorCount() == errors)
+    model->observers.push_back({name.str(), definition.name.range, false, nullptr, {condition}, /*isInvariant=*/true});
+}
+
+/// The text of a target on one line.
+static std::string targetName(SMRange range, bool isCondition) {
+  StringRef text(range.Start.getPointer(), range.End.getPointer() - range.Start.getPointer());
+  SmallVector<StringRef, 8> words;
+  for (StringRef line : split(text, '\n'))
+    SplitString(line.split("//").first, words);
+  return (TargetPrefix + (isCondition ? "[" : "") + join(words, " ") + (isCondition ? "]" : "")).str();
+}
+
+static void collectAtoms(const TemporalFormula &formula, SetVector<uint32_t> &fluents, std::vector<LabelId> &labels) {
+  if (formula.op == TemporalFormula::Op::Fluent)
+    fluents.insert(formula.fluent);
+  append_range(labels, formula.labels);
+  for (const TemporalFormulaRef &operand : {formula.lhs, formula.rhs})
+    if (operand)
+      collectAtoms(*operand, fluents, labels);
+}
+
+void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
+  Diagnostic &error =
+      diagnostics.error(name.range, "no fluent or set named '" + name.name + "'" +
+                                        suggestion(diagnostics, name.name, fluents.keys(), sets.keys()));
+  if (name.name == "ERROR")
+    error.note("to see a run to ERROR, write `check errorfree " + system + " expect violated;`");
+  else if (name.name == "STOP")
+    error.note("to see a run that stops, write `check deadlockfree " + system + " expect violated;`");
+  else if (invariants.contains(name.name) || formulas.contains(name.name))
+    error.note("'" + name.name + "' is a property, which is checked by `check " + system + " satisfies " + name.name +
+               ";`");
+  else
+    error.note("`reaches` takes an action, a fluent, or a condition on variables in brackets: `[Client.x == 1]`");
+}
+
+/// Returns false after an error.
+bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uint32_t> &wanted,
+                            std::vector<LabelId> &labels) {
+  const auto *name = dyn_cast<ast::NameFormula>(definition.target);
+  if (name && !fluents.contains(name->name.name)) {
+    const Entry *set = name->indices.empty() ? lookup(sets, name->name.name) : nullptr;
+    if (set)
+      append_range(labels, set->labels);
+    else
+      reportNoTarget(name->name, definition.subject.name);
+    return set != nullptr;
+  }
+  unsigned errors = diagnostics.errorCount();
+  FormulaDeclaration declaration;
+  declaration.formula = resolve(*definition.target);
+  declaration.slotCount = scope.slotCount();
+  declaration.isValid = diagnostics.errorCount() == errors;
+  TemporalFormulaRef formula = FormulaExpander(*model, evaluator).expand(declaration, {});
+  if (formula)
+    collectAtoms(*formula, wanted, labels);
+  return formula != nullptr;
+}
+
+bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
+  scope = Scope();
+  environment.clear();
+  SMRange range = definition.condition ? definition.condition->range : definition.target->range;
+  std::string name = targetName(range, definition.condition != nullptr);
+  ArrayRef<char> kept = model->copy(ArrayRef(name.data(), name.size()));
+  goal.property = {{kept.data(), kept.size()}, range};
+  ObserverModel observer{name, range, false, nullptr};
+  SetVector<uint32_t> wanted;
+  std::vector<LabelId> labels;
+  unsigned errors = diagnostics.errorCount();
+  if (definition.condition)
+    observer.conditions = {std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition))};
+  if (definition.condition ? diagnostics.errorCount() != errors : !expandTarget(definition, wanted, labels))
+    return false;
+  // A fluent of actions is true from the beginning, or else first after an action that starts it.
+  auto *body = model->create<BodyModel>();
+  for (uint32_t number : wanted) {
+    const Fluent &fluent = model->fluents[number];
+    if (fluent.condition)
+      observer.conditions.push_back(fluent.condition);
+    append_range(labels, fluent.starting);
+    if (fluent.initially)
+      body->target = BodyModel::Target::Error;
+  }
+  if (!observer.conditions.empty()) {
+    model->observers.push_back(std::move(observer));
+    return true;
+  }
+  auto *forbidden = model->create<SetPattern>();
+  if (body->target != BodyModel::Target::Error)
+    forbidden->constant = model->copy(SetVector<LabelId>(labels.begin(), labels.end()).getArrayRef());
+  forbidden->range = body->range = range;
+  ProcessModel &process = model->processes.emplace_back();
+  process.name = goal.property;
+  process.modifiers.property = true;
+  process.locals = {{goal.property, 0, false, {}, body}};
+  process.groups = {{0}};
+  process.extension = forbidden;
+  return true;
+}
+
+//===----------------------------------------------------------------------===//
+// Uses
+//===----------------------------------------------------------------------===//
+
+static std::vector<const Fluent *> fluentsOverVariables(const TemporalFormula &formula, const Model &model) {
+  SetVector<uint32_t> numbers;
+  std::vector<LabelId> labels;
+  collectAtoms(formula, numbers, labels);
+  std::vector<const Fluent *> found;
+  for (uint32_t number : numbers)
+    if (model.fluents[number].condition)
+      found.push_back(&model.fluents[number]);
+  return found;
+}
+
+/// A process cannot look at variables, so what becomes one has fluents of actions only.
+void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
+  const ast::FluentDefinition *fluent = fluents.lookup(name.text);
+  if (const AssertionModel *formula = model->findAssertion(name.text)) {
+    std::vector<const Fluent *> found = fluentsOverVariables(*formula->formula, *model);
+    fluent = found.empty() ? nullptr : fluents.lookup(StringRef(found.front()->name).split('.').first);
+  }
+  if (fluent && fluent->condition)
+    diagnostics
+        .error(name.range, what + " sees only actions, but the fluent '" + fluent->name.name + "' is about variables")
+        .note(fluent->name.range,
+              "define it by actions, as in `<enter, leave>`; only an `assert` and `reaches` can use "
+              "a fluent in brackets");
+}
+
+void Analyzer::checkConditionsOf(const Goal &goal) {
+  const AssertionModel *formula = model->findAssertion(goal.property.text);
+  const Name &name = goal.kind == Goal::Kind::Repair ? goal.system : goal.subject;
+  if (!formula || formula->constraint || goal.kind == Goal::Kind::Interface)
+    return;
+  for (const Fluent *fluent : fluentsOverVariables(*formula->formula, *model)) {
+    size_t mark = diagnostics.all().size();
+    const SystemModel *system = model->findSystem(name.text);
+    if (!system)
+      diagnostics.error(fluent->condition->expression->range, "'" + name.text + "' has no variables");
+    else if (bindCondition(*fluent->condition, *system, diagnostics))
+      continue;
+    for (Diagnostic &error : diagnostics.takeSince(mark))
+      diagnostics.add(error.note(goal.range, "this goal asks it of '" + name.text + "'"));
+    return;
+  }
+}
+
+void Analyzer::checkConditions() {
+  if (invariants.empty() && none_of(model->fluents, [](const Fluent &fluent) { return fluent.condition != nullptr; }))
+    return;
+  for (const AssertionModel &formula : model->assertions)
+    if (formula.constraint)
+      refuseConditionsIn(formula.name, formula.property ? "`ltl_property`" : "`constraint`");
+  for (const SpecModel &spec : model->specs)
+    for (const Name &name : concat<const Name>(spec.safety, spec.assumptions, spec.liveness, spec.failures, spec.buchi))
+      refuseConditionsIn(name, "`controllerSpec`");
+  for (const Goal &goal : model->goals)
+    checkConditionsOf(goal);
+  if (diagnostics.hasErrors())
+    return;
+  std::vector<StringRef> systems;
+  for (const SystemModel &system : model->systems)
+    if (!system.name.empty())
+      systems.emplace_back(system.name);
+  for (const ObserverModel &observer : model->observers)
+    if (observer.isInvariant)
+      checkFitsAny(observer, systems, *model, diagnostics);
+}
+
+} // namespace tenon

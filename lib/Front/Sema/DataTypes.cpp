@@ -1,0 +1,189 @@
+//===- DataTypes.cpp - Types and values of data ---------------------------===//
+
+#include "tenon/Front/Sema/ComponentModel.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/raw_ostream.h"
+
+namespace tenon {
+
+bool operator==(const DataType &a, const DataType &b) {
+  return a.kind == b.kind && a.size == b.size && a.innerSizes == b.innerSizes && a.named == b.named &&
+         (a.kind != DataType::Kind::Bits || a.width == b.width) &&
+         (a.kind != DataType::Kind::Range || (a.low == b.low && a.high == b.high));
+}
+
+Sort sortOf(const DataType &type) {
+  Sort sort;
+  switch (type.kind) {
+  case DataType::Kind::Int:
+  case DataType::Kind::Range:
+  case DataType::Kind::Enum:
+    sort = Sort::integer();
+    break;
+  case DataType::Kind::Record:
+    llvm_unreachable("Sema has taken records apart");
+  case DataType::Kind::Real:
+    sort = Sort::real();
+    break;
+  case DataType::Kind::Bool:
+    sort = Sort::boolean();
+    break;
+  case DataType::Kind::Bits:
+    sort = Sort::bits(type.width);
+    break;
+  }
+  return type.isArray() ? Sort::array(sort, type.size) : sort;
+}
+
+std::optional<TermOp> termOpOf(DataOp op) {
+  static constexpr std::pair<DataOp, TermOp> Same[] = {{DataOp::IntToReal, TermOp::IntToReal},
+                                                       {DataOp::IntToBits, TermOp::IntToBits},
+                                                       {DataOp::BitsToInt, TermOp::BitsToInt},
+                                                       {DataOp::Negate, TermOp::Negate},
+                                                       {DataOp::Not, TermOp::Not},
+                                                       {DataOp::Complement, TermOp::BitNot},
+                                                       {DataOp::Or, TermOp::Or},
+                                                       {DataOp::And, TermOp::And},
+                                                       {DataOp::BitOr, TermOp::BitOr},
+                                                       {DataOp::BitXor, TermOp::BitXor},
+                                                       {DataOp::BitAnd, TermOp::BitAnd},
+                                                       {DataOp::Equal, TermOp::Equal},
+                                                       {DataOp::Less, TermOp::Less},
+                                                       {DataOp::LessEqual, TermOp::LessEqual},
+                                                       {DataOp::ShiftLeft, TermOp::ShiftLeft},
+                                                       {DataOp::ShiftRight, TermOp::ShiftRight},
+                                                       {DataOp::Add, TermOp::Add},
+                                                       {DataOp::Multiply, TermOp::Multiply},
+                                                       {DataOp::Divide, TermOp::Divide},
+                                                       {DataOp::Remainder, TermOp::Remainder}};
+  const auto *found = llvm::find_if(Same, [&](const auto &pair) { return pair.first == op; });
+  return found == std::end(Same) ? std::nullopt : std::optional(found->second);
+}
+
+DataType DataType::element() const {
+  DataType result = *this;
+  result.size = innerSizes.empty() ? 0 : innerSizes.front();
+  if (!innerSizes.empty())
+    result.innerSizes.erase(result.innerSizes.begin());
+  return result;
+}
+
+DataType DataType::arrayOf(uint32_t length) const {
+  DataType result = *this;
+  if (isArray())
+    result.innerSizes.insert(result.innerSizes.begin(), size);
+  result.size = length;
+  return result;
+}
+
+std::vector<DataType> DataType::scalars() const {
+  if (!isArray() && kind != Kind::Record)
+    return {*this};
+  std::vector<DataType> all;
+  for (const DataType &part : isArray() ? std::vector(size, element()) : named->types)
+    llvm::append_range(all, part.scalars());
+  return all;
+}
+
+std::optional<uint32_t> NamedType::find(llvm::StringRef member) const {
+  auto found = llvm::find(members, member);
+  return found == members.end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members.begin()));
+}
+
+std::optional<std::vector<int64_t>> ChannelModel::valuesNamed(llvm::StringRef suffix) const {
+  static const NamedType Truth{"bool", {"false", "true"}, {}};
+  llvm::SmallVector<llvm::StringRef, 4> parts;
+  suffix.split(parts, '.');
+  if (parts.size() != (message ? message->scalars.size() : std::max(type.size, 1U)))
+    return std::nullopt;
+  std::vector<int64_t> values;
+  for (auto [i, part] : llvm::enumerate(parts)) {
+    const DataType &scalar = message ? message->scalars[i] : type;
+    const NamedType *names = scalar.kind == DataType::Kind::Bool ? &Truth : scalar.named.get();
+    if (names && names->find(part))
+      values.push_back(*names->find(part));
+    else if (names || part.getAsInteger(10, values.emplace_back()))
+      return std::nullopt;
+  }
+  return values;
+}
+
+MessageType::MessageType(bool isOperation, std::vector<DataType> parameterTypes, std::optional<DataType> resultType)
+    : isOperation(isOperation), parameters(std::move(parameterTypes)), result(std::move(resultType)) {
+  for (const DataType &parameter : parameters)
+    llvm::append_range(scalars, parameter.scalars());
+  argumentScalars = scalars.size();
+  if (result)
+    llvm::append_range(scalars, result->scalars());
+}
+
+DataType DataType::valueType() const {
+  DataType result = *this;
+  if (kind == Kind::Range) {
+    result.kind = Kind::Int;
+    result.low = result.high = llvm::DynamicAPInt(0);
+  }
+  return result;
+}
+
+static std::string toString(const llvm::DynamicAPInt &value) {
+  std::string text;
+  llvm::raw_string_ostream(text) << value;
+  return text;
+}
+
+std::string toString(const DataType &type) {
+  std::string text;
+  switch (type.kind) {
+  case DataType::Kind::Int:
+    text = "int";
+    break;
+  case DataType::Kind::Real:
+    text = "real";
+    break;
+  case DataType::Kind::Bool:
+    text = "bool";
+    break;
+  case DataType::Kind::Bits:
+    text = "bits[" + std::to_string(type.width) + "]";
+    break;
+  case DataType::Kind::Range:
+    text = toString(type.low) + ".." + toString(type.high);
+    break;
+  case DataType::Kind::Enum:
+  case DataType::Kind::Record:
+    text = type.named->name;
+    break;
+  }
+  for (DataType rest = type; rest.isArray(); rest = rest.element())
+    text += "[" + std::to_string(rest.size) + "]";
+  return text;
+}
+
+/// A fraction as a decimal number, or as a division where it has no end.
+static std::string realToString(const Rational &value) {
+  std::string sign = value.numerator < 0 ? "-" : "";
+  llvm::DynamicAPInt numerator = abs(value.numerator), denominator = value.denominator;
+  std::string whole = toString(numerator / denominator);
+  llvm::DynamicAPInt rest = numerator % denominator;
+  std::string digits;
+  for (int i = 0; i < 40 && rest != 0; ++i) {
+    rest = rest * 10;
+    digits += toString(rest / denominator);
+    rest = rest % denominator;
+  }
+  if (rest != 0)
+    return sign + toString(numerator) + ".0/" + toString(denominator);
+  return sign + whole + "." + (digits.empty() ? "0" : digits);
+}
+
+std::string toString(const Rational &value, const DataType &type) {
+  if (type.kind == DataType::Kind::Enum)
+    return type.named->members[static_cast<size_t>(static_cast<int64_t>(value.numerator))];
+  if (type.kind == DataType::Kind::Bool)
+    return value.numerator != 0 ? "true" : "false";
+  return type.kind == DataType::Kind::Real ? realToString(value) : toString(value.numerator);
+}
+
+} // namespace tenon

@@ -1,0 +1,53 @@
+//===- ObserverElaborator.h - Properties and observers with data ----------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_OBSERVERELABORATOR_H
+#define TENON_LIB_FRONT_SEMA_OBSERVERELABORATOR_H
+
+#include "AutomatonElaborator.h"
+#include "DataTyper.h"
+
+namespace tenon {
+
+/// A constraint before its qualified names are bound to a system, and what its other names stand for.
+struct UnboundConstraint {
+  const ast::Expr *expression = nullptr;
+  std::vector<std::pair<std::string, int32_t>> values;         ///< Of constants, parameters and index variables.
+  llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
+  llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
+  std::shared_ptr<const SharedDeclarations> shared;
+};
+
+struct UnboundObserver {
+  std::vector<RawState> states;
+  std::vector<UnboundConstraint> constraints;
+  std::vector<LabelId> alphabet; ///< Sorted.
+};
+
+class ObserverElaborator final : public AutomatonElaborator {
+public:
+  ObserverElaborator(Analyzer &analyzer, const ast::ProcessDefinition &definition)
+      : AutomatonElaborator(analyzer, definition.name), definition(definition) {}
+
+  std::shared_ptr<const UnboundObserver> run();
+
+private:
+  bool isConstraint(const ast::Expr &e) override;
+  size_t constraint(const ast::Expr &e) override;
+  bool checkLabel(LabelId label, const ast::LabelElement &) override {
+    result->alphabet.push_back(label);
+    return true;
+  }
+  // Refused by the parser.
+  bool communicate(LabelId, const ast::Action &, DataAction &) override { return false; }
+  bool assign(const ast::Action &, DataAction &) override { return false; }
+  bool isData(const ast::Expr &e) override {
+    return isDataOnly(e) || (llvm::isa<ast::NameExpr>(e) && analyzer.isShared(llvm::cast<ast::NameExpr>(e).name));
+  }
+
+  const ast::ProcessDefinition &definition;
+  std::shared_ptr<UnboundObserver> result = std::make_shared<UnboundObserver>();
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_OBSERVERELABORATOR_H

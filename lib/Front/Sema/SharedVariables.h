@@ -1,0 +1,30 @@
+//===- SharedVariables.h - Shared variables and their providers -----------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_SHAREDVARIABLES_H
+#define TENON_LIB_FRONT_SEMA_SHAREDVARIABLES_H
+
+#include "tenon/Front/Sema/SystemModel.h"
+
+#include "llvm/ADT/StringMap.h"
+
+namespace tenon {
+
+struct SharedDeclaration {
+  llvm::SMRange range;                       ///< Of its name.
+  std::vector<VariableModel> variables = {}; ///< There are none before it is defined, and after an error.
+};
+using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
+
+/// The name that a variable was declared with, which is `p` for the member `p.id` of a record.
+inline llvm::StringRef declaredNameOf(const VariableModel &variable) {
+  return llvm::StringRef(variable.name).split('.').first;
+}
+
+/// Adds the providers of the shared variables that the leaves use. Variables have one provider only if one step uses
+/// them together, which keeps each small for the methods that look at components one by one. A provider is named after
+/// its first variable, and has the place and the operand of its first user. Lowering gives it its operations.
+void addProviders(SystemModel &system);
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_SHAREDVARIABLES_H

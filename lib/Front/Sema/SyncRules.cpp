@@ -1,0 +1,201 @@
+//===- SyncRules.cpp - Who does what together -----------------------------===//
+//
+// Actions that have one name in the system make up one rule. The exception is a nested composite of which several
+// labels get that name from outside: only one of these labels takes part at a time, so each makes a rule with those
+// outside.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Front/Sema/SyncRules.h"
+
+#include "llvm/ADT/IntEqClasses.h"
+#include "llvm/ADT/MapVector.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// An action under one of its names in the system.
+struct NamedAction {
+  LeafAction action;
+  LabelId image = 0;
+  uint32_t scope = 0;
+  /// What it is called at the border of each composite around it that is relabelled, from the outside in.
+  SmallVector<std::pair<const LabelOperation *, LabelId>, 0> borders = {};
+};
+
+using Together = SmallVector<const NamedAction *, 2>;
+using Ways = SmallVector<Together, 1>;
+
+/// Finds the ways in which the actions of one name can happen.
+class WayFinder {
+public:
+  WayFinder(LabelId name, const LabelTable &labels, SyncRules &rules) : name(name), labels(labels), rules(rules) {}
+
+  /// The actions have their first `depth` borders in common.
+  Ways find(const Together &actions, size_t depth) {
+    Ways ways(1);
+    SmallMapVector<const LabelOperation *, Together, 2> inside;
+    for (const NamedAction *named : actions)
+      (named->borders.size() == depth ? ways.front() : inside[named->borders[depth].first]).push_back(named);
+    for (const auto &[border, members] : inside)
+      multiply(ways, findInside(*border, members, depth));
+    return ways;
+  }
+
+private:
+  static bool communicates(const Together &actions) {
+    return any_of(actions, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; });
+  }
+
+  Ways findInside(const LabelOperation &border, const Together &actions, size_t depth) {
+    Ways ways(1), ofValues(1);
+    for (const Ways &rivals : rivalsAmong(byLabel(actions, depth))) {
+      Ways choices;
+      for (const Together &rival : rivals)
+        append_range(choices, find(rival, depth + 1));
+      if (rivals.size() > 1)
+        rules.merged.insert(border.composite);
+      joinChoicesOfOneLeaf(choices);
+      if (rivals.front().front()->image == name || communicates(rivals.front())) {
+        multiply(ways, choices);
+        continue;
+      }
+      // A step has one value, so the choices for different values need not be combined with each other.
+      ofValues.resize(std::max(ofValues.size(), choices.size()), Together(ofValues.back()));
+      for (auto [i, way] : enumerate(ofValues))
+        append_range(way, choices[std::min(i, choices.size() - 1)]);
+    }
+    multiply(ways, ofValues);
+    return ways;
+  }
+
+  /// Groups actions by their labels at a border. A value of a channel stays with that channel.
+  Ways byLabel(const Together &actions, size_t depth) const {
+    SmallMapVector<LabelId, Together, 2> groups;
+    for (const NamedAction *named : actions)
+      groups[named->borders[depth].second].push_back(named);
+    for (auto &[channel, users] : groups)
+      if (communicates(users))
+        for (auto &[value, others] : groups)
+          if (value != channel && isLabelPrefix(labels.text(channel), labels.text(value)))
+            append_range(users, std::exchange(others, {}));
+    Ways result;
+    copy_if(make_second_range(groups), std::back_inserter(result), [](const Together &g) { return !g.empty(); });
+    return result;
+  }
+
+  /// Labels are rivals if they play the same role. Others complement each other, as a channel that is only written
+  /// and one that is only read do, and giving them one name connects them.
+  static SmallVector<Ways, 1> rivalsAmong(const Ways &groups) {
+    IntEqClasses classes(groups.size());
+    std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
+    for (auto [i, group] : enumerate(groups))
+      for (bool isChannel = communicates(group); const NamedAction *named : group)
+        if (!isChannel || named->action.role != LeafAction::Role::Joins)
+          classes.join(i, firstWith.try_emplace({named->action.role, named->image}, i).first->second);
+    classes.compress();
+    SmallVector<Ways, 1> rivals(classes.getNumClasses());
+    for (auto [i, group] : enumerate(groups))
+      rivals[classes[i]].push_back(group);
+    return rivals;
+  }
+
+  /// A leaf chooses among its own actions by itself, so these need only one rule.
+  static void joinChoicesOfOneLeaf(Ways &choices) {
+    SmallDenseMap<uint32_t, size_t> positions;
+    for (Together &choice : std::exchange(choices, {})) {
+      uint32_t leaf = choice.front()->action.leaf;
+      bool isAlone = all_of(choice, [&](const NamedAction *named) { return named->action.leaf == leaf; });
+      size_t position = isAlone ? positions.try_emplace(leaf, choices.size()).first->second : choices.size();
+      append_range(position == choices.size() ? choices.emplace_back() : choices[position], choice);
+    }
+  }
+
+  void multiply(Ways &ways, const Ways &choices) {
+    if (choices.size() == 1) {
+      for (Together &way : ways)
+        append_range(way, choices.front());
+    } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxWays) {
+      rules.tooManyWays = name;
+    } else {
+      for (const Together &way : std::exchange(ways, {}))
+        for (const Together &choice : choices)
+          append_range(ways.emplace_back(way), choice);
+    }
+  }
+
+  LabelId name;
+  const LabelTable &labels;
+  SyncRules &rules;
+};
+
+} // namespace
+
+static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
+                               const LabelTable &labels) {
+  NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
+  bool isRelabelled = false;
+  for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
+    const LabelOperation *operation = leaf.operations[i];
+    isRelabelled |= operation->kind == LabelOperation::Kind::Relabel;
+    if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
+      continue;
+    // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.
+    if (leaf.component && leaf.component->isBuffer && labels.text(way[i]).ends_with(".clear"))
+      break;
+    named.borders.emplace_back(operation, way[i]);
+  }
+  return named;
+}
+
+std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, LabelTable &labels,
+                                      function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
+  uint64_t work = 0;
+  auto hasEnded = [&] { return ++work % 1024 == 0 && budget.exceeded() != Budget::Limit::None; };
+  MapVector<LabelId, SmallVector<NamedAction, 2>> byName;
+  for (const LeafAction &action : actions) {
+    if (hasEnded())
+      return std::nullopt;
+    const SystemLeaf &leaf = system.leaves[action.leaf];
+    followLabel(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, labels));
+    });
+  }
+  SyncRules rules;
+  uint32_t number = system.scopes;
+  for (const auto &[name, members] : byName) {
+    Ways ways = WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0);
+    auto numbered = [&](LabelId label) {
+      return ways.size() == 1 ? label : labels.intern(nameOfRule(labels.text(label)) + "#" + std::to_string(number));
+    };
+    for (const Together &way : ways) {
+      if (hasEnded())
+        return std::nullopt;
+      number += ways.size() > 1 ? 1 : 0;
+      SyncRule &rule = rules.all.emplace_back(SyncRule{numbered(name), name, members.front().scope});
+      for (const NamedAction *named : way)
+        rule.parts.push_back({named->action, numbered(named->image)});
+    }
+  }
+  return rules;
+}
+
+std::vector<RuleLabels> SyncRules::byLeaf(size_t leaves) const {
+  std::vector<RuleLabels> result(leaves);
+  for (const SyncRule &rule : all)
+    for (const SyncRule::Part &part : rule.parts)
+      result[part.action.leaf][part.action.label].push_back(part.label);
+  for (RuleLabels &leaf : result)
+    for (auto &images : make_second_range(leaf)) {
+      llvm::sort(images);
+      images.erase(llvm::unique(images), images.end());
+    }
+  return result;
+}
+
+} // namespace tenon

@@ -1,0 +1,116 @@
+//===- SystemModel.cpp - The names of leaves and of their labels ----------===//
+
+#include "tenon/Front/Sema/Model.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string SystemModel::variableName(const VariableRef &variable) const {
+  const SystemLeaf &leaf = leaves[variable.component];
+  return (leaf.component->isShared ? "" : leaf.name + ".") + leaf.component->variables[variable.variable].name;
+}
+
+std::string instanceName(StringRef name, ArrayRef<Value> arguments, const LabelTable &labels) {
+  SmallString<64> text(name);
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    text.push_back(i == 0 ? '(' : ',');
+    appendValue(arguments[i], labels, text);
+  }
+  if (!arguments.empty())
+    text.push_back(')');
+  return text.str().str();
+}
+
+/// Spells the operations from the outside in, down to the leaf or to the first composite.
+static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels, size_t levels, bool goesInside) {
+  std::string name;
+  for (const LabelOperation &operation : make_pointee_range(reverse(ArrayRef(leaf.operations).take_front(levels)))) {
+    auto texts = map_range(operation.labels, [&](LabelId label) { return labels.text(label); });
+    if (operation.kind == LabelOperation::Kind::Prefix)
+      name += join(texts, "") + ":";
+    else if (operation.kind == LabelOperation::Kind::Share)
+      name += "{" + join(texts, ",") + "}::";
+    else if (operation.kind == LabelOperation::Kind::Enclose && !goesInside)
+      return name + operation.instance;
+    else if (operation.kind == LabelOperation::Kind::Enclose)
+      (name += operation.instance) += '.';
+  }
+  return name + instanceName(leaf.definition, leaf.arguments, labels);
+}
+
+std::string SystemLeaf::machineName(const LabelTable &labels) const {
+  return spelledLeaf(*this, labels, operations.size(), /*goesInside=*/true);
+}
+
+std::string SystemLeaf::operandName(const LabelTable &labels, size_t levels) const {
+  return spelledLeaf(*this, labels, levels, /*goesInside=*/false);
+}
+
+/// A hidden label keeps getting prefixes, so that a trace tells whose it is. Nothing else can name it any more.
+static bool leavesAlone(const LabelOperation &operation, bool isHidden) {
+  return operation.kind == LabelOperation::Kind::Enclose ||
+         (isHidden && operation.kind != LabelOperation::Kind::Prefix);
+}
+
+static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, LabelId label, LabelTable &labels) {
+  using Kind = LabelOperation::Kind;
+  SmallVector<LabelId, 2> images;
+  if (operation.kind == Kind::Relabel)
+    operation.relabelling.apply(label, images);
+  else if (operation.scope == 0)
+    for (LabelId prefix : operation.labels)
+      images.push_back(labels.intern((labels.text(prefix) + "." + labels.text(label)).str()));
+  else if (operation.listed.matches(label) == (operation.kind == Kind::Expose))
+    images.push_back(label);
+  else
+    images.push_back(labels.intern((labels.text(label) + "#" + Twine(operation.scope)).str()));
+  return images;
+}
+
+void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
+                 function_ref<void(ArrayRef<LabelId>, size_t)> visit) {
+  size_t count = leaf.operations.size();
+  SmallVector<LabelId, 8> way(count + 1);
+  SmallVector<std::tuple<size_t, LabelId, size_t>, 4> pending{{0, label, count}};
+  while (!pending.empty()) {
+    auto [level, name, hiddenAt] = pending.pop_back_val();
+    way[level] = name;
+    while (level < count && leavesAlone(*leaf.operations[level], hiddenAt < level))
+      way[++level] = name;
+    if (level == count) {
+      visit(way, hiddenAt);
+      continue;
+    }
+    const LabelOperation &operation = *leaf.operations[level];
+    SmallVector<LabelId, 2> images = imagesUnder(operation, name, labels);
+    for (LabelId image : reverse(images))
+      pending.emplace_back(level + 1, image, operation.scope != 0 && image != name ? level : hiddenAt);
+  }
+}
+
+std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels) {
+  SmallSetVector<LabelId, 4> images;
+  followLabel(label, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { images.insert(way.back()); });
+  return {images.begin(), images.end()};
+}
+
+std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
+  std::vector<LongerLabel> found;
+  followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
+    for (auto [operation, name] : zip(leaf.operations, way)) {
+      std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
+      append_range(listed, make_first_range(operation->oldToNew));
+      for (LabelId label : listed)
+        if (StringRef rest = labels.text(label); rest.consume_front(labels.text(name)) && rest.consume_front("."))
+          found.push_back({operation, label, rest});
+    }
+  });
+  return found;
+}
+
+} // namespace tenon

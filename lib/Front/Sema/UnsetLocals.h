@@ -1,0 +1,18 @@
+//===- UnsetLocals.h - Variables that are read before they are set --------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_UNSETLOCALS_H
+#define TENON_LIB_FRONT_SEMA_UNSETLOCALS_H
+
+#include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/Support/Diagnostics.h"
+
+namespace tenon {
+
+/// Warns of each local variable that some path reads before setting it. `declarations` are the names of those without
+/// an initializer. It takes one pass over the statements.
+void warnOfUnsetLocals(const ComponentModel &component, llvm::ArrayRef<llvm::SMLoc> declarations,
+                       DiagnosticEngine &diagnostics);
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_UNSETLOCALS_H

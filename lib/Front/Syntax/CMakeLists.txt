@@ -1,0 +1,33 @@
+# Clang does not accept one header of the runtime, which nothing here needs. This is the umbrella header without it.
+file(READ ${ANTLR4_INCLUDE_DIR}/antlr4-runtime.h umbrella)
+string(REPLACE "#include \"misc/InterpreterDataReader.h\"" "" umbrella "${umbrella}")
+file(CONFIGURE OUTPUT antlr/antlr4-runtime.h CONTENT "${umbrella}" @ONLY)
+
+# Generates the parser of grammar/${grammar}Parser.g4 as the library `target`. ANTLR's names stay with who links it.
+function(tenon_add_grammar target grammar)
+  set(grammar_dir ${PROJECT_SOURCE_DIR}/grammar)
+  set(generated_dir ${CMAKE_CURRENT_BINARY_DIR}/generated)
+  set(outputs ${generated_dir}/${grammar}Lexer.cpp ${generated_dir}/${grammar}Parser.cpp)
+  add_custom_command(
+    OUTPUT ${outputs} ${generated_dir}/${grammar}Lexer.h ${generated_dir}/${grammar}Parser.h
+    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
+            -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Lexer.g4
+    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
+            -lib ${generated_dir} -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Parser.g4
+    DEPENDS ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
+    COMMENT "Generating the parser of ${grammar}"
+    VERBATIM)
+  add_library(${target} STATIC ${outputs})
+  target_include_directories(${target} SYSTEM PUBLIC
+                             ${PROJECT_BINARY_DIR}/lib/Front/Syntax/antlr ${ANTLR4_INCLUDE_DIR} ${generated_dir})
+  target_link_libraries(${target} PUBLIC tenon::antlr4)
+  target_compile_options(${target} PRIVATE -w)
+  tenon_compile_together(${target})
+  tenon_optimize(${target} g)
+  # What the 4.7 tool writes does not compile as C++20.
+  set_target_properties(${target} PROPERTIES CXX_STANDARD 17)
+endfunction()
+
+tenon_add_grammar(tenonGrammar Tenon)
+tenon_add_library(Syntax OPTIMIZE 1 DEPENDS Support)
+target_link_libraries(tenonSyntax PRIVATE tenonGrammar)

@@ -1,0 +1,439 @@
+//===- ContextualWords.cpp - Words that are keywords in components only ---===//
+
+#include "ContextualWords.h"
+
+#include "SyntaxErrors.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSwitch.h"
+
+namespace tenon {
+
+namespace {
+
+using T = TokenType;
+
+class WordMarker {
+public:
+  explicit WordMarker(TokenBuffer &buffer) : tokens(buffer) {}
+
+  void run() {
+    markDefinitions();
+    markOperationLabels();
+    for (size_t i = 0; i < tokens.last(); ++i)
+      if (size_t own = type(i);
+          hasStatements(own) || ((own == T::Property || own == T::Observer) && type(i + 1) != T::BarBar))
+        i = markValues(i + 1) - 1;
+      else if (hasBareValues(i))
+        i = markValues(i + 1, /*isValue=*/true) - 1;
+  }
+
+private:
+  llvm::StringRef text(size_t i) const { return tokens.spelling(tokens.at(i)); }
+  bool opens(size_t i) const {
+    size_t own = type(i);
+    return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace;
+  }
+  bool closes(size_t i) const {
+    size_t own = type(i);
+    return own == T::RightBracket || own == T::RightParen || own == T::RightBrace;
+  }
+  bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
+  size_t type(size_t i) const { return tokens.at(i).type; }
+  bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
+  bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
+
+  /// Whether a definition may start at token `i`. A label may end before it, but not without an end of its own: in
+  /// `menu M = observer P = …` the word is the label.
+  bool mayStart(size_t i) const {
+    if (i == 0)
+      return true;
+    if (type(i - 1) == T::Dot)
+      return !touchesPrevious(i);
+    return !is(i - 1, {T::Equal, T::Then, T::Arrow, T::Comma, T::LeftParen, T::LeftBrace, T::Bar});
+  }
+
+  /// The token behind the bracket that closes the one at `i`.
+  size_t closing(size_t i) const {
+    size_t depth = 0;
+    for (; i < tokens.last(); ++i) {
+      if (opens(i))
+        ++depth;
+      else if (closes(i) && --depth == 0)
+        return i + 1;
+    }
+    return i;
+  }
+
+  static size_t typeWord(llvm::StringRef word) {
+    return llvm::StringSwitch<size_t>(word)
+        .Case("int", T::IntType)
+        .Case("real", T::RealType)
+        .Case("bool", T::BoolType)
+        .Case("bits", T::BitsType)
+        .Case("void", T::Void)
+        .Default(T::Lower);
+  }
+
+  size_t behindIndices(size_t i) const {
+    while (type(i) == T::LeftBracket)
+      i = closing(i);
+    return i;
+  }
+
+  /// Whether token `i` is a word of FSP that an operation may have as its name.
+  bool isSpareWord(size_t i) const {
+    return isReservedWord(type(i)) && !is(i, {T::If, T::Then, T::Else, T::When, T::Assert});
+  }
+
+  /// Whether the rest of a definition, behind token `i`, is about values.
+  bool hasBareValues(size_t i) const {
+    return is(i, {T::Shared, T::Invariant}) ||
+           (type(i) == T::Fluent && type(behindIndices(i + 2) + 1) == T::LeftBracket) ||
+           (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
+  }
+
+  /// Where the name is if a type, a name and `(` begin at token `i`, and 0 otherwise.
+  size_t functionName(size_t i) const {
+    size_t name = nameAfterType(i);
+    return name && type(name + 1) == T::LeftParen ? name : 0;
+  }
+
+  /// Where the name is if a type and a name begin at token `i`, and 0 otherwise.
+  size_t nameAfterType(size_t i) const {
+    size_t name = behindIndices(i + 1);
+    if (type(i) == T::Lower) {
+      if (typeWord(text(i)) == T::Lower)
+        return 0;
+    } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
+      name = rangeEnd(i);
+    }
+    return name && (type(name) == T::Lower || isSpareWord(name)) ? name : 0;
+  }
+
+  /// The token behind the type `low..high` that begins at token `i`, or 0.
+  size_t rangeEnd(size_t i) const {
+    // The limit keeps a long sum from being read again at each of its signs.
+    size_t limit = i + MaxNesting;
+    for (bool hasDots = false; i < limit; hasDots |= type(i++) == T::DotDot) {
+      i += is(i, {T::Minus, T::Hash});
+      if (!isUpper(i) && !is(i, {T::Integer, T::LeftParen}))
+        return 0;
+      i = type(i) == T::LeftParen ? closing(i) : i + 1;
+      if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft}))
+        return hasDots ? behindIndices(i) : 0;
+    }
+    return 0;
+  }
+
+  bool isOperation(size_t i) const {
+    return text(i) == "operation" &&
+           (isUpper(i + 1) || isSpareWord(i + 1) || is(i + 1, {T::Lower, T::Integer}) || functionName(i + 1));
+  }
+
+  /// A quick test that most tokens within brackets fail: a name is a keyword there only before a word or a brace.
+  bool mayBeWord(size_t i) const {
+    if (size_t own = type(i); own != T::Lower)
+      return isReservedWord(own) || (own == T::Upper && type(i + 1) == T::Equal);
+    size_t next = type(i + 1);
+    return next <= T::Lower || next == T::LeftBrace;
+  }
+
+  void markDefinitions() {
+    size_t depth = 0;
+    size_t kind = 0;           // The token with which the definition at work begins.
+    size_t operand = SIZE_MAX; // Where the operand of a quantifier or of `X` is.
+    for (size_t i = 0; i < tokens.last(); ++i) {
+      if (depth > 0 && !mayBeWord(i)) {
+        depth = depth + opens(i) - closes(i);
+        continue;
+      }
+      if (type(i - 1) == T::Dot && touchesPrevious(i))
+        markAsName(i);
+      if (depth == 0 && i != operand && type(i) == T::Lower && mayBeControlWord(i, kind))
+        markControlWord(tokens, i);
+      if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && !is(i - 1, {T::LtlProperty, T::Invariant}) &&
+          isDefinitionStart(tokens, i)) {
+        depth = 0;
+        kind = type(i);
+      }
+      if (is(i, {T::Forall, T::Exists}) || (type(i) == T::Next && isFormulaWord(kind)))
+        operand = depth == 0 ? behindIndices(i + 1) : operand;
+      if (depth == 0 && i != operand && followsDefinition(i))
+        markStart(i);
+      if (type(i) == T::Lower)
+        markOuterWord(i);
+      if (hasStatements(type(i))) {
+        i = markBody(is(i, {T::Component, T::Struct}) ? i + 2 : markSignature(i + 1));
+        depth = 0;
+      } else if (opens(i)) {
+        ++depth;
+      } else if (closes(i) && depth > 0) {
+        --depth;
+      }
+    }
+  }
+
+  /// Whether the token before `i`, which is outside of brackets, can be the last of a definition.
+  bool followsDefinition(size_t i) const {
+    return i == 0 ||
+           (mayStart(i) &&
+            (isUpper(i - 1) || closes(i - 1) ||
+             is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater, T::Crash, T::Given})));
+  }
+
+  static bool isFormulaWord(size_t kind) {
+    return kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
+  }
+
+  /// A word may touch the full stop before it, unless the definition there, of this `kind`, can end in a label.
+  bool mayBeControlWord(size_t i, size_t kind) const {
+    bool mayEndInLabel = isFormulaWord(kind) || kind == T::Menu || kind == T::Progress || kind == T::Const;
+    return followsDefinition(i) || is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property}) ||
+           (type(i - 1) == T::Dot && !mayEndInLabel);
+  }
+
+  bool isLocalHeader(size_t i) const {
+    return isUpper(i) && is(i + 1, {T::Equal, T::LeftBracket, T::LeftParen, T::At, T::Dot});
+  }
+
+  void markStart(size_t i) {
+    if (text(i) == "given" &&
+        (isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::BarBar}) || functionName(i + 1)))
+      tokens.retype(i, T::Given);
+    else if (text(i) == "struct" && (isUpper(i + 1) || type(i + 1) == T::Lower) && is(i + 2, {T::LeftBrace, T::Equal}))
+      tokens.retype(i, T::Struct);
+    else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
+      tokens.retype(i, T::Invariant);
+    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower))
+      markShared(i);
+    else if (text(i) == "idle" && isLocalHeader(i + 1))
+      tokens.retype(i, T::Idle);
+    else if (size_t name = i > 0 && text(i - 1) == "check" && text(i + 1) == "reaches" ? 0 : functionName(i);
+             isOperation(i) || (name && is(closing(name + 1), {T::LeftBrace, T::Semicolon, T::When})))
+      tokens.insertMark(i, T::FunctionMark);
+  }
+
+  /// A word outside of the braces of a component.
+  void markOuterWord(size_t i) {
+    llvm::StringRef word = text(i);
+    auto isVerdict = [&](size_t at) { return text(at) == "accept" || text(at) == "reject"; };
+    if (word == "component" && isUpper(i + 1) && is(i + 2, {T::LeftBrace, T::LeftParen}) && mayStart(i)) {
+      tokens.retype(i, T::Component);
+    } else if (word == "observer" && mayStart(i)) {
+      size_t name = i + 1 + (text(i + 1) == "idle");
+      if (isUpper(name) && is(name + 1, {T::Equal, T::LeftParen}))
+        tokens.retype(i, T::Observer);
+    } else if (word == "channel" && mayStart(i) && is(i + 1, {T::Lower, T::LeftBrace}) &&
+               is(i + 2, {T::Comma, T::Colon, T::LeftBracket, T::Dot, T::Semicolon, T::Lower})) {
+      markChannel(i);
+    } else if (is(i - 1, {T::Comma, T::Idle}) && isVerdict(i) && isLocalHeader(i + 1 + (text(i + 1) == "idle"))) {
+      tokens.retype(i, word == "accept" ? T::Accept : T::Reject);
+    } else if (word == "idle") {
+      bool isLocal = is(i - 1, {T::Comma, T::Accept, T::Reject, T::Deterministic, T::Minimal, T::Compose, T::Property,
+                                T::Observer}) &&
+                     isLocalHeader(i + 1 + isVerdict(i + 1));
+      if (isLocal || (type(i - 1) == T::Equal && is(i - 2, {T::RightBrace, T::Crash}) && type(i + 1) == T::LeftParen))
+        tokens.retype(i, T::Idle);
+    } else if (word == "or" && text(i + 1) == "crash") {
+      tokens.retype(i, T::Or);
+      tokens.retype(i + 1, T::Crash);
+    } else if (word == "atomic" && type(i + 1) == T::LeftBrace &&
+               (isUpper(i - 1) || is(i - 1, {T::LeftParen, T::Bar, T::Arrow, T::RightParen, T::Integer, T::Lower}))) {
+      tokens.retype(i, T::Atomic);
+      markBody(i + 1);
+    }
+  }
+
+  void markAsName(size_t i) {
+    if (!isSpareWord(i) || isDefinitionStart(tokens, i) || text(i + 1) == "observer")
+      return;
+    if (!is(i, {T::Forall, T::Exists}))
+      operationWords.insert(text(i));
+    tokens.retype(i, T::Lower);
+  }
+
+  /// A word of FSP that the file uses for an operation is also the name of its action.
+  void markOperationLabels() {
+    for (size_t i = 0; !operationWords.empty() && i < tokens.last(); ++i)
+      if (isSpareWord(i) && operationWords.contains(text(i)) &&
+          is(i + 1, {T::Arrow, T::LeftBracket, T::Dot, T::Comma, T::Slash, T::RightBrace, T::RightParen, T::Greater,
+                     T::AmpAmp, T::BarBar}))
+        markAsName(i);
+  }
+
+  void markShared(size_t i) {
+    tokens.retype(i, T::Shared);
+    if (type(i + 1) == T::Lower)
+      tokens.retype(i + 1, typeWord(text(i + 1)));
+  }
+
+  void markChannel(size_t i) {
+    tokens.retype(i, T::Channel);
+    size_t depth = 0;
+    bool inType = false;
+    for (++i; i < tokens.last() && type(i) != T::Semicolon && !isDefinitionStart(tokens, i); ++i) {
+      depth = depth + opens(i) - closes(i);
+      inType |= depth == 0 && type(i) == T::Colon;
+      if (type(i) != T::Lower || !inType)
+        continue;
+      if (type(i - 1) == T::Colon && text(i) != "void")
+        tokens.retype(i, typeWord(text(i)));
+      else if (depth == 0)
+        tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
+                             .Case("buffer", T::Buffer)
+                             .Case("lossy", T::Lossy)
+                             .Case("duplicating", T::Duplicating)
+                             .Case("reordering", T::Reordering)
+                             .Default(T::Lower));
+    }
+  }
+
+  /// Marks the words of the function or operation that begins at token `i`, and returns the token behind its
+  /// parameters.
+  size_t markSignature(size_t i) {
+    if (isOperation(i))
+      tokens.retype(i++, T::Operation);
+    size_t name = functionName(i);
+    if (!name)
+      return i;
+    markAsName(name);
+    size_t end = closing(name + 1);
+    for (size_t at = i; at < end; ++at)
+      if (type(at) == T::Lower && (at == i || is(at - 1, {T::LeftParen, T::Comma})) && type(at + 1) != T::LeftParen)
+        tokens.retype(at, typeWord(text(at)));
+    return end;
+  }
+
+  /// What stands directly within a pair of brackets.
+  enum class Content { Other, Values, Actions, ValueOfAction };
+
+  bool opensList(size_t i, Content around) const {
+    if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
+      return around == Content::Values;
+    if (is(i - 1, {T::LeftBracket, T::AmpAmp, T::BarBar}))
+      return is(closing(i), {T::EqualEqual, T::NotEqual});
+    if (type(i - 1) == T::Colon)
+      return type(i - 3) != T::LeftBracket;
+    return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
+  }
+
+  /// Marks the lists and calls of the definition with data whose second token is `i`, and returns where it ends. One
+  /// that `isValue` has no actions.
+  size_t markValues(size_t i, bool isValue = false) {
+    llvm::SmallVector<Content, 16> levels{isValue ? Content::Values : Content::Actions};
+    for (size_t name = i; i < tokens.last() && levels.size() <= MaxNesting; ++i) {
+      Content &around = levels.back();
+      if (levels.size() == 1 && i != name && isDefinitionStart(tokens, i))
+        break;
+      if (type(i) == T::LeftBrace && (isValue || levels.size() > 1) && opensList(i, around)) {
+        tokens.insertMark(i++, T::ListMark);
+        levels.push_back(Content::Values);
+      } else if (type(i) == T::LeftParen && !is(i - 1, {T::At, T::For})) {
+        markAsName(i - 1);
+        bool inProcess = around == Content::Actions;
+        if (inProcess && is(i - 1, {T::Lower, T::RightBracket}) && type(closing(i)) == T::Arrow)
+          tokens.insertMark(i++, T::CallMark);
+        bool isChoice = inProcess && is(i - 1, {T::Equal, T::Arrow, T::Then, T::Else, T::Idle});
+        levels.push_back(isChoice ? Content::Actions : Content::Values);
+      } else if (opens(i)) {
+        levels.push_back(Content::Other);
+      } else if (closes(i) && levels.size() > 1) {
+        levels.pop_back();
+      } else if (around == Content::Actions && is(i, {T::Bang, T::ColonEqual}) &&
+                 (type(i - 1) == T::Lower || isUpper(i - 1) || closes(i - 1))) {
+        around = Content::ValueOfAction;
+      } else if (around == Content::ValueOfAction && type(i) == T::Arrow) {
+        around = Content::Actions;
+      } else if (is(i, {T::Component, T::FunctionMark}) || (isReservedWord(type(i)) && isDefinitionStart(tokens, i))) {
+        break; // A bracket has been left open.
+      }
+    }
+    return i;
+  }
+
+  /// Marks the words from `i`, where parameters, a guard or the braces of a body begin, and returns where they end.
+  size_t markBody(size_t i) {
+    i += type(i) == T::When;
+    if (type(i) == T::LeftParen)
+      i = closing(i);
+    if (type(i) != T::LeftBrace)
+      return i - 1;
+    size_t depth = 0;
+    for (; i < tokens.last(); ++i) {
+      if (type(i) == T::LeftBrace) {
+        ++depth;
+      } else if (type(i) == T::RightBrace) {
+        if (--depth == 0)
+          return i;
+      } else if (type(i) == T::Lower) {
+        markWord(i);
+      } else if (!isUpper(i) && type(i) != T::Assert && isDefinitionStart(tokens, i)) {
+        return i - 1;
+      } else if (type(i - 1) == T::Dot || type(i + 1) == T::LeftParen) {
+        markAsName(i);
+      }
+    }
+    return i;
+  }
+
+  /// Whether `return !x;` writes to a channel.
+  bool hasReturnChannel() const {
+    for (size_t i = 0; i < tokens.last(); ++i)
+      if (is(i + 1, {T::Question, T::Colon, T::Comma, T::RightBrace}) && text(i) == "return")
+        return true;
+    return false;
+  }
+
+  void markWord(size_t i) {
+    llvm::StringRef word = tokens.spelling(tokens.at(i));
+    // A line may begin a statement where the `;` before it is missing.
+    bool onNewLine = tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
+    bool starts = onNewLine ||
+                  is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle});
+    if (size_t marked = typeWord(word); marked != T::Lower) {
+      size_t next = behindIndices(i + 1);
+      if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
+        tokens.retype(i, marked);
+      return;
+    }
+    if (starts && word == "return" && type(i + 1) == T::Bang && !touchesPrevious(i + 1) && !hasReturnChannel())
+      return tokens.retype(i, T::Return);
+    if (!starts || is(i + 1, {T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
+      return;
+    if (isOperation(i)) {
+      markSignature(i);
+      return;
+    }
+    if (type(i + 1) == T::LeftParen && (word == "accept" || word == "select" || word == "break" || word == "continue"))
+      return;
+    bool beforeStatement = isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::LeftBrace});
+    tokens.retype(i, llvm::StringSwitch<size_t>(word)
+                         .Case("idle", beforeStatement ? T::Idle : T::Lower)
+                         .Case("atomic", type(i + 1) == T::LeftBrace ? T::Atomic : T::Lower)
+                         .Case("while", T::While)
+                         .Case("for", T::For)
+                         .Case("do", T::Do)
+                         .Case("select", T::Select)
+                         .Case("or", T::Or)
+                         .Case("break", T::Break)
+                         .Case("continue", T::Continue)
+                         .Case("accept", T::Accept)
+                         .Case("return", T::Return)
+                         .Case("assume", T::Assume)
+                         .Default(T::Lower));
+  }
+
+  TokenBuffer &tokens;
+  llvm::StringSet<> operationWords;
+};
+
+} // namespace
+
+void markComponentWords(TokenBuffer &tokens) {
+  WordMarker(tokens).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,138 @@
+//===- UnknownKeywords.cpp - Misspelt keywords, and those of MTSA ---------===//
+//
+// The parser takes such a word for more of the definition before it, and cannot know what follows it. So these
+// constructs are found by their place among the tokens, and taken out as a whole.
+//
+//===----------------------------------------------------------------------===//
+
+#include "SyntaxErrors.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Portable.h"
+
+namespace tenon {
+
+static constexpr llvm::StringRef DefinitionKeywords[] = {
+    "const",          "range",      "set",       "property",      "progress", "fluent",   "assert",    "constraint",
+    "menu",           "animation",  "minimal",   "deterministic", "compose",  "import",   "include",   "check",
+    "interface",      "repair",     "channel",   "component",     "observer", "struct",   "operation", "given",
+    "controllerSpec", "controller", "heuristic", "ltl_property",  "shared",   "invariant"};
+
+/// What a definition that begins with this word is for in MTSA, or nothing.
+static llvm::StringRef purposeInMtsa(llvm::StringRef word) {
+  return WordSwitch<llvm::StringRef>(word)
+      .on({"syncGR", "rtc"}, "controllers that take turns; write `controller`, and the turns as a process of the plant")
+      .on({"compositional", "partialOrderReduction"}, "other solvers; write `controller` or `heuristic`")
+      .on({"starenv"}, "star environments; write the environment as a process")
+      .on({"controlstack"}, "stacks of controllers; write a `controller` for each tier")
+      .on({"updatingController", "graphUpdate"}, "updates of controllers; write a `controller` for each spec")
+      .on({"exploration"}, "exploration of unknown plants; write the plant as a process")
+      .on({"optimistic", "pessimistic", "abstract", "clousure", "distribution"},
+          "modal transition systems; write one implementation as a process")
+      .on({"eTS", "uTS", "condition"}, "scenarios; write a `property` or an `assert`")
+      .on({"probabilistic", "mdp"}, "probabilistic models; write a choice without probabilities")
+      .otherwise("");
+}
+
+bool SyntaxErrorReporter::followsModifier(size_t i) const {
+  return i > 0 && is(i - 1, {T::Deterministic, T::Minimal, T::Compose, T::Property});
+}
+
+/// Whether token `i`, which is outside of brackets, is a name where only the keyword of a definition can stand.
+bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
+  if (!is(i, {T::Lower, T::Upper}) ||
+      (llvm::is_contained(DefinitionKeywords, text(i)) && text(i) != "controller" && text(i) != "heuristic") ||
+      !foreignAdvice(text(i)).empty())
+    return false;
+  bool afterEnd = i == 0 || followsModifier(i) || is(i - 1, {T::Dot, T::Semicolon, T::RightBrace});
+  bool afterValue =
+      isUpper(i - 1) || is(i - 1, {T::Lower, T::Integer, T::String, T::RightParen, T::RightBracket, T::Greater});
+  if (!afterEnd && !(afterValue && beginsLine(i)))
+    return false;
+  // The last part of a label may stand right before the next definition.
+  if (type(i - 1) == T::Dot && adjacent(i - 1))
+    return false;
+  bool isHeader = headerEnd(i + 1 + (type(i + 1) == T::BarBar)) != 0;
+  if (!isHeader && !isUpper(i + 1) && !is(i + 1, {T::Lower, T::ControlWord, T::String}) && !followsModifier(i + 2))
+    return false;
+  if (!purposeInMtsa(text(i)).empty())
+    return true;
+  return !beginsLine(i + 1) && ((isHeader && type(i) == T::Lower) || !suggestion(text(i), DefinitionKeywords).empty());
+}
+
+void SyntaxErrorReporter::unknownKeyword(size_t i) {
+  std::string message = "unknown keyword " + quoted(i), meant = suggestion(text(i), DefinitionKeywords);
+  std::replace(meant.begin(), meant.end(), '\'', '`');
+  if (llvm::StringRef purpose = purposeInMtsa(text(i)); !purpose.empty()) {
+    error(i, message + ": Tenon does not have MTSA's " + purpose);
+  } else if (text(i) == "controller" || text(i) == "heuristic") {
+    error(i, quoted(i) + " stands right before a composite: `" + text(i) + " ||C = (PLANT)~{GOAL}.`");
+  } else if (!meant.empty()) {
+    error(i, message + meant);
+  } else {
+    error(i, message)
+        .note("a goal begins with `check`, `interface` or `repair`, a definition with a name or with one of "
+              "`const range set progress fluent assert constraint property minimal …`");
+  }
+}
+
+/// The token behind the definition that begins with the unknown keyword at token `i`.
+size_t SyntaxErrorReporter::unknownDefinitionEnd(size_t i) const {
+  ++i;
+  while (is(i, {T::Lower, T::ControlWord, T::BarBar}) || followsModifier(i + 1))
+    ++i;
+  do {
+    i = (is(i, {T::LeftParen, T::LeftBrace, T::LeftBracket}) ? bracketEnd(i) : i) + 1;
+  } while (!atEnd(i) && !isDefinitionStart(tokens, i) && !isUnknownKeyword(i));
+  return i;
+}
+
+bool SyntaxErrorReporter::dropUnknownConstructs(size_t begin) {
+  llvm::StringSet<> reported;
+  auto isNew = [&](size_t i) { return reported.insert(text(i)).second; };
+  bool hasData = false;
+  for (size_t i = 0; !atEnd(i); ++i)
+    hasData |= is(i, {T::Channel, T::Component});
+  unsigned mostErrors = diagnostics.errorCount() + MaxSyntaxErrors;
+  open.clear();
+  for (size_t i = begin; !atEnd(i) && diagnostics.errorCount() < mostErrors;) {
+    if (open.empty() && isUnknownKeyword(i)) {
+      // Each slip of the pen has to be mended, so each is reported.
+      if (isNew(i) || purposeInMtsa(text(i)).empty())
+        unknownKeyword(i);
+      size_t end = unknownDefinitionEnd(i);
+      while (i > begin && followsModifier(i))
+        --i;
+      erase(i, end - i);
+    } else if (!hasData && type(i) == T::Question &&
+               is(i + 1, {T::Arrow, T::Dot, T::LeftBracket, T::Comma, T::RightBrace})) {
+      if (isNew(i))
+        error(i, "`?` after an action: Tenon does not have MTSA's maybe transitions")
+            .note("partial models are not supported: leave out the `?`, or the transition");
+      erase(i);
+    } else if (size_t end = foreachEnd(i)) {
+      if (isNew(i))
+        error(i, "unknown keyword `foreach`: Tenon does not have MTSA's repeated alternatives")
+            .note("an index of an action makes a choice, too: `a[i:0..3] -> P[i]`");
+      erase(i, end - i);
+    } else {
+      if (type(i) == T::Dot && beginsLine(i + 1))
+        open.clear();
+      track(i++);
+    }
+  }
+  return !reported.empty();
+}
+
+/// The token behind `foreach [i:R]` at token `i`, or 0 if that is not there or is an action.
+size_t SyntaxErrorReporter::foreachEnd(size_t i) const {
+  if (text(i) != "foreach" || type(i + 1) != T::LeftBracket)
+    return 0;
+  ++i;
+  while (type(i) == T::LeftBracket)
+    i = bracketEnd(i) + 1;
+  return is(i, {T::Lower, T::When, T::LeftBrace}) ? i : 0;
+}
+
+} // namespace tenon

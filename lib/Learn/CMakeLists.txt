@@ -1,1 +1,0 @@
-tenon_add_library(Learn OPTIMIZE 2 DEPENDS Support Lts)

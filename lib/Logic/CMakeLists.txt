@@ -1,7 +1,0 @@
-tenon_add_library(Logic OPTIMIZE 1 DEPENDS Support Program)
-
-# The headers of MiniSat and Z3 stay in this room.
-target_link_libraries(tenonLogic PRIVATE tenon::minisat)
-tenon_add_to_host(tenonFullHost Z3 Z3 1 tenonLogic)
-target_link_libraries(tenonZ3 PRIVATE tenon::z3)
-tenon_add_to_host(tenonPlainHost NoSolver NoSolver g tenonLogic)

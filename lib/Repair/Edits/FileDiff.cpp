@@ -1,0 +1,40 @@
+//===- FileDiff.cpp - Diffs that apply to files on disk -------------------===//
+
+#include "tenon/Repair/Edits/FileDiff.h"
+
+#include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string diffOfFiles(ArrayRef<FileChange> files) {
+  std::string current = realPathOf(".");
+  StringRef folder = current;
+  SmallString<32> wayUp;
+  for (const FileChange &file : files) {
+    std::string real = file.before == file.after ? "" : realPathOf(file.path);
+    for (; !real.empty() && !isWithin(real, folder); folder = sys::path::parent_path(folder))
+      sys::path::append(wayUp, "..");
+  }
+  std::string all;
+  for (const FileChange &file : files) {
+    std::string real = realPathOf(file.path);
+    StringRef name = real.empty() ? file.path : StringRef(real).substr(folder.size()).ltrim('/');
+    std::string diff =
+        unifiedDiff(withSavedLineEnds(file.path, file.before), withSavedLineEnds(file.path, file.after), name);
+    // What follows a tab in a header is a comment.
+    if (!diff.empty() && !wayUp.empty())
+      diff.insert(diff.find('\n'), ("\t(apply in " + wayUp + ")").str());
+    if (!diff.empty() && savedEncodingOf(file.path) != FileEncoding::Bytes)
+      diff.insert(diff.find('\n'), "\t(convert the file from UTF-16 to UTF-8 first)");
+    all += diff;
+  }
+  return all;
+}
+
+} // namespace tenon

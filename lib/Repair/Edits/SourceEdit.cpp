@@ -1,0 +1,188 @@
+//===- SourceEdit.cpp - Changes of a text, and their diff -----------------===//
+
+#include "tenon/Repair/Edits/SourceEdit.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string applyEdits(StringRef source, std::vector<SourceEdit> edits) {
+  stable_sort(edits, [](const SourceEdit &a, const SourceEdit &b) { return a.offset < b.offset; });
+  std::string result;
+  size_t at = 0;
+  for (const SourceEdit &edit : edits) {
+    assert(edit.offset >= at && "edits overlap");
+    result += source.slice(at, edit.offset);
+    result += edit.text;
+    at = edit.offset + edit.length;
+  }
+  return result + source.drop_front(at).str();
+}
+
+std::string withLineEndsOf(StringRef original, std::string text) {
+  bool isUniform = original.contains('\n') && original.count('\n') == original.count("\r\n");
+  if (!isUniform)
+    return text;
+  std::string result;
+  for (char c : text) {
+    if (c == '\n' && !StringRef(result).ends_with("\r"))
+      result += '\r';
+    result += c;
+  }
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Differences
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// A line of a comparison: kept, taken away or added.
+struct DiffLine {
+  char kind; ///< ' ', '-' or '+'
+  StringRef text;
+};
+
+} // namespace
+
+/// Lines with their ends.
+static std::vector<StringRef> linesOf(StringRef text) {
+  std::vector<StringRef> lines;
+  while (!text.empty()) {
+    size_t end = text.find('\n');
+    size_t length = end == StringRef::npos ? text.size() : end + 1;
+    lines.push_back(text.take_front(length));
+    text = text.drop_front(length);
+  }
+  return lines;
+}
+
+/// By the longest common subsequence of what is between the common start and the common end. That takes time and
+/// memory in the product of those lines, so above `maxProduct` none of them is kept.
+static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<StringRef> after,
+                                          size_t maxProduct = SIZE_MAX) {
+  std::vector<DiffLine> result;
+  while (!before.empty() && !after.empty() && before.front() == after.front()) {
+    result.push_back({' ', before.front()});
+    before = before.drop_front();
+    after = after.drop_front();
+  }
+  std::vector<StringRef> tail;
+  while (!before.empty() && !after.empty() && before.back() == after.back()) {
+    tail.push_back(before.back());
+    before = before.drop_back();
+    after = after.drop_back();
+  }
+  if ((before.size() + 1) * (after.size() + 1) > maxProduct)
+    for (StringRef line : std::exchange(before, {}))
+      result.push_back({'-', line});
+  size_t rows = before.size(), columns = after.size();
+  std::vector<std::vector<uint32_t>> common(rows + 1, std::vector<uint32_t>(columns + 1));
+  for (size_t i = rows; i-- > 0;)
+    for (size_t j = columns; j-- > 0;)
+      common[i][j] = before[i] == after[j] ? common[i + 1][j + 1] + 1 : std::max(common[i + 1][j], common[i][j + 1]);
+  for (size_t i = 0, j = 0; i < rows || j < columns;) {
+    if (i < rows && j < columns && before[i] == after[j]) {
+      result.push_back({' ', before[i++]});
+      ++j;
+    } else if (i < rows && (j == columns || common[i + 1][j] >= common[i][j + 1])) {
+      result.push_back({'-', before[i++]});
+    } else {
+      result.push_back({'+', after[j++]});
+    }
+  }
+  for (StringRef line : reverse(tail))
+    result.push_back({' ', line});
+  return result;
+}
+
+std::vector<SourceEdit> lineEdits(StringRef before, StringRef after) {
+  constexpr size_t MaxProduct = 4'000'000;
+  std::vector<SourceEdit> edits;
+  size_t offset = 0;
+  char previous = ' ';
+  for (const DiffLine &line : compareLines(linesOf(before), linesOf(after), MaxProduct)) {
+    if (previous == ' ' && line.kind != ' ')
+      edits.push_back({offset, 0, ""});
+    if (line.kind == '-')
+      edits.back().length += line.text.size();
+    if (line.kind == '+')
+      edits.back().text += line.text;
+    else
+      offset += line.text.size();
+    previous = line.kind;
+  }
+  return edits;
+}
+
+static std::string headerRange(size_t start, size_t count) {
+  // An empty range is named by the line before it.
+  std::string text = std::to_string(count == 0 ? start : start + 1);
+  return count == 1 ? text : text + "," + std::to_string(count);
+}
+
+/// As GNU diff writes names that have spaces or other than printable characters, and patch reads them.
+static std::string quotedName(StringRef file) {
+  std::string quoted;
+  for (char c : file) {
+    auto byte = static_cast<unsigned char>(c);
+    if (c == '"' || c == '\\')
+      quoted += '\\';
+    if (byte >= 32 && byte < 127)
+      quoted += c;
+    else
+      quoted += {'\\', static_cast<char>('0' + (byte >> 6)), static_cast<char>('0' + (byte >> 3 & 7)),
+                 static_cast<char>('0' + (byte & 7))};
+  }
+  return quoted == file && !file.contains(' ') ? quoted : '"' + quoted + '"';
+}
+
+std::string unifiedDiff(StringRef before, StringRef after, StringRef file) {
+  if (before == after)
+    return {};
+  constexpr size_t Context = 3;
+  std::vector<StringRef> oldLines = linesOf(before), newLines = linesOf(after);
+  std::vector<DiffLine> lines = compareLines(oldLines, newLines);
+  std::string result = "--- " + quotedName(file) + "\n+++ " + quotedName(file) + "\n";
+  size_t oldLine = 0, newLine = 0;
+  for (size_t i = 0; i < lines.size();) {
+    size_t change = i;
+    while (change < lines.size() && lines[change].kind == ' ')
+      ++change;
+    if (change == lines.size())
+      break;
+    size_t start = std::max(i, change - std::min(change, Context));
+    oldLine += start - i;
+    newLine += start - i;
+    // Up to where so many lines are kept that the next change has a hunk of its own.
+    size_t end = change, kept = 0;
+    for (size_t at = change; at < lines.size() && kept <= 2 * Context; ++at) {
+      kept = lines[at].kind == ' ' ? kept + 1 : 0;
+      if (kept == 0)
+        end = at + 1;
+    }
+    end = std::min(end + Context, lines.size());
+    size_t oldCount = 0, newCount = 0;
+    std::string body;
+    for (size_t at = start; at < end; ++at) {
+      oldCount += lines[at].kind != '+';
+      newCount += lines[at].kind != '-';
+      body += lines[at].kind;
+      body += lines[at].text;
+      if (!lines[at].text.ends_with("\n"))
+        body += "\n\\ No newline at end of file\n";
+    }
+    result += "@@ -" + headerRange(oldLine, oldCount) + " +" + headerRange(newLine, newCount) + " @@\n" + body;
+    oldLine += oldCount;
+    newLine += newCount;
+    i = end;
+  }
+  return result;
+}
+
+} // namespace tenon

@@ -1,0 +1,392 @@
+//===- Behavior.cpp - What a change of a system costs ---------------------===//
+
+#include "tenon/Repair/Selection/Behavior.h"
+
+#include "llvm/ADT/SCCIterator.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <deque>
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+/// A state that has been looked at, as LLVM's search for strongly connected components wants it.
+struct SeenState {
+  ArrayRef<StateSpace::Edge> edges;
+  MutableArrayRef<SeenState *> next; ///< For each edge; the state itself for one that does not count.
+  uint32_t component = 0;
+  StateId number = 0;
+  uint32_t mark = 0; ///< Each search for a cycle has its own two marks.
+  bool isQueued = false, isExpanded = false;
+  bool canSettle = false; ///< It leads to a quiescent state.
+};
+} // namespace tenon
+
+// NOLINTBEGIN(readability-identifier-naming): LLVM chooses these names.
+template <> struct llvm::GraphTraits<tenon::SeenState *> {
+  using NodeRef = tenon::SeenState *;
+  using ChildIteratorType = NodeRef *;
+  static NodeRef getEntryNode(NodeRef node) { return node; }
+  static ChildIteratorType child_begin(NodeRef node) { return node->next.begin(); }
+  static ChildIteratorType child_end(NodeRef node) { return node->next.end(); }
+};
+// NOLINTEND(readability-identifier-naming)
+
+namespace tenon {
+namespace {
+
+class BehaviorSearch {
+public:
+  BehaviorSearch(StateSpace &space, const DenseSet<LabelId> &avoided) : space(space), avoided(avoided) {}
+
+  Behavior run(uint64_t maxWork, const Budget &budget) {
+    uint64_t start = space.work;
+    size_t next = 0;
+    for (; next < queue.size() && space.work - start <= maxWork &&
+           (next % 1024 != 1023 || budget.exceeded() == Budget::Limit::None);
+         ++next)
+      visit(queue[next]);
+    if (isStuck)
+      result.deadlock = findBadRun(space, /*isDeadlock=*/true, 0);
+    result.isComplete = next == queue.size();
+    if (!result.isComplete)
+      walk(std::min(maxWork, ThoroughWork / 100));
+    findCycles();
+    if (result.isComplete && !space.isSampled) {
+      for (std::string &variable : space.varying())
+        result.varying.insert(std::move(variable));
+      result.unvisited = space.unvisited();
+      findRestored();
+      findInevitable();
+      findUnaided();
+    }
+    result.partners = space.partners;
+    result.isSampled = space.isSampled;
+    return std::move(result);
+  }
+
+private:
+  bool counts(const StateSpace::Edge &edge) const {
+    return edge.target != ErrorState && !avoided.contains(edge.label) && !avoided.contains(edge.action);
+  }
+
+  const SeenState &visit(StateId number) {
+    SeenState &state = states[number];
+    if (std::exchange(state.isExpanded, true))
+      return state;
+    state.number = number;
+    state.edges = space.edges(number);
+    state.next = {arena.Allocate<SeenState *>(state.edges.size()), state.edges.size()};
+    if (state.edges.empty()) {
+      (space.isDeadlock(number) ? isStuck : result.canEnd) = true;
+      ends.push_back(number);
+    }
+    if ((state.canSettle = !space.providers.empty() && number != 0 && space.isQuiescent(number)))
+      quiescent.push_back(number);
+    for (auto [edge, next] : zip(state.edges, state.next)) {
+      result.reachesError |= edge.target == ErrorState;
+      if (counts(edge) && edge.target >= states.size())
+        states.resize(edge.target + size_t(1));
+      next = counts(edge) ? &states[edge.target] : &state;
+      if (!next->isExpanded && !std::exchange(next->isQueued, true))
+        queue.push_back(edge.target);
+    }
+    return state;
+  }
+
+  /// Long runs reach what lies deep, and show what recurs although a counter grows.
+  void walk(uint64_t maxWork) {
+    constexpr unsigned MaxSteps = 2000, Repeatedly = 8;
+    std::minstd_rand random;
+    for (uint64_t end = space.work + maxWork; space.work < end;) {
+      BadRun run{true, {}};
+      DenseMap<LabelId, unsigned> seen;
+      StateId state = 0;
+      for (unsigned step = 0; step < MaxSteps && ++space.work < end && !visit(state).edges.empty(); ++step) {
+        const StateSpace::Edge &edge = states[state].edges[random() % states[state].edges.size()];
+        if (!counts(edge))
+          break;
+        state = edge.target;
+        if (edge.action != LabelTable::Tau && ++seen[run.steps.emplace_back(edge.action)] >= Repeatedly)
+          ++result.recurring[edge.action];
+      }
+      if (!result.deadlock && space.isDeadlock(state))
+        result.deadlock = run;
+    }
+  }
+
+  void findCycles() {
+    uint32_t number = 0, terminalSets = 0;
+    for (auto component = scc_begin(&states.front()); !component.isAtEnd(); ++component) {
+      ++number;
+      bool canSettle = any_of(*component, [](const SeenState *state) {
+        return state->canSettle || any_of(state->next, std::mem_fn(&SeenState::canSettle));
+      });
+      for (SeenState *state : *component) {
+        state->component = number;
+        state->canSettle = canSettle;
+      }
+      SmallDenseMap<LabelId, uint64_t, 8> inside;
+      bool isTerminal = result.isComplete;
+      uint64_t quiet = 0, acting = 0;
+      for (const SeenState *state : *component)
+        for (auto [edge, next] : zip(state->edges, state->next)) {
+          isTerminal &= next->component == number && edge.target != ErrorState;
+          if (counts(edge) && next->component == number)
+            (edge.isQuiet ? quiet : acting) |= edge.movers;
+          if (counts(edge) && edge.action != LabelTable::Tau)
+            ++(next->component == number ? inside[edge.action] : result.possible[edge.action]);
+        }
+      terminalSets += isTerminal;
+      for (auto [thread, name] : enumerate(space.threads)) {
+        uint64_t bit = uint64_t(1) << thread;
+        if ((quiet & bit & ~space.quietThreads) && !result.spinning.contains(name) && spins(*component, bit))
+          result.spinning.insert(name);
+        if (isTerminal && !(acting & bit) && !result.stuck.contains(name) && staysPut(*component, bit))
+          result.stuck.insert(name);
+      }
+      for (auto [action, count] : inside) {
+        result.possible[action] += count;
+        result.recurring[action] += count;
+        result.lasting[action] += isTerminal;
+      }
+    }
+    std::erase_if(result.lasting, [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
+  }
+
+  /// Whether the quiet steps of one thread form a cycle within a strongly connected component.
+  bool spins(ArrayRef<SeenState *> component, uint64_t thread) {
+    uint32_t open = ++marks, closed = ++marks;
+    std::vector<std::pair<SeenState *, size_t>> path;
+    for (SeenState *root : component)
+      for (path.assign(root->mark != closed, {root, 0}); !path.empty();) {
+        auto [state, position] = path.back();
+        state->mark = position == state->edges.size() ? closed : open;
+        if (position == state->edges.size()) {
+          path.pop_back();
+          continue;
+        }
+        ++path.back().second;
+        const StateSpace::Edge &edge = state->edges[position];
+        SeenState *next = state->next[position];
+        if (!edge.isQuiet || edge.movers != thread || !counts(edge) || next->component != state->component)
+          continue;
+        if (next->mark == open)
+          return true;
+        if (next->mark != closed)
+          path.emplace_back(next, 0);
+      }
+    return false;
+  }
+
+  /// Whether a thread that has no action in a terminal set does not rest or change a provider there either.
+  bool staysPut(ArrayRef<SeenState *> set, uint64_t thread) const {
+    return !set.front()->edges.empty() && none_of(set, [&](const SeenState *state) {
+      return (space.resting(state->number) & thread) || any_of(state->edges, [&](const StateSpace::Edge &edge) {
+               return edge.movers == thread && space.changedProviders(state->number, edge.target) != 0;
+             });
+    });
+  }
+
+  void findRestored() {
+    constexpr size_t MaxLooks = 64;
+    uint64_t used = 0;
+    for (const SeenState &state : states)
+      used |= state.canSettle ? space.changedProviders(0, state.number) : 0;
+    std::vector<size_t> looks(space.providers.size());
+    for (StateId state : quiescent)
+      for (uint64_t changed = space.changedProviders(0, state); changed != 0; changed &= changed - 1)
+        if (size_t number = countr_zero(changed); looks[number]++ < MaxLooks && !space.isBack(number, state)) {
+          result.displaced.insert(space.providers[number]);
+          looks[number] = MaxLooks;
+        }
+    for (auto [number, provider] : enumerate(space.providers))
+      if ((used >> number & 1) && !result.displaced.contains(provider))
+        result.restored.insert(provider);
+  }
+
+  void findInevitable() {
+    if (!result.canEnd)
+      return;
+    // Each state gets the words that all runs to it have, of which the first 64 are followed.
+    std::map<StringRef, uint64_t> words;
+    DenseMap<LabelId, uint64_t> bitOf;
+    for (LabelId action : make_first_range(result.possible))
+      if (!space.calls.contains(action) && !space.hidden.contains(action) && words.size() < 64)
+        bitOf[action] =
+            words.try_emplace(wordOfLabel(space.labels->text(action)), uint64_t(1) << words.size()).first->second;
+    std::vector<std::optional<uint64_t>> done(states.size());
+    done[0] = 0;
+    for (std::deque<StateId> pending{0}; !pending.empty(); pending.pop_front())
+      for (const StateSpace::Edge &edge : states[pending.front()].edges) {
+        if (!counts(edge))
+          continue;
+        uint64_t common = (*done[pending.front()] | bitOf.lookup(edge.action)) & done[edge.target].value_or(UINT64_MAX);
+        if (std::exchange(done[edge.target], common) != common)
+          pending.push_back(edge.target);
+      }
+    for (auto word : words)
+      if (all_of(ends, [&](StateId end) { return *done[end] & word.second; }))
+        result.inevitable.insert(word.first.str());
+  }
+
+  void findUnaided() {
+    for (size_t thread = 0; thread < space.threads.size(); ++thread) {
+      uint32_t seen = ++marks;
+      for (std::vector<SeenState *> pending{&states.front()}; !pending.empty();) {
+        SeenState *state = pending.back();
+        pending.pop_back();
+        for (auto [edge, next] : zip(state->edges, state->next))
+          if (counts(edge) && (edge.movers & ~(uint64_t(1) << thread)) == 0) {
+            result.unaided.insert(edge.action);
+            if (std::exchange(next->mark, seen) != seen)
+              pending.push_back(next);
+          }
+      }
+    }
+  }
+
+  StateSpace &space;
+  const DenseSet<LabelId> &avoided;
+  std::vector<StateId> ends, quiescent;
+  uint32_t marks = 0;
+  std::deque<SeenState> states{1};
+  std::vector<StateId> queue{0};
+  BumpPtrAllocator arena;
+  bool isStuck = false;
+  Behavior result;
+};
+
+} // namespace
+
+StringRef wordOfLabel(StringRef label) {
+  StringRef name = label.split('#').first;
+  if (name.rtrim("-0123456789").ends_with("."))
+    name = name.rtrim(".-0123456789");
+  return name.substr(name.rfind('.') + 1);
+}
+
+Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget, const DenseSet<LabelId> &avoided) {
+  return BehaviorSearch(space, avoided).run(maxWork, budget);
+}
+
+/// Where each of two spaces can be after a run.
+using StateSets = std::array<std::vector<StateId>, 2>;
+
+/// Adds the edges of the first space that it looks at to `edges`.
+static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::array<StateSpace *, 2> spaces,
+                                                 size_t &edges) {
+  std::map<LabelId, StateSets> next;
+  for (size_t side : {0, 1}) {
+    std::vector<StateId> states = sets[side];
+    closeSilently(*spaces[side], states);
+    for (StateId state : states)
+      for (const StateSpace::Edge &edge :
+           state == ErrorState ? ArrayRef<StateSpace::Edge>() : spaces[side]->edges(state)) {
+        edges += side == 0;
+        ++spaces[1]->work;
+        if (edge.label != LabelTable::Tau && edge.target != ErrorState)
+          next[edge.label][side].push_back(edge.target);
+      }
+  }
+  return next;
+}
+
+RunCounts compareRuns(StateSpace &before, StateSpace &after, unsigned length) {
+  constexpr size_t MaxEdges = 10'000; // The first space decides, so that all versions are measured alike.
+  std::map<StateSets, double> level{{{{{0}, {0}}}, 1}};
+  RunCounts counts;
+  for (size_t edges = 0; length-- > 0 && edges < MaxEdges;)
+    for (const auto &[sets, runs] : std::exchange(level, {}))
+      for (auto &[label, reached] : successorsOf(sets, {&before, &after}, edges)) {
+        (reached[0].empty() ? counts.added : reached[1].empty() ? counts.lost : counts.kept) += runs;
+        if (level.size() < MaxEdges / 10 || level.contains(reached))
+          level[std::move(reached)] += runs;
+      }
+  return counts;
+}
+
+std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &second, uint64_t maxWork) {
+  struct Pair {
+    const StateSets *sets;
+    size_t parent;
+    LabelId label;
+  };
+  std::set<StateSets> seen{{{{0}, {0}}}};
+  std::vector<Pair> pairs{{&*seen.begin(), 0, LabelTable::Tau}};
+  maxWork += second.work;
+  for (size_t at = 0, edges = 0; at < pairs.size() && second.work < maxWork; ++at) {
+    // The numbers of labels depend on what was read before, and their texts do not.
+    std::map<StringRef, std::pair<LabelId, StateSets>> next;
+    for (auto &[label, reached] : successorsOf(*pairs[at].sets, {&first, &second}, edges))
+      next[first.labels->text(label)] = {label, std::move(reached)};
+    for (auto &[label, reached] : make_second_range(next)) {
+      if (reached[0].empty() || reached[1].empty()) {
+        RunDifference difference{reached[1].empty(), {label}};
+        for (; at != 0; at = pairs[at].parent)
+          difference.steps.push_back(pairs[at].label);
+        std::ranges::reverse(difference.steps);
+        return difference;
+      }
+      for (std::vector<StateId> &states : reached) {
+        llvm::sort(states);
+        states.erase(llvm::unique(states), states.end());
+      }
+      if (auto [entry, isNew] = seen.insert(std::move(reached)); isNew)
+        pairs.push_back({&*entry, at, label});
+    }
+  }
+  return std::nullopt;
+}
+
+BehaviorChange compare(const Behavior &before, const Behavior &after) {
+  // What was rare may have been missed by chance where not all states were seen.
+  uint64_t often = after.isComplete ? 1 : 32;
+  BehaviorChange change;
+  for (LabelId action : make_first_range(before.possible)) {
+    auto isGone = [&](auto list) {
+      return (before.*list).contains(action) && (before.*list).at(action) >= often && !(after.*list).contains(action);
+    };
+    if (isGone(&Behavior::possible))
+      change.impossible.push_back(action);
+    else if (isGone(&Behavior::recurring))
+      change.ceasing.push_back(action);
+    else if (after.partners.lookup(action) < before.partners.lookup(action))
+      change.abandoned.push_back(action);
+    else if (after.isComplete && !after.deadlock && isGone(&Behavior::lasting))
+      change.endangered.push_back(action);
+  }
+  if (!before.deadlock)
+    change.deadlock = after.deadlock;
+  change.reachesError = after.reachesError && !before.reachesError;
+  change.isCertain = before.isComplete && after.isComplete && !before.isSampled && !after.isSampled;
+  return change;
+}
+
+std::string describeRun(const BadRun &run, const LabelTable &labels) {
+  constexpr ptrdiff_t AtEachEnd = 6;
+  std::vector<StringRef> steps;
+  for (LabelId label : run.steps)
+    steps.push_back(labels.text(label).split('#').first);
+  if (std::ssize(steps) > 2 * AtEachEnd + 1)
+    *steps.erase(steps.begin() + AtEachEnd, steps.end() - AtEachEnd - 1) = "...";
+  return steps.empty() ? "no action" : join(steps, ", ");
+}
+
+std::vector<std::string> BehaviorChange::describe(const LabelTable &labels) const {
+  std::vector<std::string> sentences;
+  for (auto [actions, words] : {std::pair(&impossible, "this can no longer happen: "),
+                                {&ceasing, "this can no longer happen again and again: "},
+                                {&abandoned, "fewer take part in this than before: "},
+                                {&endangered, "after some runs this can never happen again, as it always could: "}})
+    if (!actions->empty())
+      sentences.push_back(words + describeActions(*actions, labels));
+  if (deadlock)
+    sentences.push_back("the system can deadlock, as it could not before, after " + describeRun(*deadlock, labels));
+  if (reachesError)
+    sentences.emplace_back("the system can reach ERROR, as it could not before");
+  return sentences;
+}
+
+} // namespace tenon

@@ -1,0 +1,552 @@
+//===- ConditionGame.cpp - Conditions that win a game ---------------------===//
+
+#include "tenon/Repair/Selection/ConditionGame.h"
+
+#include "GameArena.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+//===----------------------------------------------------------------------===//
+// Comparisons
+//===----------------------------------------------------------------------===//
+
+/// `left + sign * middle`, compared with `right + number`. These are positions in a valuation, and 0 stands for none.
+struct GameAtom {
+  enum Outcome : unsigned { Less = 1, Equal = 2, AtMost = 3, Greater = 4, Unlike = 5, AtLeast = 6 };
+  unsigned outcomes = 0; ///< Those for which it holds.
+  size_t left = 0, right = 0;
+  int64_t number = 0;
+  size_t middle = 0;
+  int64_t sign = 0;
+  /// It is odd with a sum or a number that the model does not name, and even more so if that singles out copies.
+  enum Style { Plain, Odd, Biased } style = Plain;
+  std::string text = {};
+
+  bool holds(const GameArena::Valuation &values) const {
+    int64_t difference = values[left] + sign * values[middle] - (right ? values[right] : 0) - number;
+    return outcomes & (difference < 0 ? Less : difference == 0 ? Equal : Greater);
+  }
+};
+
+std::string withoutSpaces(std::string text) {
+  std::erase_if(text, isSpace);
+  return text;
+}
+
+/// The comparisons of a site's terms, those that a person would rather write first.
+class GameAtoms {
+public:
+  GameAtoms(ArrayRef<ConditionTerm> terms, ArrayRef<GameArena::Valuation> valuations) : terms(terms) {
+    std::vector<size_t> variables, names;
+    for (auto [i, term] : enumerate(terms))
+      if (term.isTruth || !term.members.empty())
+        addValuesOf(i + 1);
+      else
+        (term.role == ConditionTerm::Role::Variable ? variables : names).push_back(i + 1);
+    for (size_t v : variables)
+      compare({0, v}, "0");
+    for (size_t v : variables)
+      for (size_t name : names)
+        compare({0, v, name}, textOf(name));
+    for (size_t v = 1; v <= terms.size(); ++v)
+      for (size_t w = v + 1; w <= terms.size(); ++w)
+        if (terms[v - 1].role == ConditionTerm::Role::Variable && terms[w - 1].role == ConditionTerm::Role::Variable &&
+            terms[v - 1].isTruth == terms[w - 1].isTruth && terms[v - 1].members == terms[w - 1].members)
+          compare({0, v, w}, textOf(w));
+    style = GameAtom::Odd;
+    for (size_t v : variables)
+      for (size_t name : names)
+        for (int64_t step : {-1, 1})
+          compare({0, v, name, step}, textOf(name) + (step < 0 ? "-1" : "+1"));
+    addNumbers(variables, valuations);
+    addSums(variables, names);
+    style = GameAtom::Biased;
+    addNumbers(names, valuations);
+  }
+
+  std::vector<GameAtom> all;
+
+private:
+  const std::string &textOf(size_t position) const { return terms[position - 1].text; }
+
+  void add(GameAtom atom, unsigned outcomes, std::string text) {
+    atom.outcomes = outcomes;
+    atom.style = style;
+    atom.text = std::move(text);
+    all.push_back(std::move(atom));
+  }
+
+  /// A bound is written with `<` or `>`, and two variables are more often equal than in order.
+  void compare(const GameAtom &atom, StringRef right) {
+    static constexpr StringLiteral Signs[] = {"", " < ", " == ", " <= ", " > ", " != ", " >= "};
+    const ConditionTerm &term = terms[atom.left - 1];
+    bool isBound = !atom.right || terms[atom.right - 1].role != ConditionTerm::Role::Variable;
+    std::string left =
+        atom.middle ? join_items("", term.text, atom.sign > 0 ? " + " : " - ", textOf(atom.middle)) : term.text;
+    using enum GameAtom::Outcome;
+    for (unsigned outcomes : isBound ? std::array{Greater, Less, Equal, AtLeast, AtMost, Unlike}
+                                     : std::array{Equal, Less, Greater, Unlike, AtMost, AtLeast})
+      if ((!term.isTruth && term.members.empty()) || outcomes == Equal || outcomes == Unlike)
+        add(atom, outcomes, join_items("", left, Signs[outcomes], right));
+  }
+
+  void addValuesOf(size_t position) {
+    if (terms[position - 1].isTruth) {
+      add({0, position}, GameAtom::Unlike, textOf(position));
+      add({0, position}, GameAtom::Equal, "!" + textOf(position));
+    }
+    for (bool isEqual : {true, false})
+      for (auto [value, member] : enumerate(terms[position - 1].members))
+        add({0, position, 0, static_cast<int64_t>(value)}, isEqual ? GameAtom::Equal : GameAtom::Unlike,
+            join_items("", textOf(position), isEqual ? " == " : " != ", member));
+  }
+
+  void addNumbers(ArrayRef<size_t> positions, ArrayRef<GameArena::Valuation> valuations) {
+    constexpr size_t MaxNumbers = 64;
+    auto first = static_cast<ptrdiff_t>(all.size());
+    for (size_t v : positions) {
+      std::set<int64_t> seen;
+      for (const GameArena::Valuation &valuation : valuations)
+        seen.insert(valuation[v]);
+      for (int64_t number : seen)
+        if (seen.size() > 1 && seen.size() <= MaxNumbers)
+          compare({0, v, 0, number}, std::to_string(number));
+    }
+    std::stable_partition(all.begin() + first, all.end(),
+                          [](const GameAtom &atom) { return has_single_bit(atom.outcomes); });
+  }
+
+  void addSums(ArrayRef<size_t> variables, ArrayRef<size_t> names) {
+    constexpr size_t MaxVariables = 6;
+    variables = variables.take_front(MaxVariables);
+    for (size_t v : variables)
+      for (size_t w : variables) {
+        if (v == w)
+          continue;
+        compare({0, v, w, 1}, textOf(w) + "+1");
+        for (size_t limit : concat<const size_t>(names, variables))
+          if (v > w && limit != v && limit != w)
+            compare({0, v, limit, 0, w, 1}, textOf(limit));
+        for (size_t name : names)
+          compare({0, v, name, 0, w, -1}, textOf(name));
+      }
+  }
+
+  ArrayRef<ConditionTerm> terms;
+  GameAtom::Style style = GameAtom::Plain;
+};
+
+/// `a`, `a && b` or `a || (b && c)` and the like, alone or beside the written condition.
+struct GameStrategy {
+  ConditionSite::Use use = ConditionSite::Use::Alone;
+  const GameAtom *a = nullptr, *b = nullptr, *c = nullptr;
+  bool isAnd = true, isInnerAnd = true;
+
+  /// Without atoms, it is the written condition.
+  bool holds(const GameArena::Valuation &values) const {
+    if (bool written = values.front();
+        !a || use == (written ? ConditionSite::Use::Widening : ConditionSite::Use::Narrowing))
+      return written;
+    if (bool first = a->holds(values); !b || first != isAnd)
+      return first;
+    bool second = b->holds(values);
+    return !c || second != isInnerAnd ? second : c->holds(values);
+  }
+
+  std::string text() const {
+    std::string inner = !b ? "" : !c ? b->text : join_items("", b->text, isInnerAnd ? " && " : " || ", c->text);
+    bool isMixed = c && isAnd != isInnerAnd;
+    return !b ? a->text
+              : join_items("", a->text, isAnd ? " && " : " || ", isMixed ? "(" : "", inner, isMixed ? ")" : "");
+  }
+};
+
+//===----------------------------------------------------------------------===//
+// The game of one site
+//===----------------------------------------------------------------------===//
+
+struct GameWinner {
+  ModelEdit edit;
+  GameStrategy strategy;                       ///< Its atoms end with its game.
+  std::pair<unsigned, GameAtom::Style> length; ///< How many comparisons it has, and the worst of their styles.
+  size_t lost = 0;                             ///< So many kinds of moves are no longer made.
+  double kept = 0;                             ///< This share of the moves of the written system is still made.
+  bool isPartial = false;                      ///< Other failures of the first aim remain.
+  bool skips = false;
+
+  /// To skip statements keeps many moves, but says little about whether they still serve a purpose.
+  bool beats(const GameWinner &other) const {
+    return !isPartial && !skips && lost <= other.lost && length <= other.length && kept >= other.kept &&
+           (length < other.length || kept > other.kept);
+  }
+};
+
+class SiteGame {
+public:
+  SiteGame(const ConditionSite &site, GameArena &arena, StringRef file, const Budget &budget, uint64_t maxWork)
+      : site(site), arena(arena), file(file), budget(budget), maxWork(maxWork) {
+    if (site.form != ConditionSite::Form::Written)
+      return;
+    uses = {Use::Narrowing, Use::Widening, Use::Alone}; // Of those that agree, the first is kept.
+    writtenTokens = tokenize(site.text);
+  }
+
+  /// It first tries to avoid every failure. If that costs behavior, it tolerates the old failures that the aim is not
+  /// about, and then all old ones but the nearest.
+  std::vector<GameWinner> solve(bool isAboutDeadlock, bool wantsPartial) {
+    auto isAim = [&](Kind kind) { return isAboutDeadlock == (kind == Deadlock); };
+    Play nearest = play({}, isAim);
+    hasSeenFailure = nearest.failure.has_value();
+    if (nearest.cause.empty())
+      return {};
+    // Some of the work is left for the states that only other strategies come to.
+    uint64_t all = std::exchange(arena.maxWork, (arena.work + arena.maxWork) / 2);
+    written = play({}, [](Kind) { return false; });
+    arena.maxWork = all;
+    std::set<Kind> beside = written.failures, others = written.failures;
+    std::erase_if(beside, isAim);
+    others.erase(*nearest.failure);
+    std::vector<GameWinner> best;
+    std::vector<std::set<Kind>> levels{{}, beside, wantsPartial ? others : beside};
+    for (auto [i, level] : enumerate(levels)) {
+      if ((i > 0 && level == levels[i - 1]) || (!best.empty() && best.back().lost == 0))
+        continue;
+      tolerated = level;
+      refuted = {nearest.cause};
+      search();
+      for (size_t least = best.empty() ? SIZE_MAX : best.back().lost; GameWinner & winner : takeBest())
+        if (winner.lost < least)
+          best.emplace_back(std::move(winner)).isPartial = i == 2;
+    }
+    return best;
+  }
+
+  bool hasSeenFailure = false; ///< Otherwise the arena is too large, or the aim is violated in another way.
+  uint64_t work() const { return arena.work + steps / StepsPerWork; }
+  bool isOver() const { return work() > maxWork || budget.exceeded() != Budget::Limit::None; }
+
+private:
+  using Kind = GameArena::Kind;
+  using Use = ConditionSite::Use;
+  using Decisions = std::vector<GameArena::Decision>;
+  /// A standstill is a Stall if the written condition would let the system go on.
+  static constexpr Kind Deadlock = ~0U, Stall = Deadlock - 1;
+  static constexpr uint64_t StepsPerWork = 16;
+
+  struct Play {
+    std::optional<Kind> failure; ///< It has ended the play.
+    Decisions cause;             ///< Every strategy that agrees with these comes to that failure.
+    std::set<Kind> failures;
+    BitVector reached, done, decided; ///< States, kinds of moves, and decisions.
+    size_t kept = 0;
+  };
+
+  static bool mark(BitVector &bits, size_t bit) {
+    if (bit >= bits.size())
+      bits.resize(2 * bit + 1);
+    bool isNew = !bits.test(bit);
+    bits.set(bit);
+    return isNew;
+  }
+
+  bool agrees(const GameStrategy &strategy, GameArena::Decision decision) {
+    ++steps;
+    return strategy.holds(arena.valuations[decision / 2]) == bool(decision % 2);
+  }
+
+  bool agrees(const GameStrategy &strategy, const Decisions &decisions) {
+    return all_of(decisions, [&](GameArena::Decision decision) { return agrees(strategy, decision); });
+  }
+
+  /// The strategy's own decision that keeps a move from being made, if there is one.
+  std::optional<GameArena::Decision> obstacle(const GameStrategy &strategy, const GameArena::Move &move) {
+    for (GameArena::Decision decision : move.needs)
+      if (!agrees(strategy, decision))
+        return decision ^ 1;
+    return std::nullopt;
+  }
+
+  struct Visit {
+    StateId state;
+    uint32_t parent;
+    const GameArena::Move *move;
+  };
+
+  /// What a run relies on: that its moves are allowed, and that those are not which would take precedence or go on.
+  Decisions causeOf(const GameStrategy &strategy, ArrayRef<Visit> visits, Visit last) {
+    std::set<GameArena::Decision> cause;
+    for (;; last = visits[last.parent]) {
+      if (last.move)
+        cause.insert(last.move->needs.begin(), last.move->needs.end());
+      for (const GameArena::Move &other : arena.at(visits[last.parent].state).moves)
+        if (auto decision = !last.move || (last.move->isLow && !other.isLow) ? obstacle(strategy, other) : std::nullopt)
+          cause.insert(*decision);
+      if (last.parent == 0)
+        return {cause.begin(), cause.end()};
+    }
+  }
+
+  /// Searches the states that a strategy allows, up to a failure that counts. It begins breadth first, because a short
+  /// run refutes more strategies, and goes on depth first.
+  Play play(const GameStrategy &strategy, function_ref<bool(Kind)> counts) {
+    Play result;
+    std::vector<Visit> visits{{0, 0, nullptr}};
+    mark(result.reached, 0);
+    auto endsWith = [&](Kind kind, const Visit &last) {
+      result.failures.insert(kind);
+      if (counts(kind)) {
+        result.failure = kind;
+        result.cause = causeOf(strategy, visits, last);
+      }
+      return result.failure.has_value();
+    };
+    for (std::deque<uint32_t> open{0}; !open.empty();) {
+      constexpr size_t NearStates = 5000;
+      auto chosen = visits.size() < NearStates ? open.begin() : std::prev(open.end());
+      uint32_t next = *chosen;
+      open.erase(chosen);
+      Visit visit = visits[next];
+      const GameArena::Position &position = arena.at(visit.state);
+      steps += 2 + 2 * position.moves.size();
+      bool hasMoved = false, hasHigh = false, wasOpen = false;
+      for (const GameArena::Move &move : position.moves)
+        hasHigh = hasHigh || (!move.isLow && !obstacle(strategy, move));
+      for (const GameArena::Move &move : position.moves) {
+        bool wasAllowed = !obstacle({}, move);
+        wasOpen |= wasAllowed;
+        if (auto decision = obstacle(strategy, move); decision || (move.isLow && hasHigh)) {
+          if (decision)
+            mark(result.decided, *decision);
+          continue;
+        }
+        hasMoved = true;
+        for (GameArena::Decision decision : move.needs)
+          mark(result.decided, decision);
+        if (move.target == ErrorState) {
+          if (endsWith(move.kind == GameArena::Verdict && visit.move ? visit.move->kind : move.kind, {0, next, &move}))
+            return result;
+          continue;
+        }
+        mark(result.done, move.kind);
+        result.kept +=
+            wasAllowed && (!strategy.a || (visit.state < written.reached.size() && written.reached.test(visit.state)));
+        if (mark(result.reached, move.target)) {
+          open.push_back(visits.size());
+          visits.push_back({move.target, next, &move});
+        }
+      }
+      if (!hasMoved && !position.mayRest && endsWith(wasOpen ? Stall : Deadlock, {0, next, nullptr}))
+        break;
+    }
+    return result;
+  }
+
+  /// A condition about other names has its own purpose, which no goal may tell.
+  bool mayReplace(StringRef condition) const {
+    return all_of(writtenTokens, [&](const TextToken &old) {
+      return (old.kind != TextToken::Kind::LowerName && old.kind != TextToken::Kind::UpperName) ||
+             (condition.contains(old.text) && std::ranges::count(tokenize(condition), old.text, &TextToken::text) > 0);
+    });
+  }
+
+  /// Plays a strategy, unless it agrees with a lost play, or changes all that a winner changes.
+  void consider(const GameStrategy &strategy) {
+    auto known = find_if(refuted, [&](const Decisions &decisions) { return agrees(strategy, decisions); });
+    if (known != refuted.end())
+      return std::iter_swap(refuted.begin() + (known - refuted.begin()) / 2, known); // Neighbors fail alike.
+    std::string text = strategy.text();
+    steps += 2 * StepsPerWork;
+    if ((strategy.use == Use::Alone && !mayReplace(text)) || isOver())
+      return;
+    Play result = play(strategy, [&](Kind kind) { return !tolerated.contains(kind); });
+    Decisions &learned = refuted.emplace_back(std::move(result.cause));
+    if (result.failure)
+      return;
+    std::array<bool, 2> hasBeen{};
+    for (GameArena::Decision decision : result.decided.set_bits()) {
+      hasBeen[decision % 2] = true;
+      if (!agrees({}, decision))
+        learned.push_back(decision);
+    }
+    GameWinner winner{site.editWith(text, strategy.use, file),
+                      strategy,
+                      {},
+                      BitVector(written.done).reset(result.done).count(),
+                      static_cast<double>(result.kept) / static_cast<double>(written.kept)};
+    for (const GameAtom *atom : {strategy.a, strategy.b, strategy.c})
+      if (atom)
+        winner.length = {winner.length.first + 1, std::max(winner.length.second, atom->style)};
+    if (!hasBeen[0] || !hasBeen[1])
+      return; // It decides nothing, so the step or the condition is better left out.
+    std::erase_if(winners, [&](const GameWinner &old) {
+      return old.length.first == winner.length.first && old.lost >= winner.lost &&
+             winner.length.second != GameAtom::Biased && agrees(old.strategy, learned);
+    });
+    winners.push_back(std::move(winner));
+  }
+
+  /// The first of each class of comparisons that agree on the known valuations. What the model spells comes first.
+  std::vector<GameAtom> distinctAtoms() {
+    std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations).all;
+    // Skipping can get around many a goal, so it takes a plain reason.
+    if (site.form == ConditionSite::Form::NewIf)
+      std::erase_if(atoms, [](const GameAtom &atom) { return atom.style != GameAtom::Plain; });
+    std::string spelled = withoutSpaces(file.str());
+
+    std::vector<GameAtom> distinct;
+    std::map<std::vector<bool>, std::pair<size_t, bool>> classes;
+    for (GameAtom &atom : atoms) {
+      std::vector<bool> truths(arena.valuations.size());
+      transform(arena.valuations, truths.begin(), [&](const auto &values) { return atom.holds(values); });
+      steps += truths.size() / 2 + 2 * StepsPerWork;
+      auto [entry, isNew] = classes.try_emplace(std::move(truths), distinct.size(), false);
+      auto &[position, isSpelled] = entry->second;
+      if (isNew)
+        distinct.push_back(atom);
+      if (!isSpelled && atom.style == GameAtom::Plain &&
+          (isSpelled = spelled.find(withoutSpaces(atom.text)) != std::string::npos))
+        distinct[position] = std::move(atom);
+    }
+    return distinct;
+  }
+
+  void considerEachUse(GameStrategy strategy) {
+    for (Use use : uses) {
+      strategy.use = use;
+      consider(strategy);
+    }
+  }
+
+  /// Goes through the conditions by their length. The longer ones are made of fewer comparisons.
+  void search() {
+    constexpr size_t InPairs = 120, InTriples = 24;
+    ArrayRef<GameAtom> atoms;
+    // A play may show new valuations, and these tell more comparisons apart.
+    for (size_t known = 0; known < arena.valuations.size() && !isOver();) {
+      known = arena.valuations.size();
+      atoms = allAtoms.emplace_back(distinctAtoms());
+      for (Use use : uses)
+        for (const GameAtom &atom : atoms)
+          consider({use, &atom});
+    }
+    auto isHopeless = [&] { return any_of(refuted, std::mem_fn(&Decisions::empty)) || isOver(); };
+    for (size_t b = 1; b < std::min(atoms.size(), InPairs) && !isHopeless(); ++b)
+      for (size_t a = 0; a < b; ++a)
+        for (bool isAnd : {true, false})
+          considerEachUse({{}, &atoms[a], &atoms[b], nullptr, isAnd});
+    if (site.form == ConditionSite::Form::NewIf ||
+        any_of(winners, [](const GameWinner &winner) { return winner.lost == 0; }))
+      return;
+    for (size_t c = 2; c < std::min(atoms.size(), InTriples) && !isHopeless(); ++c)
+      for (size_t b = 1; b < c; ++b)
+        for (size_t a = 0; a < b; ++a)
+          for (bool isAnd : {true, false}) {
+            considerEachUse({{}, &atoms[a], &atoms[b], &atoms[c], isAnd, isAnd});
+            for (auto [outer, x, y] : {std::array{a, b, c}, {b, a, c}, {c, a, b}})
+              considerEachUse({{}, &atoms[outer], &atoms[x], &atoms[y], isAnd, !isAnd});
+          }
+  }
+
+  /// Of the winners that lose least, the shortest ones, and a longer one if it keeps more than these.
+  std::vector<GameWinner> takeBest() {
+    constexpr size_t MaxShortest = 3;
+    std::ranges::stable_sort(winners, {}, [](const GameWinner &w) { return std::tuple(w.lost, w.length, -w.kept); });
+    std::vector<GameWinner> best;
+    double most = 0;
+    for (GameWinner &winner : std::exchange(winners, {})) {
+      const GameWinner &first = best.empty() ? winner : best.front();
+      bool isShortest = winner.length == first.length;
+      if (winner.lost == first.lost && best.size() < MaxShortest + size_t(!isShortest) &&
+          (isShortest || (winner.kept > most && winner.length.second != GameAtom::Biased))) {
+        most = std::max(most, winner.kept);
+        best.push_back(std::move(winner));
+      }
+    }
+    return best;
+  }
+
+  const ConditionSite &site;
+  GameArena &arena;
+  StringRef file;
+  const Budget &budget;
+  uint64_t maxWork, steps = 0;
+  SmallVector<Use, 3> uses{Use::Alone};
+  std::vector<TextToken> writtenTokens;
+  Play written;
+  std::set<Kind> tolerated;
+  std::deque<std::vector<GameAtom>> allAtoms;
+  std::vector<Decisions> refuted;
+  std::vector<GameWinner> winners;
+};
+
+} // namespace
+
+ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, const EditWords &words,
+                                     ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
+                                     const Budget &budget, uint64_t maxWork) {
+  ComputedConditions result;
+  if (aims.empty() || !isSafetyGame(aims.front(), base.lowering()))
+    return result;
+  result.isComplete = true;
+  // No site takes the work of all others, least of all where the states may never end.
+  const SystemModel *data = base.theModel().findSystem(aims.front().system);
+  uint64_t share = maxWork / (data && !whyInfinite(*data).empty() ? 32 : 4);
+  std::vector<GameWinner> winners;
+  size_t leastLost = SIZE_MAX; // By a winner that is not partial.
+  for (const ConditionSite &site : conditionSitesOf(words)) {
+    // There are many ways to skip statements. They get little work once a repair is in sight.
+    bool isOptional = site.form == ConditionSite::Form::NewIf;
+    if (result.work > (isOptional && leastLost == 0 ? maxWork / 4 : maxWork) ||
+        budget.exceeded() != Budget::Limit::None) {
+      result.isComplete &= isOptional;
+      break;
+    }
+    std::unique_ptr<GameArena> arena;
+    std::optional<ModelVersion> version;
+    for (size_t i = 0; i < site.probes.size() && !arena; ++i) {
+      version.emplace(base, mentions, site.probes[i], settings, budget, share / 16);
+      if (version->lowering())
+        arena = GameArena::of(site, *version->lowering(), aims, settings.check.meaning.reading);
+      result.work += version->work;
+    }
+    if (!arena) {
+      // Not every statement is one step that a guard can stand before.
+      result.isComplete &=
+          isOptional || (site.form == ConditionSite::Form::NewGuard && version && !version->lowering());
+      continue;
+    }
+    uint64_t own = std::min(share, maxWork - std::min(maxWork, result.work));
+    arena->maxWork = own / 2;
+    SiteGame game(site, *arena, words.text, budget, own);
+    for (GameWinner &winner : game.solve(aims.front().kind == Goal::Kind::DeadlockFree, leastLost > 0)) {
+      leastLost = std::min(leastLost, winner.isPartial ? SIZE_MAX : winner.lost);
+      winners.emplace_back(std::move(winner)).skips = isOptional;
+    }
+    result.work += game.work();
+    if (arena->isUnbounded)
+      return {{}, {}, false, result.work};
+    result.isComplete &= isOptional || (arena->isExact && game.hasSeenFailure && !game.isOver());
+    if (!arena->isExact && !game.hasSeenFailure)
+      break; // The system is too large, and it is no smaller for the other sites.
+  }
+  std::ranges::stable_sort(
+      winners, {}, [](const GameWinner &winner) { return std::tuple(winner.lost, winner.isPartial, -winner.kept); });
+  for (GameWinner &winner : winners)
+    if (!winner.isPartial || winner.lost < leastLost)
+      (any_of(winners, [&](const GameWinner &other) { return other.beats(winner); }) ? result.beaten : result.edits)
+          .push_back(std::move(winner.edit));
+  return result;
+}
+
+} // namespace tenon

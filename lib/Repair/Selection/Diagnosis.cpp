@@ -1,0 +1,363 @@
+//===- Diagnosis.cpp - What there is to say without a repair --------------===//
+
+#include "Diagnosis.h"
+
+#include "TurningPoint.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Runs/StateSpace.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Races
+//===----------------------------------------------------------------------===//
+
+/// The last two steps of a component between which another one has changed what the first of them had looked at, in a
+/// provider or among the shared variables. The second one changes something there, or fails.
+static std::optional<std::string> describeRace(const Run &run) {
+  constexpr size_t MaxSteps = 200; // The time is cubic in them.
+  ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(MaxSteps);
+  auto isCall = [&](const Run::Step &step) {
+    return step.inPrograms.movers.size() > 1 && step.inPrograms.movers[1].first < run.programs->components.size();
+  };
+  auto sets = [&](const Run::Step &step, VariableId id) {
+    return std::ranges::count(step.values, run.programs->variables[id].name, &Valuation::variable) != 0;
+  };
+  auto changesPartner = [&](const Run::Step &step) {
+    return any_of(seq<VariableId>(run.programs->variables.size()), [&](VariableId id) {
+      return run.programs->variables[id].component == step.inPrograms.movers[1].first && sets(step, id);
+    });
+  };
+  auto isSameMover = [](const Run::Step &a, const Run::Step &b) { return a.movers.front() == b.movers.front(); };
+  for (size_t second = trace.size(); second-- > 0;) {
+    if (!isCall(trace[second]) || (second + 1 < trace.size() && !changesPartner(trace[second])))
+      continue;
+    for (size_t first = second; first-- > 0;) {
+      if (!isCall(trace[first]) || !isSameMover(trace[first], trace[second]))
+        continue;
+      if (changesPartner(trace[first]))
+        break;
+      auto partner = trace[first].inPrograms.movers[1];
+      const ProgramAction &look = transitionAt(*run.programs, partner).action;
+      if (look.sent.empty() && !programAt(*run.programs, partner.first).isShared)
+        continue; // The call has told its caller nothing.
+      std::vector<VariableId> read = look.variablesRead();
+      for (const Run::Step &other : trace.slice(first, second - first))
+        if (isCall(other) && !isSameMover(other, trace[first]) &&
+            any_of(read, [&](VariableId id) { return id < FirstInput && sets(other, id); }))
+          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].shown(),
+                         trace[second].shown(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
+                         other.shown());
+    }
+  }
+  return std::nullopt;
+}
+
+namespace {
+
+class Diagnoser {
+public:
+  Diagnoser(const RepairQuestion &question, const Answer &violation, Lowering &lowering, const RepairSettings &settings)
+      : question(question), violation(violation), counterexample(*violation.counterexample), lowering(lowering),
+        model(lowering.theModel()), settings(settings) {}
+
+  std::vector<std::string> run() {
+    std::optional<RunSpace::Path> path = prepare() ? graph->pathOf(counterexample) : std::nullopt;
+    if (!path)
+      return {};
+    size_t stemLength = path->size() - (counterexample.rests() ? 0 : counterexample.cycle.size());
+    auto search = [&] { return findTurningPoint(*graph, *path, stemLength, success, lowering.theBudget()); };
+    std::optional<TurningPoint> point = search();
+    // Many models end in STOP on purpose.
+    if (point && point->certainAfter == 0U && point->byDeadlock && !isAboutStandstill()) {
+      success.mayDeadlock = true;
+      point = search();
+    }
+    if (!point)
+      return {};
+    std::vector<std::string> sentences{describeCertainty(*point, *path)};
+    if (point->rescue)
+      append_range(sentences, describeRescue(*point->rescue, point->certainAfter.has_value()));
+    return sentences;
+  }
+
+private:
+  bool isAboutError() const { return violation.kind == CheckKind::Safety || violation.kind == CheckKind::Invariant; }
+  bool isAboutStandstill() const { return !isAboutError() && violation.kind != CheckKind::Ltl; }
+
+  //===--------------------------------------------------------------------===//
+  // The graph, and what succeeds in it
+  //===--------------------------------------------------------------------===//
+
+  bool prepare() {
+    const SystemModel *data = model.findSystem(question.system);
+    if (data && counterexample.programs && (isAboutError() || violation.kind == CheckKind::Deadlock))
+      return preparePrograms(*data);
+    const AssertionModel *assertion =
+        violation.kind == CheckKind::Ltl ? model.findAssertion(question.property) : nullptr;
+    if (counterexample.network)
+      graph = runSpaceOf(counterexample.network, question.property, model);
+    else if (!data || !counterexample.programs || !prepareWhole(*data, assertion))
+      return false;
+    const Network &network = whole ? whole->network : *counterexample.network;
+    success.needsAllThreads = violation.kind == CheckKind::Stuck;
+    if (assertion) {
+      FormulaOverValues over(*assertion->formula, network, whole.get(), lowering);
+      success.formula = buchiAutomaton(over.model, *over.formula, lowering.theBudget(), {.occurring = &over.occurring});
+      return success.formula.has_value();
+    }
+    if (violation.kind != CheckKind::Progress && violation.kind != CheckKind::Ltl)
+      return true;
+    // Without fair choice, a progress test has been checked as a formula.
+    for (const std::string &name :
+         violation.terminalSets().empty() ? counterexample.starving : violation.terminalSets().front().missing)
+      if (LabelId label = 0; model.labels->lookup(name, label))
+        success.recurring.insert(label);
+    return !success.recurring.empty();
+  }
+
+  bool preparePrograms(const SystemModel &data) {
+    ProgramSystem programs = *counterexample.programs;
+    programs.reading = settings.check.meaning.reading;
+    if (!isAboutError())
+      programs.monitor.reset();
+    else if (!programs.monitor && !question.property.empty() &&
+             !addMonitor(programs, data, question.property, nullptr, lowering))
+      return false;
+    graph =
+        runSpaceOf(std::move(programs), data, counterexample, numbersOf(question.system, lowering, question.property));
+    return true;
+  }
+
+  /// Builds the graph on which the checker has found the run again. It numbers its states alike, unless it was reduced.
+  bool prepareWhole(const SystemModel &data, const AssertionModel *assertion) {
+    GraphView view{GraphView::Threads::Stuck};
+    view.maxStates = settings.check.engines->schedule().openingStates;
+    if (assertion) {
+      collectLabels(model, *assertion->formula, view.labels);
+      for (uint32_t number : fluentsOf(*assertion->formula))
+        if (const auto &condition = model.fluents[number].condition)
+          view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
+    }
+    whole = violation.method == "reduced" ? nullptr : lowering.graph(data, view);
+    lowering.setLimit(Budget::Limit::None);
+    graph = whole ? runSpaceOf(*whole) : nullptr;
+    return whole != nullptr;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Words
+  //===--------------------------------------------------------------------===//
+
+  static std::string wordsOf(const Run::Step &step) {
+    return !step.text.empty() ? step.text : step.hiddenAction.empty() ? nameOfRule(step.action) : step.hiddenAction;
+  }
+
+  /// The processes of FSP that take the last step of a run, each at the state that it leaves.
+  std::vector<Run::Leaf> processesOf(const Run &run) const {
+    Run leaves;
+    ArrayRef<Run::Step> earlier = ArrayRef(run.trace).drop_back();
+    for (auto mover :
+         run.programs ? ArrayRef(run.trace.back().inPrograms.movers) : ArrayRef<std::pair<uint32_t, uint32_t>>())
+      if (const Program &program = programAt(*run.programs, mover.first);
+          !program.process.empty() && !transitionAt(*run.programs, mover).isBystander)
+        leaves.leaves.push_back({.name = program.name,
+                                 .process = program.process,
+                                 .stateCount = program.locations.size(),
+                                 .number = transitionAt(*run.programs, mover).from});
+    for (uint32_t mover : run.programs ? ArrayRef<uint32_t>() : ArrayRef(run.trace.back().inNetwork.movers)) {
+      const auto &[name, lts, rest, origin] = run.network->components[mover];
+      Run::Leaf leaf{.name = name, .process = lts->name(), .stateCount = lts->stateCount()};
+      for (const Run::Step &step : earlier)
+        for (auto [other, target] : zip(step.inNetwork.movers, step.inNetwork.targets))
+          leaf.number = other == mover ? target : leaf.number;
+      if (name != question.property)
+        leaves.leaves.push_back(std::move(leaf));
+    }
+    locate({&leaves}, lowering);
+    return leaves.leaves;
+  }
+
+  /// As in: `get() = 0` by w[1] (line 4) and count (line 9), with w[1].n = 0.
+  std::string describeLastStep(const RunSpace::Path &path, size_t length) const {
+    Run run = graph->runAlong(ArrayRef(path).take_front(length));
+    locate({&run}, lowering);
+    const Run::Step &step = run.trace.back();
+    std::vector<std::string> takers;
+    auto add = [&](const std::string &name, const SourcePlace &place) {
+      takers.push_back(counterexample.shown(name) + (place.line == 0 ? "" : " (" + place.text() + ")"));
+    };
+    for (const Run::Statement &statement : step.statements)
+      if (!statement.isInner || step.inPrograms.movers.size() == 1)
+        add(statement.component, statement.source);
+    for (const Run::Leaf &leaf : processesOf(run))
+      add(leaf.name, leaf.source);
+    if (takers.empty() && !step.movers.empty())
+      add(step.movers.front(), {});
+    std::string values = join(describeValues(step.values, /*withInner=*/false), ", ");
+    return "`" + wordsOf(step) + "`" + (takers.empty() ? "" : " by " + join(takers, " and ")) +
+           (values.empty() ? "" : ", with " + values);
+  }
+
+  /// The initial values that the model leaves open, and that matter.
+  std::string describeOpenValues() const {
+    std::vector<Valuation> open;
+    const ProgramSystem *programs = counterexample.programs.get();
+    for (auto [id, value] : enumerate(programs ? ArrayRef(counterexample.initialValues) : ArrayRef<Valuation>())) {
+      const ProgramVariable &variable = programs->variables[id];
+      const Program &owner = programs->components[variable.component];
+      if (!variable.initial && owner.initial != ErrorLocation &&
+          liveVariables(owner, programs->variables.size())[owner.initial][id])
+        open.push_back(value);
+    }
+    std::string values = join(describeValues(open, /*withInner=*/false), ", ");
+    return values.empty() ? "" : ", with " + values;
+  }
+
+  std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
+    if (!point.certainAfter)
+      return "no step makes the failure certain, since the counterexample can always leave its cycle";
+    // As in a printed trace, the choice of the initial values is not counted.
+    Run run = graph->runAlong(ArrayRef(path).take_front(*point.certainAfter));
+    size_t number = count_if(run.trace, [](const Run::Step &step) { return step.text != InitialChoiceText; });
+    std::string text = "the failure is certain ";
+    if (number == 0) {
+      text += "from the start" + describeOpenValues();
+    } else {
+      fatalStep = describeLastStep(path, *point.certainAfter);
+      text += formatv("{0}after step {1} of the counterexample: {2}", point.isFirst ? "" : "at the latest ", number,
+                      fatalStep);
+    }
+    std::vector<std::string> escapes;
+    for (auto [isPossible, words] :
+         {std::pair(point.byDeadlock && !isAboutStandstill(), "a deadlock"),
+          std::pair(point.byError && !isAboutError(), "ERROR"), std::pair(point.byCrash, "a crash"),
+          std::pair(point.byStarving && !success.needsAllThreads, "starving a thread"),
+          std::pair(point.isSampled, "a value that was not tried")})
+      if (isPossible)
+        escapes.emplace_back(words);
+    return escapes.empty() ? text : text + "; only " + join(escapes, " or ") + " might still prevent it";
+  }
+
+  /// The steps that do more than compute, without the middle of a long list.
+  std::string listOf(const Run &run, size_t begin, size_t end) const {
+    constexpr size_t Head = 10, Tail = 4;
+    std::vector<std::string> words;
+    for (const Run::Step &step : ArrayRef(run.trace).slice(begin, end - begin)) {
+      bool hasData = run.programs && !step.inPrograms.movers.empty();
+      const ProgramAction *action =
+          hasData ? &transitionAt(*run.programs, step.inPrograms.movers.front()).action : nullptr;
+      if (action && action->isAccess())
+        words.push_back(formatv("`{0}` by {1}", wordsOf(step), counterexample.shown(step.movers.front())));
+      else if (action ? action->label != LabelTable::Tau : wordsOf(step) != "tau" && step.text != InitialChoiceText)
+        words.push_back(wordsOf(step));
+    }
+    if (size_t count = words.size(); count > Head + Tail + 1) {
+      words.erase(words.begin() + Head + 1, words.end() - Tail);
+      words[Head] = formatv("({0} more)", count - Head - Tail);
+    }
+    return words.empty() ? "silent steps" : join(words, ", ");
+  }
+
+  std::vector<std::string> describeRescue(const TurningPoint::Rescue &rescue, bool isCertainOtherwise) const {
+    Run run = graph->runAlong(rescue.path);
+    size_t next = rescue.shared, end = rescue.path.size();
+    std::vector<std::string> sentences;
+    std::string text = "from where that cycle begins, a run that succeeds ";
+    if (isCertainOtherwise && next < end) {
+      std::string other = run.trace[next].text == InitialChoiceText ? "" : describeLastStep(rescue.path, next + 1);
+      if (other.empty())
+        sentences.push_back("a run that succeeds begins with " +
+                            join(describeValues(run.initialValues, /*withInner=*/false), ", "));
+      else
+        sentences.push_back("instead, this could happen: " +
+                            (other == fatalStep ? "the same with another outcome" : other));
+      text = "that run ";
+      ++next;
+    } else if (isCertainOtherwise) {
+      text = "without that step, the run ";
+    }
+    if (next > rescue.cycleStart)
+      text += (next < end ? "goes on with " + listOf(run, next, end) + ", and " : "") + "is then back where it was";
+    else
+      text += (next < rescue.cycleStart ? "goes on with " + listOf(run, next, rescue.cycleStart) + ", and " : "") +
+              (rescue.cycleStart < end ? "repeats for ever " + listOf(run, rescue.cycleStart, end)
+               : rescue.deadlocks      ? "ends in a deadlock, but without the failure"
+                                       : "ends properly");
+    sentences.push_back(std::move(text));
+    return sentences;
+  }
+
+  const RepairQuestion &question;
+  const Answer &violation;
+  const Run &counterexample;
+  Lowering &lowering;
+  const Model &model;
+  const RepairSettings &settings;
+  std::shared_ptr<const SystemGraph> whole;
+  std::unique_ptr<RunSpace> graph;
+  Success success;
+  std::string fatalStep; ///< The words for the step after which the failure is certain.
+};
+
+} // namespace
+
+std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &violation, Lowering &lowering,
+                                  const RepairSettings &settings) {
+  if (!violation.counterexample || violation.kind == CheckKind::Reachability)
+    return {};
+  std::vector<std::string> sentences = Diagnoser(question, violation, lowering, settings).run();
+  if (const Run &run = *violation.counterexample; run.programs)
+    if (std::optional<std::string> race = describeRace(run))
+      sentences.push_back(std::move(*race));
+  return sentences;
+}
+
+//===----------------------------------------------------------------------===//
+// Vacuous goals
+//===----------------------------------------------------------------------===//
+
+bool watchesUnknownAction(const RepairQuestion &question, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  std::vector<LabelId> watched;
+  if (const ObserverModel *observer = model.findObserver(question.property); observer && data) {
+    if (auto bound = bindObserver(*observer, *data, model, lowering.theDiagnostics()))
+      watched = bound->alphabet;
+  } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
+    collectLabels(model, *assertion->formula, watched);
+  } else if (std::optional<DefinitionRef> definition = model.findDefinition(question.property)) {
+    if (LtsRef property = lowering.lts(*definition))
+      append_range(watched, labelsDoneBy(*property, /*isProperty=*/true));
+  }
+  for (const ProgressTest *test : model.findProgressTests(question.property))
+    append_range(watched, concat<const LabelId>(test->condition, test->labels));
+  DenseSet<LabelId> done, channels;
+  for (const Participant &who : participantsOf(question.system, lowering))
+    for (const Participant::Part &part : who.parts) {
+      if (part.isDone && !who.isProperty)
+        done.insert(part.label);
+      else if (part.isDone)
+        watched.push_back(part.label);
+      if (part.isChannel)
+        channels.insert(part.label);
+    }
+  return any_of(watched, [&](LabelId label) {
+    return !done.contains(label) && !done.contains(withoutValue(label, channels, *model.labels));
+  });
+}
+
+} // namespace tenon

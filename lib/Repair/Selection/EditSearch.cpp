@@ -1,0 +1,296 @@
+//===- EditSearch.cpp - The search for edits ------------------------------===//
+
+#include "tenon/Repair/Selection/EditSearch.h"
+
+#include "tenon/Support/Host/Worker.h"
+
+#include <cstring>
+#include <deque>
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class EditSearch {
+public:
+  EditSearch(LoadedModel &original, StringRef file, EditJudge &judge, const RepairSettings &settings,
+             const EditSearchOptions &options, const Budget &budget)
+      : original(original), file(file), judge(judge), settings(settings), options(options), budget(budget) {}
+
+  EditSearchResult run() {
+    Revision unchanged;
+    unchanged.repair.text = original.text();
+    // A part of the work is kept for further edits.
+    expand(unchanged, original, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
+    for (unsigned edits = 2; edits <= options.maxEdits && canWin(edits * (weightOf({}) + 1) - 1); ++edits)
+      for (std::vector<Revision> parents = promising(edits - 1); const Revision &parent : parents) {
+        LoadedModel base(parent.repair.text, file, settings, budget, original.frontend().overlay);
+        if (base.isGood() && canWin(weightAfter(parent, weightOf({}))) && mayGoOn(options.maxWork))
+          expand(parent, base, judge.work + (options.maxWork - judge.work) / 2);
+      }
+    std::vector<Revision *> best = proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/true);
+    if (best.empty() && options.takesTrivial)
+      best = proveBest(1, /*counts=*/false, /*isPatient=*/false);
+    for (Revision *revision : best) {
+      FoundRepair &repair = result.repairs.emplace_back(revision->repair);
+      repair.counts = revision->counts();
+      repair.difference = differences[{best.front(), revision}].value_or("");
+    }
+    for (const Revision &revision : revisions) {
+      result.undecided += revision.counts() && revision.outcome == Outcome::Undecided;
+      result.trivial += !revision.counts() && revision.outcome >= Outcome::Passes;
+    }
+    return std::move(result);
+  }
+
+private:
+  using Outcome = Assessment::Outcome;
+  struct Look {
+    Assessment assessment;
+    uint64_t work;
+  };
+  /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
+  static constexpr size_t SliceSize = 24, BatchSize = 16 * SliceSize;
+
+  bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
+  bool canWin(unsigned weight) const { return !leader || weight <= leader->weight; }
+
+  static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Operand, EditKind::NextState};
+  static constexpr EditKind Moving[] = {EditKind::Exchange, EditKind::Move, EditKind::Enclose, EditKind::Copy};
+
+  /// Each further place that a reader has to look at adds to the size.
+  static unsigned weightAfter(const Revision &parent, unsigned more) {
+    return parent.weight + more + unsigned(!parent.kinds.empty());
+  }
+
+  Revision revised(const Revision &parent, const ModelEdit &edit, const StringSet<> &changed) const {
+    StringRef text = parent.repair.text;
+    Revision child;
+    child.repair.text = applyEdits(text, edit.changes);
+    child.repair.changes = parent.repair.changes;
+    auto line = static_cast<unsigned>(text.take_front(edit.changes.front().offset).count('\n') + 1);
+    // An earlier edit may have moved the line.
+    if (!child.repair.changes.empty() && line > child.repair.changes.front().line)
+      line = std::max<size_t>(child.repair.changes.front().line, line + original.text().count('\n') - text.count('\n'));
+    child.repair.changes.push_back({edit.definition.str(), edit.description, line, edit.condition});
+    child.changed = parent.changed;
+    for (StringRef name : changed.keys())
+      child.changed.insert(name);
+    child.weight = weightAfter(parent, edit.weight());
+    child.familiarity = parent.familiarity + edit.familiarity;
+    child.changesValues = parent.changesValues || edit.changesValues;
+    child.hasFoundCondition = edit.isComputed || edit.isAbduced;
+    child.kinds = parent.kinds;
+    child.kinds.push_back(edit.kind);
+    return child;
+  }
+
+  /// Looks at each edit. If there are workers, each takes some of the slices.
+  std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
+                           Mentions &mentions) {
+    std::vector<Look> looks(batch.size());
+    size_t shares = std::clamp<size_t>(batch.size() / SliceSize, 1, hasWorkers() ? settings.check.jobs : 1);
+    auto isIn = [&](size_t share, size_t i) { return i / SliceSize % shares == share; };
+    auto take = [&](size_t share) {
+      uint64_t before = judge.work;
+      for (size_t i = 0; i < batch.size() && budget.exceeded() == Budget::Limit::None; ++i) {
+        if (!isIn(share, i))
+          continue;
+        if (i % SliceSize == 0)
+          judge.forget();
+        ModelVersion version(base, mentions, batch[i]->changes, settings, budget, judge.maxStates);
+        if (version.lowering())
+          looks[i].assessment = judge.look(*version.lowering(), revised(parent, *batch[i], version.changed));
+        looks[i].work = std::exchange(judge.work, before) - before + version.work;
+      }
+      return std::string(reinterpret_cast<const char *>(looks.data()), looks.size() * sizeof(Look));
+    };
+    std::vector<std::unique_ptr<Worker>> workers(shares);
+    for (size_t share = 1; share < shares; ++share)
+      workers[share] = Worker::start([&] { return take(share); });
+    for (size_t share = 0; share < shares; ++share) {
+      Worker *worker = workers[share].get();
+      while (worker && !Worker::waitForAny(worker, 50) && budget.exceeded() == Budget::Limit::None) {
+      }
+      std::string bytes = worker && worker->answer() ? *worker->answer() : take(share);
+      for (size_t i = 0; i < looks.size(); ++i)
+        if (isIn(share, i))
+          std::memcpy(&looks[i], bytes.data() + i * sizeof(Look), sizeof(Look));
+    }
+    judge.forget();
+    return looks;
+  }
+
+  /// Whether there is little to gain from edits of this weight. A heavier edit can only win by the first two keys.
+  bool isSatisfied(unsigned weight) {
+    if (!leader || options.alternatives == std::numeric_limits<unsigned>::max())
+      return false;
+    bool mayBeBeaten = weight <= leader->weight || leader->unmended > 0 || (leader->flaws > 0 && weight <= SmallWeight);
+    if (mayBeBeaten)
+      return judge.work > options.maxWork / (weight <= leader->weight ? 3 : 5);
+    // A large edit is no better for hiding a flaw that nobody has asked about.
+    return judge.work > options.maxWork / 10 || leader->flaws > 0 ||
+           proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/false).size() == options.alternatives;
+  }
+
+  void expand(const Revision &parent, LoadedModel &base, uint64_t limit) {
+    Mentions mentions(base);
+    std::vector<ModelEdit> edits = judge.editsFor(base, mentions);
+    bool isFirst = parent.repair.changes.empty();
+    // Two large edits, or two that add something, are no slip but another design. With a second edit, one of values can
+    // pass any test.
+    erase_if(edits, [&](const ModelEdit &edit) {
+      // What has passed with a new fault may only lack an `unlock()` on some way out.
+      if (parent.outcome >= Outcome::Passes &&
+          (edit.kind != EditKind::Insert || !StringRef(edit.changes.front().text).contains("()") ||
+           edit.definition != parent.repair.changes.back().definition))
+        return true;
+      return !isFirst &&
+             (edit.weight() > SmallWeight || edit.changesValues ||
+              (parent.has(Adding) && is_contained(Adding, edit.kind)) || !canWin(weightAfter(parent, edit.weight())));
+    });
+    std::ranges::stable_sort(edits, {}, &ModelEdit::weight);
+    ArrayRef<ModelEdit> rest = edits;
+    // The batches grow, so that a search whose looks are dear stops in time.
+    for (size_t size = 2 * SliceSize;
+         !rest.empty() && mayGoOn(limit) && !isSatisfied(weightAfter(parent, rest.front().weight()));) {
+      std::vector<const ModelEdit *> batch;
+      for (unsigned weight = rest.front().weight();
+           !rest.empty() && rest.front().weight() == weight && batch.size() < size; rest = rest.drop_front())
+        if (judge.canHelp(rest.front()))
+          batch.push_back(&rest.front());
+      uint64_t before = judge.work;
+      std::vector<Look> looks = lookAt(batch, parent, base, mentions);
+      for (auto [edit, look] : zip(batch, looks))
+        keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
+      size = judge.work - before < options.maxWork / 50 ? std::min(2 * size, BatchSize) : 2 * SliceSize;
+      std::vector<Revision *> best = proveBest(1, /*counts=*/true, /*isPatient=*/false);
+      leader = best.empty() ? nullptr : best.front();
+      budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
+                               (leader ? "a repair found" : "no repair so far")});
+    }
+    result.triedAll |= isFirst && rest.empty();
+  }
+
+  void keep(const Revision &parent, const ModelEdit &edit, const Look &look, const StringSet<> &changed) {
+    ++result.candidates;
+    judge.work += look.work;
+    result.refuted += look.assessment.outcome < Outcome::Passes;
+    if (look.assessment.outcome == Outcome::Fails)
+      return;
+    Revision revision = revised(parent, edit, changed);
+    static_cast<Assessment &>(revision) = look.assessment;
+    if (parent.repair.changes.empty())
+      result.suspects.insert(revision.repair.changes.front().line);
+    if (revision.outcome == Outcome::Passes || (edit.weight() <= SmallWeight && !edit.changesValues))
+      revisions.push_back(std::move(revision));
+  }
+
+  /// Whether some of its edits are a repair without the others.
+  bool hasNeedlessEdit(const Revision &revision) const {
+    ArrayRef<FoundRepair::Change> all = revision.repair.changes;
+    auto isAmong = [&](const FoundRepair::Change &one) {
+      return any_of(all, [&](const FoundRepair::Change &other) {
+        return one.definition == other.definition && one.description == other.description;
+      });
+    };
+    return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
+             return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
+                    all_of(part.repair.changes, isAmong);
+           });
+  }
+
+  bool differ(const Revision *better, const Revision *other) {
+    auto [entry, isNew] = differences.try_emplace({better, other});
+    if (isNew)
+      entry->second = judge.difference(*better, *other);
+    return entry->second.has_value();
+  }
+
+  /// Proves the best ones, until there are enough. One that turns out worse than it seemed takes its new place.
+  std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient) {
+    std::vector<Revision *> open, best;
+    for (Revision &revision : revisions)
+      if (revision.outcome >= Outcome::Passes && revision.counts() == counts)
+        open.push_back(&revision);
+    for (uint64_t limit = judge.work + options.maxWork / 4; !open.empty() && best.size() < wanted;) {
+      auto first = std::ranges::min_element(open, {}, &Revision::rank);
+      Revision &revision = **first;
+      bool isDue = revision.outcome == Outcome::Passes ||
+                   (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
+      bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(limit) : revision.outcome == Outcome::Proved) &&
+                      !hasNeedlessEdit(revision) &&
+                      all_of(best, [&](const Revision *better) { return differ(better, &revision); });
+      if (isWanted && isDue) {
+        ++result.proved;
+        judge.prove(revision, isPatient);
+        continue;
+      }
+      if (isWanted)
+        best.push_back(&revision);
+      open.erase(first);
+    }
+    return best;
+  }
+
+  /// These few texts with so many edits come closest: those that pass with moved steps but have a new fault, and of
+  /// those that have given nothing up, the ones whose conditions were found, that fail latest, or that have changed
+  /// least.
+  std::vector<Revision> promising(size_t edits) {
+    constexpr size_t OfEach = 3, MaxHarmful = 24, MaxWeighed = 150;
+    std::vector<Revision *> harmful, failing;
+    for (Revision &revision : revisions)
+      if (revision.kinds.size() == edits && !revision.changesValues &&
+          (edits == 1 || !revision.has({EditKind::Insert, EditKind::Borrow, EditKind::Remove}))) {
+        if (revision.outcome == Outcome::FailsLater)
+          failing.push_back(&revision);
+        else if (revision.outcome >= Outcome::Passes && revision.harms && revision.has(Moving))
+          harmful.push_back(&revision);
+      }
+    std::ranges::stable_sort(failing, {},
+                             [](const Revision *one) { return std::pair(!one->hasFoundCondition, ~one->depth); });
+    size_t weighed = 0;
+    erase_if(failing, [&](Revision *revision) {
+      if (++weighed > MaxWeighed || !mayGoOn(options.maxWork))
+        return true;
+      judge.weigh(*revision);
+      return revision->loses;
+    });
+    std::vector<Revision> parents;
+    auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
+      std::ranges::stable_sort(from, {}, key);
+      for (size_t i = 0; i < count && !from.empty(); ++i, from.erase(from.begin()))
+        parents.push_back(*from.front());
+    };
+    take(harmful, MaxHarmful, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
+    take(failing, OfEach, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
+    take(failing, OfEach,
+         [](const Revision *one) { return std::tuple(one->harms, ~one->depth, one->weight, one->distance); });
+    take(failing, OfEach, [](const Revision *one) { return std::tuple(one->harms, one->weight, one->distance); });
+    return parents;
+  }
+
+  LoadedModel &original;
+  StringRef file;
+  EditJudge &judge;
+  const RepairSettings &settings;
+  const EditSearchOptions &options;
+  const Budget &budget;
+  std::deque<Revision> revisions;
+  const Revision *leader = nullptr; ///< This is the best that is proved and counts.
+  std::map<std::pair<const Revision *, const Revision *>, std::optional<std::string>> differences;
+  std::set<const Revision *> retried;
+  EditSearchResult result;
+};
+
+} // namespace
+
+EditSearchResult searchEdits(LoadedModel &original, StringRef file, EditJudge &judge, const RepairSettings &settings,
+                             const EditSearchOptions &options, const Budget &budget) {
+  return EditSearch(original, file, judge, settings, options, budget).run();
+}
+
+} // namespace tenon

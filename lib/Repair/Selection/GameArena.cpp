@@ -1,0 +1,361 @@
+//===- GameArena.cpp - A system in which one condition is a free choice ---===//
+
+#include "GameArena.h"
+
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Program/JointMonitor.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/LEB128.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The environment has at most so many choices of a message, or of an initial state.
+static constexpr uint64_t MaxArenaChoices = 256;
+
+//===----------------------------------------------------------------------===//
+// The system
+//===----------------------------------------------------------------------===//
+
+/// The property process that a definition or a safety formula over actions stands for, or null.
+static LtsRef watcherNamed(StringRef name, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const AssertionModel *assertion = model.findAssertion(name);
+  if (std::optional<DefinitionRef> definition = model.findDefinition(name))
+    return lowering.lts(*definition);
+  if (!assertion || !assertion->formula || !isSafety(model, *assertion->formula))
+    return nullptr;
+  for (SmallVector<const TemporalFormula *> parts{assertion->formula.get()}; !parts.empty();)
+    if (const TemporalFormula *part = parts.pop_back_val()) {
+      if (part->op == TemporalFormula::Op::Fluent && model.fluents[part->fluent].condition)
+        return nullptr;
+      parts.append({part->lhs.get(), part->rhs.get()});
+    }
+  std::optional<Lts> monitor = safetyMonitor(model, *assertion->formula, lowering.theBudget());
+  return monitor ? asProperty(*monitor) : nullptr;
+}
+
+bool isSafetyGame(const RepairQuestion &aim, Lowering &lowering) {
+  return aim.kind == Goal::Kind::DeadlockFree || aim.kind == Goal::Kind::ErrorFree ||
+         (aim.kind == Goal::Kind::Satisfies &&
+          (aim.property.empty() || lowering.theModel().findObserver(aim.property) ||
+           watcherNamed(aim.property, lowering)));
+}
+
+static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &system, const SystemModel *data,
+                                         const std::optional<Network> &network, Lowering &lowering) {
+  if (data && lowering.theModel().findObserver(property))
+    return addMonitor(system, *data, property, nullptr, lowering) ? std::exchange(system.monitor, {}) : std::nullopt;
+  LtsRef watcher = watcherNamed(property, lowering);
+  if (!watcher)
+    return std::nullopt;
+  Monitor monitor = monitorOf(data ? *watcher : *network->seenPartOf(*network->overRules(watcher)), *system.terms);
+  if (data)
+    followValues(monitor.program, *data, lowering.theModel(), *system.terms);
+  return monitor;
+}
+
+std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lowering, ArrayRef<RepairQuestion> aims,
+                                         ConstraintReading reading) {
+  constexpr size_t MaxMonitorTransitions = 5000;
+  const SystemModel *data = lowering.theModel().findSystem(aims.front().system);
+  std::optional<ProgramSystem> system = data ? lowerSystem(*data, lowering) : std::nullopt;
+  std::optional<Network> network = data ? std::nullopt : lowering.networkNamed(aims.front().system);
+  if (network) {
+    system = ProgramSystem{std::make_shared<TermContext>(), network->table, {}, {}, {}, {}};
+    for (auto [number, component] : enumerate(network->components)) {
+      system->components.push_back(programOf(*component.lts, component.name));
+      if (component.rest)
+        system->servers[number] = *component.rest;
+    }
+  }
+  if (!system || !FiniteStates::canEnumerate(*system))
+    return nullptr;
+  system->reading = reading;
+  std::vector<Monitor> monitors;
+  for (const RepairQuestion &aim : aims) {
+    if (aim.system != aims.front().system || aim.kind != Goal::Kind::Satisfies || aim.property.empty())
+      continue;
+    std::optional<Monitor> monitor = monitorFor(aim.property, *system, data, network, lowering);
+    if (&aim == aims.data() && !monitor)
+      return nullptr;
+    if (monitor && (&aim == aims.data() ||
+                    (onlyWatches(*monitor, *system) && (monitors.empty() || onlyWatches(monitors.front(), *system)))))
+      monitors.push_back(std::move(*monitor));
+  }
+  if (auto joint = monitors.size() > 1 ? watchedByAll(*system, monitors, MaxMonitorTransitions) : std::nullopt)
+    system = std::move(joint);
+  else if (!monitors.empty())
+    system->monitor = std::move(monitors.front());
+  auto arena = std::make_unique<GameArena>(site, std::move(*system), std::move(network));
+  return arena->findProbes() ? std::move(arena) : nullptr;
+}
+
+GameArena::GameArena(const ConditionSite &site, ProgramSystem source, std::optional<Network> origin)
+    : site(site), system(std::move(source)), network(std::move(origin)) {
+  constexpr uint64_t TransitionWork = 8;
+  for (size_t i = 0; i < initialPlace(system).size(); ++i)
+    work += TransitionWork * programAt(system, i).transitions.size();
+}
+
+/// Returns false if the probe is hidden, or is composed with other processes.
+bool GameArena::findProbes() {
+  DenseSet<VariableId> noticed;
+  for (auto [id, variable] : enumerate(system.variables)) {
+    StringRef suffix = StringRef(variable.name).rsplit(SiteProbe).second;
+    if (suffix.starts_with("free"))
+      choices.push_back(id);
+    else if (size_t position = 0; !suffix.consumeInteger(10, position) && position <= site.terms.size())
+      termOf[id] = position;
+    if (!suffix.empty() || termOf.contains(id))
+      noticed.insert(id);
+  }
+  for (const ProgramTransition &t :
+       system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
+    for (VariableId id : t.action.variablesRead())
+      noticed.insert(id);
+  auto isProbe = [&](LabelId label) { return system.labels->text(label).contains(SiteProbeGap); };
+  bool isShown = !choices.empty();
+  for (const Program &program : system.components) {
+    isShown |= any_of(program.events, isProbe);
+    bool alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+    for (auto &&[location, station] : enumerate(stations.emplace_back(program.locations.size()))) {
+      ArrayRef<ProgramTransition> steps = program.from(location);
+      station.isPrivate = program.process.empty() && alwaysAccepts && !steps.empty();
+      for (const ProgramTransition &step : steps) {
+        bool isDeciding = any_of(step.action.variablesRead(), [&](VariableId id) { return is_contained(choices, id); });
+        if (isDeciding)
+          deciding.insert(&step);
+        station.decides |= isDeciding;
+        station.isPrivate &= step.action.label == LabelTable::Tau && !isDeciding &&
+                             none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
+        if (isProbe(step.action.label))
+          station.probe.emplace_back(decisionIn(system.labels->text(step.action.label)), step.to);
+      }
+      if (!station.probe.empty() && any_of(steps, [&](const ProgramTransition &step) {
+            return !isProbe(step.action.label) && !step.isBystander;
+          }))
+        return false;
+      // A process that is shared has its probe once for each prefix.
+      llvm::sort(station.probe);
+      station.probe.erase(llvm::unique(station.probe), station.probe.end());
+    }
+  }
+  return isShown;
+}
+
+GameArena::Decision GameArena::decisionFor(const Valuation &valuation, bool holds) {
+  auto [entry, isNew] = valuationNumbers.try_emplace(valuation, valuations.size());
+  if (isNew)
+    valuations.push_back(valuation);
+  return 2 * entry->second + Decision(holds);
+}
+
+GameArena::Decision GameArena::decisionIn(StringRef label) {
+  SmallVector<StringRef> parts(split(label.split('#').first, SiteProbeGap));
+  Valuation valuation{parts[1] == ".0"};
+  for (auto [term, part] : zip(site.terms, drop_begin(parts, 2)))
+    if (part.drop_front().getAsInteger(10, valuation.emplace_back()))
+      valuation.back() = find(term.members, "'" + part.drop_front().str()) - term.members.begin();
+  return decisionFor(valuation, parts[0].ends_with("1"));
+}
+
+//===----------------------------------------------------------------------===//
+// Moves
+//===----------------------------------------------------------------------===//
+
+const GameArena::Position &GameArena::at(StateId state) {
+  Position &position = positions[state];
+  if (position.isExpanded || work > maxWork) {
+    isExact &= position.isExpanded;
+    return position;
+  }
+  if (state == 0) {
+    start();
+  } else {
+    Partial from;
+    const uint8_t *byte = position.key.bytes_begin();
+    for (size_t i = 0; i < system.components.size() + size_t(system.monitor.has_value()); ++i)
+      from.state.place.push_back(static_cast<Location>(decodeSLEB128AndInc(byte, position.key.bytes_end())));
+    while (byte != position.key.bytes_end())
+      from.state.row.push_back(decodeSLEB128AndInc(byte, position.key.bytes_end()));
+    // What an observer blocks is still possible, so that a standstill says nothing.
+    position.mayRest = rest.contains(from.state.place) ||
+                       (system.monitor && system.monitor->partial && !system.monitor->program.events.empty());
+    advance(from);
+  }
+  while (!pending.empty() && (work <= maxWork || (isExact = false))) {
+    Partial next = std::move(pending.back());
+    pending.pop_back();
+    if (!advance(next) && next.revealed.empty())
+      finish(next);
+  }
+  pending.clear();
+  if (auto verdict = find_if(found, [](const Move &move) { return move.kind == Verdict && move.target == ErrorState; });
+      verdict != found.end())
+    found = {*verdict};
+  isExact &= !states.hasOverflowed();
+  position.mayRest |= work > maxWork || states.hasOverflowed();
+  position.moves = std::exchange(found, {});
+  position.isExpanded = true;
+  return position;
+}
+
+void GameArena::start() {
+  if (states.initialCount() <= MaxArenaChoices)
+    return states.initialStates([&](uint32_t first) {
+      settle({{states.place(first), states.row(first)}});
+      return true;
+    });
+  isExact = false;
+  if (Partial first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
+    settle(std::move(first));
+}
+
+/// Takes each step that can go on with a move. Returns false if there is none.
+bool GameArena::advance(Partial &from) {
+  bool isStuck = true, mayDecide = false;
+  for (auto [own, location] : zip(stations, from.state.place))
+    mayDecide |= site.hasOtherWay && own[location].decides;
+  for (bool choice : {true, false}) {
+    if (!choice && !mayDecide)
+      break;
+    for (VariableId id : choices)
+      from.state.row[layout.offset(id)] = choice;
+    work += 1 + states.offers(from.state, offers) / 8;
+    for (const FiniteStates::Offer &offer : offers) {
+      if ((from.mover != Nobody && !is_contained(make_first_range(offer.movers), from.mover)) ||
+          (!choice && none_of(offer.movers, [&](auto mover) { return decides(mover); })))
+        continue;
+      if (countValues(offer.inputs) > MaxArenaChoices) {
+        isUnbounded = true;
+        maxWork = 0;
+        continue;
+      }
+      forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) {
+        if (offer.isFiltered && !states.admits(offer, inputs))
+          return;
+        isStuck = false;
+        take(from, offer, inputs, choice);
+      });
+    }
+  }
+  return !isStuck;
+}
+
+void GameArena::take(const Partial &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs, bool choice) {
+  constexpr uint64_t StepWork = 3;
+  work += StepWork;
+  Partial next{{}, from.move, Nobody, {}, from.passedHash};
+  if (!states.follow(offer, inputs, next.state))
+    return;
+  for (auto [who, mover] : enumerate(offer.movers)) {
+    Valuation valuation = mover.first == from.mover ? from.revealed : Valuation();
+    reveal(offer, who, inputs, from.state.row, valuation);
+    if (!decides(mover) && !valuation.empty()) {
+      if (offer.fails && !from.revealed.empty())
+        return; // A term has no value here. That is no failure of the model.
+      next.mover = mover.first;
+      next.revealed = std::move(valuation);
+    } else if (!valuation.empty() && valuation.front()-- > 0) {
+      next.move.needs.push_back(decisionFor(valuation, choice));
+    } else if (decides(mover) && !choice) {
+      return; // This path through an atomic step does not come to the site, and has been taken before.
+    }
+  }
+  LabelId label = offer.action->label;
+  if (offer.movers.front().first < system.components.size() &&
+      (from.mover == Nobody || label != LabelTable::Tau || offer.fails))
+    next.move.kind = kinds
+                         .try_emplace(label == LabelTable::Tau ? offer.movers.front() : std::pair(Nobody - 2, label),
+                                      kinds.size() + 1)
+                         .first->second;
+  next.move.isLow = network && network->isLow(label);
+  settle(std::move(next));
+}
+
+/// Notes what one mover stores in the variables of the probe. The next state does not tell, because a step that fails
+/// stores nothing.
+void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
+                       Valuation &valuation) {
+  const ProgramAction &action = transitionAt(system, offer.movers[who]).action;
+  if (none_of(action.stores, [&](const ProgramAction::Store &store) { return termOf.contains(store.variable); }))
+    return;
+  // The writer comes first. What it sends goes to the reader, whose result comes back.
+  RowEvaluator &evaluator = states.evaluator();
+  std::vector<DataValue> received = inputs;
+  auto pass = [&](const ProgramAction &sender) {
+    evaluator.inputs = received;
+    std::vector<DataValue> sent;
+    sent.reserve(sender.sent.size());
+    for (Term term : sender.sent)
+      sent.push_back(evaluator.evaluate(term, row));
+    received = std::move(sent);
+  };
+  for (auto mover : offer.movers.drop_front())
+    if (const ProgramAction &reader = transitionAt(system, mover).action; reader.communicates()) {
+      pass(*offer.action);
+      if (who == 0)
+        pass(reader);
+    }
+  evaluator.inputs = received;
+  valuation.resize(site.terms.size() + 1);
+  for (const ProgramAction::Store &store : action.stores)
+    if (termOf.contains(store.variable) && (received.size() >= action.inputs.size() || !mentionsInputs(store.value)))
+      valuation[termOf[store.variable]] = static_cast<int64_t>(
+          std::clamp(evaluator.scalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
+}
+
+/// Takes processes through their probes, and then ends the move or lets a component go on with it.
+void GameArena::settle(Partial next) {
+  constexpr size_t MaxNeeds = 64;
+  for (VariableId id : make_first_range(termOf))
+    next.state.row[layout.offset(id)] = 0;
+  Place &place = next.state.place;
+  for (size_t i = 0; i < stations.size(); ++i) {
+    if (place[i] == ErrorLocation || stations[i][place[i]].probe.empty())
+      continue;
+    for (auto [decision, target] : stations[i][place[i]].probe)
+      if (!is_contained(next.move.needs, decision ^ 1) && next.move.needs.size() < MaxNeeds && ++work <= maxWork) {
+        Partial way = next;
+        way.state.place[i] = target;
+        way.move.needs.push_back(decision);
+        settle(std::move(way));
+      }
+    return;
+  }
+  if (isViolation(system, place)) {
+    found.emplace_back(std::move(next.move)).target = ErrorState;
+    return;
+  }
+  for (uint32_t i = 0; i < stations.size() && next.mover == Nobody; ++i)
+    if (uint64_t bit = uint64_t(1) << (place[i] + 17 * i) % 64;
+        stations[i][place[i]].isPrivate && !(next.passedHash & bit)) {
+      next.passedHash |= bit;
+      next.mover = i;
+    }
+  if (next.mover == Nobody)
+    finish(next);
+  else
+    pending.push_back(std::move(next));
+}
+
+void GameArena::finish(Partial &next) {
+  for (VariableId id : choices)
+    next.state.row[layout.offset(id)] = 0;
+  SmallString<256> key;
+  uint8_t bytes[16];
+  for (Location location : next.state.place)
+    key.append(bytes, bytes + encodeSLEB128(location, bytes));
+  for (int64_t number : next.state.row)
+    key.append(bytes, bytes + encodeSLEB128(number, bytes));
+  auto [entry, isNew] = numbers.try_emplace(key, positions.size());
+  if (isNew)
+    positions.emplace_back().key = entry->getKey();
+  found.emplace_back(std::move(next.move)).target = entry->second;
+}
+
+} // namespace tenon

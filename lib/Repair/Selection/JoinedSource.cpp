@@ -1,0 +1,164 @@
+//===- JoinedSource.cpp - A model and its includes as one text ------------===//
+
+#include "tenon/Repair/Selection/JoinedSource.h"
+
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The name by which the main file finds what another file calls `name`. The front end has made the path of that file
+/// from the folder of the main one.
+static std::string nameFromMain(StringRef name, StringRef file, StringRef main) {
+  StringRef home = sys::path::parent_path(main), folder = sys::path::parent_path(file);
+  if (!home.empty() && isWithin(folder, home))
+    folder = folder.substr(home.size()).ltrim('/');
+  SmallString<128> path(sys::path::is_absolute(name) ? "" : folder);
+  sys::path::append(path, name);
+  return path.str().str();
+}
+
+JoinedSource::JoinedSource(const Frontend &frontend) {
+  const SourceMgr &sources = frontend.sourceManager();
+  std::vector<const ast::SourceFile *> parsed;
+  StringSet<> realPaths;
+  std::string word = "tenon";
+  for (const ast::SourceFile &file : frontend.files()) {
+    const MemoryBuffer &buffer = *sources.getMemoryBuffer(file.bufferId);
+    StringRef path = buffer.getBufferIdentifier(), text = buffer.getBuffer();
+    // The translation of a benchmark is no file.
+    if (&file != &frontend.files().back() &&
+        (file.isLibrary || realPathOf(path).empty() || inputFormatOf(path, text) != InputFormat::Source))
+      continue;
+    parsed.push_back(&file);
+    files.push_back({path.str(), text.str(), ""});
+    realPaths.insert(realPathOf(path));
+    while (text.contains(word + '#'))
+      word += '#';
+  }
+  if (!hasIncludes()) {
+    files.back().path = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
+    joined = files.back().text;
+    return;
+  }
+  realPaths.erase("");
+  unsigned marks = 0;
+  auto newMark = [&] { return formatv("/*{0}#{1}*/", word, marks++).str(); };
+  for (auto [file, source] : zip(files, parsed)) {
+    StringRef text = sources.getMemoryBuffer(source->bufferId)->getBuffer();
+    file.mark = formatv("\n{0}\n", newMark());
+    file.skipped = text.starts_with("\xef\xbb\xbf") ? 3 : 0;
+    std::vector<SourceEdit> edits{{0, file.skipped, file.mark}};
+    for (const ast::Definition *definition : source->definitions) {
+      const auto *include = dyn_cast<ast::IncludeDefinition>(definition);
+      const auto *import = dyn_cast<ast::ImportDefinition>(definition);
+      if (!import && (!include || include->isLibrary))
+        continue;
+      const ast::Identifier &name = include ? include->file : import->file;
+      bool isJoined = include && realPaths.contains(realPathOf(nameFromMain(name.name, file.path, "")));
+      SMRange range = isJoined ? definition->range : name.range;
+      StringRef old(range.Start.getPointer(), range.End.getPointer() - range.Start.getPointer());
+      std::string own = newMark();
+      own += isJoined ? std::string(old.count('\n'), '\n')
+                      : formatv("\"{0}\"", nameFromMain(name.name, file.path, files.back().path)).str();
+      edits.push_back({static_cast<size_t>(old.begin() - text.begin()), old.size(), own});
+      file.statements.emplace_back(own, old);
+    }
+    joined += applyEdits(text, edits);
+  }
+}
+
+std::vector<std::string> JoinedSource::split(StringRef version) const {
+  if (!hasIncludes())
+    return {version.str()};
+  std::vector<std::string> texts(files.size());
+  for (auto [file, text] : zip(reverse(files), reverse(texts))) {
+    size_t begin = version.rfind(file.mark);
+    assert(begin != StringRef::npos && "a repair changes only definitions");
+    StringRef rest = version.substr(begin + file.mark.size());
+    version = version.take_front(begin);
+    text = file.text.substr(0, file.skipped);
+    for (const auto &[own, old] : file.statements) {
+      assert(rest.contains(own) && "a repair changes no include and no import");
+      auto [head, tail] = rest.split(own);
+      (text += head) += old;
+      rest = tail;
+    }
+    text = withLineEndsOf(file.text, (text + rest).str());
+  }
+  return texts;
+}
+
+std::vector<std::string> JoinedSource::changedIncludes(StringRef version) const {
+  std::vector<std::string> paths;
+  for (auto [file, text] : zip(drop_end(files), split(version)))
+    if (text != file.text)
+      paths.push_back(file.path);
+  return paths;
+}
+
+std::string JoinedSource::diff(StringRef before, StringRef after) const {
+  std::vector<std::string> old = split(before), changed = split(after);
+  std::vector<FileChange> changes;
+  changes.reserve(files.size());
+  for (auto [file, first, second] : zip(files, old, changed))
+    changes.push_back({file.path, first, second});
+  return diffOfFiles(changes);
+}
+
+/// Replaces each `line N` that is not between backquotes.
+std::string JoinedSource::withLinesOfFiles(StringRef sentence, StringRef version) const {
+  constexpr StringLiteral Word = "line ";
+  std::vector<SourceEdit> edits;
+  for (size_t at = sentence.find(Word); at != StringRef::npos; at = sentence.find(Word, at + 1)) {
+    StringRef head = sentence.take_front(at), digits = sentence.substr(at + Word.size()).take_while(isDigit);
+    size_t line = 0;
+    if (head.count('`') % 2 != 0 || (!head.empty() && isAlnum(head.back())) || !to_integer(digits, line, 10))
+      continue;
+    for (const File &file : reverse(files))
+      if (size_t earlier = version.take_front(version.rfind(file.mark) + file.mark.size()).count('\n');
+          earlier < line) {
+        SourcePlace place{{}, file.path, line - earlier, /*isIncluded=*/&file != &files.back()};
+        edits.push_back({at, Word.size() + digits.size(), place.text()});
+        break;
+      }
+  }
+  return applyEdits(sentence, edits);
+}
+
+void JoinedSource::separate(Answer &result, StringRef before) const {
+  if (!hasIncludes())
+    return;
+  auto &report = std::get<RepairReport>(result.evidence);
+  auto reword = [&](MutableArrayRef<std::string> sentences) {
+    for (std::string &sentence : sentences)
+      sentence = withLinesOfFiles(sentence, before);
+  };
+  auto separateText = [&](auto &repair) {
+    repair.diff = diff(before, repair.source);
+    repair.source = mainOf(repair.source);
+  };
+  for (std::vector<std::string> *sentences :
+       {&result.notes, &report.costs, &report.remarks, &report.details, &report.diagnosis})
+    reword(*sentences);
+  for (RepairStepReport &step : report.steps)
+    reword(step.location);
+  for (RepairReport::Alternative &alternative : report.alternatives) {
+    reword(alternative.changes);
+    reword(alternative.costs);
+    reword(alternative.difference);
+    separateText(alternative);
+  }
+  if (!report.source.empty())
+    separateText(report);
+}
+
+} // namespace tenon

@@ -1,0 +1,97 @@
+//===- MutationReport.cpp - Repairs by mutation ---------------------------===//
+
+#include "tenon/Repair/Selection/MutationReport.h"
+
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/ComponentMutation.h"
+#include "tenon/Support/Plural.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void addPlace(std::vector<std::string> &places, StringRef file, unsigned line) {
+  if (std::string place = (file + ":" + Twine(line)).str(); !is_contained(places, place))
+    places.push_back(place);
+}
+
+std::string othersOf(const MutationReport &report, const MutationSearchOptions &options, const std::string &limit) {
+  bool isNone = report.repairs.empty();
+  if (report.isComplete)
+    return isNone ? "no repair: there is none of any size" : "; there are no others of any size";
+  if (!isNone && report.repairs.size() == options.maxRepairs)
+    return "; there may be others";
+  std::string text = isNone ? "no repair found" : "; others are possible";
+  if (report.finishedSize)
+    text = formatv(isNone ? "no repair with at most {0}" : "; there are no others with at most {0}",
+                   countOf(report.finishedSize, "change"));
+  if (!limit.empty())
+    text += "; " + limit;
+  if (report.statistics.undecided)
+    text += "; " + countOf(report.statistics.undecided, "candidate") + " undecided";
+  if (report.statistics.unwritten)
+    text += "; " + countOf(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
+  if (report.statistics.artefacts)
+    text += "; " + countOf(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
+  if (report.trivial && isNone)
+    text += "; " + countOf(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
+  return text;
+}
+
+Expected<MutationReport> reportMutations(StringRef text, StringRef file, const RepairQuestion &question,
+                                         const RepairSettings &settings, const MutationSearchOptions &options,
+                                         const Budget &budget) {
+  Stopwatch watch;
+  Expected<RepairSearchResult> found = searchMutations(text, file, question, settings, options, budget);
+  if (!found)
+    return found.takeError();
+  MutationReport report;
+  report.files = {{file.str(), text}};
+  report.system = question.system;
+  report.property = question.aim();
+  report.component = !found->repairs.empty()       ? found->repairs.front().changes.front().definition
+                     : found->editable.size() == 1 ? found->editable.front()
+                                                   : question.system;
+  report.trivial = found->trivial;
+  report.finishedSize = found->triedAll && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
+  if (options.explain && found->triedAll && !found->suspects.empty()) {
+    report.refuted.push_back({report.component, {}});
+    for (unsigned line : found->suspects)
+      addPlace(report.refuted.back().places, file, line);
+  }
+  for (const FoundRepair &repair : found->repairs) {
+    auto whole = [](double runs) { return static_cast<size_t>(std::min(runs, 1e18)); };
+    report.repairs.push_back({repair.changes.size(),
+                              whole(repair.runs.kept),
+                              whole(repair.runs.kept + repair.runs.lost),
+                              "",
+                              repair.text,
+                              diffOfFiles(FileChange{file, text, repair.text}),
+                              {},
+                              repair.costs});
+    for (const FoundRepair::Change &change : repair.changes)
+      addPlace(report.repairs.back().places, file, change.line);
+  }
+  MutationStatistics &statistics = report.statistics;
+  statistics.units = found->editable.size();
+  statistics.mutations = statistics.candidates = found->candidates;
+  statistics.refutedByRuns = found->refuted;
+  statistics.solverCalls = found->proved;
+  statistics.undecided = found->undecided;
+  statistics.seconds = statistics.secondsToFirst = watch.seconds();
+  std::string limit = found->asWritten.verdict == Verdict::Unknown ? found->asWritten.reason : "";
+  if (budget.exceeded() != Budget::Limit::None)
+    limit = budget.describe(budget.exceeded());
+  report.isComplete = found->asWritten.verdict == Verdict::Holds;
+  if (report.isComplete || !report.repairs.empty())
+    report.verdict = Verdict::Holds;
+  else if (limit.empty() && !found->undecided)
+    report.verdict = found->asWritten.verdict;
+  report.summary = report.isComplete ? question.statement() + ": nothing to repair" : othersOf(report, options, limit);
+  return report;
+}
+
+} // namespace tenon

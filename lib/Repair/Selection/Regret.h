@@ -1,0 +1,78 @@
+//===- Regret.h - What a repair makes worse -------------------------------===//
+//
+// Goals never say everything, so the faulty model is part of the specification (von Essen and Jobstmann, "Program
+// Repair without Regret", 2013).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_REGRET_H
+#define TENON_LIB_REPAIR_SELECTION_REGRET_H
+
+#include "tenon/Repair/Selection/Behavior.h"
+#include "tenon/Repair/Selection/EditSearch.h"
+
+namespace tenon {
+
+/// Compares versions of a model with the faulty one.
+class Regret {
+public:
+  /// `numbers` are the samples of unbounded data. All arguments must outlive this.
+  Regret(LoadedModel &faulty, const RepairSettings &settings, const std::vector<Rational> &numbers,
+         const Budget &budget)
+      : faulty(faulty), settings(settings), numbers(numbers), budget(budget) {}
+
+  /// What a violated goal never allows may stop, and what it allows only a few times may cease.
+  void allowFor(const RepairQuestion &violated);
+  /// Finds out whether a violation of safety needs a thread to be interrupted between two of its actions. Then each
+  /// thread is right by itself, and a repair has to keep what it does.
+  bool findRace(const RepairQuestion &violated);
+  /// The last words of the actions that such goals never allow, whatever their values.
+  llvm::StringSet<> forbiddenWords() const;
+  /// The last words of the actions that one does alone, although others with the same word are done together.
+  llvm::StringSet<> loneWords(const std::string &system);
+
+  /// Adds to a revision what has become worse in one of its systems, as far as so much work shows. For the system that
+  /// is `asked` about, it also sets what the order of preference needs. Returns nothing if there is no such system.
+  std::optional<Behavior> weigh(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
+                                bool isAsked, uint64_t &work);
+
+  /// The property process of a safety formula over actions, or null if the name is none of these.
+  LtsRef processOf(llvm::StringRef formula) const;
+  std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
+                                       bool showsStores = false) const;
+
+private:
+  struct Allowed {
+    llvm::DenseSet<LabelId> forbidden, limited;
+    llvm::DenseSet<LabelId> late; ///< These values of an action occur only after a violation.
+    bool wantsNoneStuck = false;
+  };
+  struct Baseline {
+    std::unique_ptr<StateSpace> space;
+    Allowed allowed;
+    llvm::DenseSet<LabelId> lone;
+    /// These say what the system does within some work, if it avoids some actions.
+    std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
+  };
+  Baseline &baselineOf(const std::string &system);
+  const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
+  Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
+                              const Behavior &after) const;
+  size_t countLone(const Baseline &before, const Behavior &after) const;
+  /// A label without the values at its end.
+  llvm::StringRef nameOf(LabelId label) const;
+  llvm::StringRef wordOf(LabelId label) const { return wordOfLabel(settings.sema.labels->text(label)); }
+
+  LoadedModel &faulty;
+  const RepairSettings &settings;
+  const std::vector<Rational> &numbers;
+  const Budget &budget;
+  std::map<std::string, Allowed> allowances; ///< By the systems of the goals.
+  std::map<std::string, Baseline> baselines;
+  mutable llvm::StringMap<LtsRef> formulas;
+  bool isRace = false;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_REGRET_H

@@ -1,0 +1,505 @@
+//===- RepairGoals.cpp - From a model to a repaired source ----------------===//
+
+#include "tenon/Repair/Selection/RepairGoals.h"
+
+#include "AssumptionText.h"
+#include "Diagnosis.h"
+#include "RepairText.h"
+#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
+
+#include "tenon/Core/Solver/Smt.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/JoinedSource.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Repair/TraceRemoval/SourceRepair.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+using Outcome = AgrResult::Outcome;
+
+/// What the search, or the paper's loop on one component, has come to.
+struct RepairAttempt {
+  Outcome outcome = Outcome::Unknown;
+  Answer result;
+  RepairReport report;
+  std::vector<FoundRepair> repairs;
+
+  bool counts() const { return !repairs.empty() && repairs.front().counts; }
+  auto rank() const {
+    // While one attempt is undecided, it is not known that there is no repair.
+    if (repairs.empty())
+      return std::tuple(outcome == Outcome::Unknown ? 2 : outcome == Outcome::Trivial ? 3 : 4, size_t(0), 0.0);
+    return std::tuple(counts() ? 0 : 1, repairs.front().costs.size(), repairs.front().runs.lost);
+  }
+};
+
+class SourceRepairer {
+public:
+  SourceRepairer(StringRef text, StringRef file, const RepairQuestion &question, const RepairSettings &settings,
+                 const Budget &budget)
+      : text(text), file(file), question(question), settings(settings), budget(budget),
+        original(text, file, settings, budget) {}
+
+  Expected<Answer> run() {
+    if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
+      return error;
+    std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
+    if (!answer)
+      return original.failure();
+    asWritten = std::move(*answer);
+    bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
+    isLoopNamed =
+        hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
+    RepairAttempt attempt;
+    Error error =
+        (isLoopNamed ? loopAsNamed() : search(settings.method == RepairMethod::Restriction)).moveInto(attempt);
+    if (Error left = handleErrors(std::move(error),
+                                  [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
+      return left;
+    endedBy = budget.exceeded();
+    if (hasLoop && isBest && !isLoopNamed && attempt.outcome != Outcome::Verified &&
+        attempt.outcome != Outcome::Repaired)
+      briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
+    if (hasLoop && attempt.result.assumptions.empty() && holds(attempt) && endedBy == Budget::Limit::None) {
+      if (isLoopNamed || settings.needsAssumption)
+        learnAssumption(attempt, budget);
+      else
+        briefly([&](const Budget &limits) { learnAssumption(attempt, limits); });
+    }
+    if (!holds(attempt))
+      endedBy = budget.exceeded();
+    if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
+      attempt.report.diagnosis = diagnosis();
+      if (std::string names = join(editableInIncludes(), ", "); !names.empty())
+        advice.push_back("--edit-includes lets a repair change included files, which define " + names);
+    }
+    return report(std::move(attempt));
+  }
+
+private:
+  bool holds(const RepairAttempt &attempt) const {
+    return attempt.outcome == Outcome::Verified || attempt.outcome == Outcome::Repaired ||
+           (settings.allowTrivial && !attempt.repairs.empty());
+  }
+
+  /// Runs what nobody has asked for. Its work is limited, and so is its time, since a solver does not count its work.
+  void briefly(function_ref<void(const Budget &)> task) const {
+    constexpr double Seconds = 4;
+    Budget limits;
+    limits.inherit(budget);
+    limits.limitTo(Seconds);
+    if (limits.exceeded() == Budget::Limit::None)
+      task(limits);
+  }
+
+  std::vector<std::string> diagnosis() {
+    if (budget.exceeded() != Budget::Limit::Time)
+      return diagnose(question, asWritten, original.lowering(), settings);
+    // The diagnosis is all that a search without time has to show, so it gets a moment of its own.
+    Budget moment;
+    moment.inherit(budget);
+    moment.setTimeout(1);
+    LoadedModel loaded(text, file, settings, moment);
+    std::optional<Answer> answer = loaded.isGood() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
+    return answer ? diagnose(question, *answer, loaded.lowering(), settings) : std::vector<std::string>();
+  }
+
+  /// The definitions that could be edited if the included files were part of the text.
+  std::vector<std::string> editableInIncludes() {
+    JoinedSource joined(original.frontend());
+    if (!joined.hasIncludes())
+      return {};
+    LoadedModel whole(joined.text(), file, settings, budget);
+    std::optional<EditWords> words =
+        whole.isGood() ? expectedToStdOptional(wordsFor(whole, Mentions(whole), question, {})) : std::nullopt;
+    std::vector<std::string> names;
+    for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
+      if (none_of(original.frontend().files().back().definitions,
+                  [&](const ast::Definition *own) { return own->name.name == definition->name.name; }))
+        names.push_back(definition->name.name.str());
+    return names;
+  }
+
+  /// The end of the budget only leaves the goal undecided, so that the repairs of earlier goals are kept.
+  Error reconsider(std::unique_ptr<StringError> error) {
+    if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
+      return Error::success();
+    if (StringRef(error->getMessage()).ends_with("in this file") && !editableInIncludes().empty())
+      return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
+    return {std::move(error)};
+  }
+
+  /// Returns the steps of a counterexample in which the copy of a definition that moves last takes part. If no copy
+  /// moves under its own name, as inside a composite that is built first, it returns all steps.
+  static std::string partOfRun(const Answer &violation, StringRef definition) {
+    if (!violation.counterexample)
+      return "";
+    std::vector<Run::Step> steps = violation.counterexample->trace;
+    append_range(steps, violation.counterexample->cycle);
+    std::string copy;
+    for (const Run::Step &step : steps)
+      for (const std::string &mover : step.movers)
+        if (definitionName(mover) == definition)
+          copy = mover;
+    std::vector<std::string> own;
+    for (const Run::Step &step : steps)
+      if (copy.empty() || is_contained(step.movers, copy))
+        own.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
+    return join(own, ", ");
+  }
+
+  /// Whether a goal checks nothing although its names are right. Edits that merely make something happen do not help.
+  bool isVacuousByBehavior() {
+    return asWritten.vacuous && !asWritten.counterexample &&
+           !expectsVacuous(original.theModel(), question.system, question.property) &&
+           !watchesUnknownAction(question, original.lowering());
+  }
+
+  /// Searches for edits, if there is something to repair. Otherwise it only finds out which definitions it would edit.
+  Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
+    bool isPointless = isVacuousByBehavior();
+    if (asWritten.verdict == Verdict::Violated && !isPointless)
+      return searchRepairs(text, file, question, settings, options, budget);
+    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    if (!words)
+      return words.takeError();
+    RepairSearchResult result;
+    result.asWritten = asWritten;
+    for (const ast::Definition *definition : words->editable)
+      result.editable.push_back(definition->name.name.str());
+    if (isPointless) {
+      result.asWritten.verdict = Verdict::Holds;
+      result.why = {"no edit was tried for this vacuous goal, since no name is wrong: " + question.system +
+                    " has the actions that are watched, but never gets to them"};
+    }
+    return result;
+  }
+
+  Expected<RepairAttempt> search(bool onlyRestricts) {
+    RepairSearchOptions options;
+    options.alternatives = settings.alternatives;
+    if (onlyRestricts)
+      options.allows = [](const ModelEdit &edit) { return restricts(edit.kind); };
+    Expected<RepairSearchResult> found = searchIfNeeded(options);
+    if (!found)
+      return found.takeError();
+    RepairAttempt attempt;
+    attempt.repairs = std::move(found->repairs);
+    why = std::move(found->why);
+    attempt.report.details = {formatv("{0} edits tried, {1} ruled out by counterexamples, {2} checked in full",
+                                      found->candidates, found->refuted, found->proved)};
+    if (found->editable.size() == 1)
+      attempt.report.component = found->editable.front();
+    if (found->asWritten.verdict == Verdict::Holds) {
+      attempt.outcome = Outcome::Verified;
+    } else if (found->asWritten.verdict == Verdict::Unknown) {
+      attempt.result.reason = found->asWritten.reason;
+    } else if (!attempt.repairs.empty()) {
+      const FoundRepair &best = attempt.repairs.front();
+      attempt.outcome = best.counts ? Outcome::Repaired : Outcome::Trivial;
+      attempt.report.component = best.changes.front().definition;
+      attempt.result.iterations = best.changes.size() + 1;
+      for (const FoundRepair::Change &change : best.changes)
+        if (!change.condition.empty())
+          attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
+                                          change.condition, formatv("{0}, line {1}", change.definition, change.line)});
+    } else if (found->undecided > 0) {
+      attempt.result.reason = "some changes might help, but none could be proved";
+    } else {
+      attempt.outcome = Outcome::Unrepairable;
+      attempt.result.reason = found->editable.empty()
+                                  ? "all of the system is given, or defined in other files"
+                                  : "no small change of " + join(found->editable, ", ") + " was found that is enough";
+    }
+    attempt.report.method = onlyRestricts ? "restriction" : "mutation";
+    return attempt;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // The loop of the paper
+  //===--------------------------------------------------------------------===//
+
+  AgrOptions loopOptions(const Budget &limits) const {
+    constexpr uint64_t BriefWork = 100'000;
+    AgrOptions options;
+    options.method = static_cast<SyntacticMethod>(loopMethod);
+    options.place = settings.place;
+    options.learner = settings.learner;
+    options.check.jobs = settings.check.jobs;
+    if (&limits != &budget)
+      options.maxWork = BriefWork;
+    return options;
+  }
+
+  static void takeProof(RepairAttempt &attempt, const RepairTarget &target, size_t copy, const AgrResult &learned) {
+    attempt.result.membershipQueries = learned.statistics.membershipQueries;
+    attempt.result.equivalenceQueries = learned.statistics.equivalenceQueries;
+    attempt.report.states = learned.component ? learned.component->fullSize() : 0;
+    if (std::optional<AssumptionReport> assumption = reportAssumption(target, copy, learned)) {
+      attempt.report.component = target.definition;
+      attempt.report.assumption = assumption->automaton.source;
+      attempt.result.assumptions = {*assumption};
+    }
+  }
+
+  /// Adds the proof by an assumption to a text that is right.
+  void learnAssumption(RepairAttempt &attempt, const Budget &limits) {
+    LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings, limits);
+    RepairQuestion asked = question;
+    if (asked.component.empty())
+      asked.component = attempt.report.component;
+    AgrOptions options = loopOptions(limits);
+    options.maxRepairs = 0;
+    if (std::optional<RepairTarget> target = expectedToStdOptional(targetOf(loaded, asked, settings)))
+      takeProof(attempt, *target, 0, repairComponent(target->system, target->copies.front(), options, limits));
+  }
+
+  /// Copies of a definition change together, so only one error trace is taken out, of the copy that moves last in it.
+  AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, const Budget &limits) const {
+    AgrOptions options = loopOptions(limits);
+    SearchAnswer answer;
+    if (target.copies.size() > 1)
+      answer = ErrorSearch(target.system, 0, {}, limits, options.maxWork).check(target.system.components.front());
+    for (const SystemStep &step : answer.run)
+      for (auto [mover, transition] : step.movers)
+        if (auto found = find(target.copies, mover); found != target.copies.end())
+          copy = static_cast<size_t>(found - target.copies.begin());
+    uint32_t position = target.copies[copy];
+    if (const ComponentModel *model = target.models[copy]) {
+      ComponentText source(target.system.components[position], *model, loaded.text());
+      options.hasPlaceFor = [=](Location location) { return source.hasPlaceFor(location); };
+      options.hasPlaceBefore = [=](ArrayRef<ProgramTransition> actions) { return source.hasPlaceBefore(actions); };
+    }
+    return answer.verdict == Verdict::Violated ? repairRun(target.system, position, answer.run, options, limits)
+                                               : repairComponent(target.system, position, options, limits);
+  }
+
+  static void takeSteps(RepairAttempt &attempt, const AgrResult &result) {
+    attempt.outcome = result.outcome;
+    attempt.result.reason = result.reason;
+    if (!result.cycle.empty()) {
+      attempt.report.cycle = result.cycle;
+      attempt.result.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") +
+                              " (--method=approximate or aggressive may)";
+    }
+    for (const RepairStep &step : result.repairs) {
+      const char *trigger = step.inEquivalenceQuery ? "equivalence query" : "membership query";
+      attempt.report.steps.push_back({trigger, step.trace, step.constraint, step.location});
+      attempt.report.details.push_back((step.constraint.empty() ? "a trace removed" : "[" + step.constraint + "]") +
+                                       " at " + step.location + ", because of " + step.trace + " (" + trigger + ")");
+    }
+    attempt.result.iterations = attempt.report.steps.size() + 1;
+  }
+
+  Expected<RepairAttempt> loopOn(const std::string &component, const Budget &limits) {
+    constexpr unsigned MaxRounds = 60;
+    RepairAttempt attempt;
+    RepairedText written{text.str()};
+    for (unsigned round = 0; round < MaxRounds; ++round) {
+      LoadedModel loaded(written.text, file, settings, budget);
+      Expected<RepairTarget> target = targetOf(loaded, {question.system, component, question.property}, settings);
+      if (!target)
+        return target.takeError();
+      size_t copy = 0;
+      AgrResult result = loopOnce(loaded, *target, copy, limits);
+      attempt.report.component = target->definition;
+      takeProof(attempt, *target, copy, result);
+      takeSteps(attempt, result);
+      if (result.outcome == Outcome::Verified) {
+        bool isEmpty = isTrivial(target->system, target->system.components[target->copies.front()], {}, limits);
+        attempt.outcome = isEmpty ? Outcome::Trivial : Outcome::Repaired;
+        break;
+      }
+      if (!result.component ||
+          (result.outcome != Outcome::Repaired && (result.outcome != Outcome::Trivial || !settings.allowTrivial)))
+        return attempt;
+      if (Error error = writeRepair(loaded, *target, copy, *result.component, written)) {
+        unwritable = toString(std::move(error));
+        return undecided(attempt, unwritable);
+      }
+      if (target->copies.size() == 1)
+        break;
+    }
+    return judged(std::move(attempt), written, loopMethod == RepairMethod::Approximate ? budget : limits);
+  }
+
+  static RepairAttempt undecided(RepairAttempt attempt, std::string reason) {
+    attempt.outcome = Outcome::Unknown;
+    attempt.result.reason = std::move(reason);
+    attempt.result.assumptions.clear();
+    return attempt;
+  }
+
+  Expected<RepairAttempt> judged(RepairAttempt attempt, const RepairedText &written, const Budget &limits) const {
+    Expected<std::optional<FoundRepair>> found = judgeRepair(text, written.text, file, question, settings, limits);
+    if (!found)
+      return found.takeError();
+    std::optional<FoundRepair> &repair = *found;
+    if (!repair || (repair->counts && repair->certified != true))
+      return undecided(attempt, "the repaired text could not be proved and certified");
+    for (const std::string &change : written.changes)
+      repair->changes.push_back({attempt.report.component, change});
+    if (written.rejects)
+      repair->costs.emplace_back(
+          "runs that end in a state marked `reject` still happen, and only do not count any more");
+    repair->counts &= !written.rejects && attempt.outcome == Outcome::Repaired;
+    attempt.repairs = {*repair};
+    return attempt;
+  }
+
+  Expected<RepairAttempt> loopOnEach(const Budget &limits) {
+    Expected<RepairTarget> target = targetOf(original, question, settings);
+    if (!target)
+      return target.takeError();
+    if (!target->extended.empty())
+      return problem("'" + target->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
+                     "' does not know, such as guards, operations or buffers; --method=best knows them");
+    std::vector<RepairAttempt> attempts;
+    for (const std::string &component : question.component.empty() ? target->editable : std::vector{question.component})
+      if (Error error = loopOn(component, limits).moveInto(attempts.emplace_back()))
+        return error;
+    return std::ranges::min(attempts, {}, &RepairAttempt::rank);
+  }
+
+  /// A repair of `approximate` that counts is taken. Otherwise the report names the first method that has any.
+  void tryMethodsOfPaper(RepairAttempt &attempt, const Budget &limits) {
+    for (RepairMethod method : {RepairMethod::Approximate, RepairMethod::Exact, RepairMethod::Aggressive}) {
+      SaveAndRestore own(loopMethod, method);
+      std::optional<RepairAttempt> other = expectedToStdOptional(loopOnEach(limits));
+      if (other && other->counts() && method == RepairMethod::Approximate) {
+        attempt = std::move(*other);
+        return;
+      }
+      if (other && other->outcome == Outcome::Repaired && !other->repairs.empty() && !holds(attempt)) {
+        std::string costs = join(other->repairs.front().costs, "; ");
+        advice.push_back(formatv("--method={0} repairs {1} by taking runs away{2}{3}", repairMethodName(method),
+                                 other->report.component, costs.empty() ? "" : ", but ", costs));
+        return;
+      }
+      if (!other || holds(attempt) || limits.exceeded() != Budget::Limit::None)
+        return;
+    }
+  }
+
+  /// The check says whether there is anything to repair, so that the two commands cannot disagree.
+  Expected<RepairAttempt> loopAsNamed() {
+    if (asWritten.verdict == Verdict::Unknown)
+      return undecided({}, asWritten.reason);
+    if (asWritten.verdict == Verdict::Holds || (asWritten.vacuous && !asWritten.counterexample)) {
+      if (Error error = targetOf(original, question, settings).takeError())
+        return error;
+      return RepairAttempt{Outcome::Verified, {}, {}, {}};
+    }
+    Expected<RepairAttempt> attempt = loopOnEach(budget);
+    if (!attempt || attempt->counts() || unwritable.empty())
+      return attempt;
+    Expected<RepairAttempt> restricted = search(/*onlyRestricts=*/true);
+    if (restricted && !restricted->counts() && holds(*attempt))
+      return attempt;
+    why.push_back(unwritable + "; restrictions of its text were tried instead");
+    return restricted;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // The report
+  //===--------------------------------------------------------------------===//
+
+  RepairReport::Alternative describe(const FoundRepair &repair) const {
+    RepairReport::Alternative result{
+        repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
+    for (const FoundRepair::Change &change : repair.changes)
+      result.changes.push_back("in " + change.definition + ", " + change.description);
+    return result;
+  }
+
+  Answer report(RepairAttempt attempt) const {
+    Answer &result = attempt.result;
+    // Conditions on unbounded data are computed by the solver, and it certifies all repairs with data.
+    const SystemModel *data = original.theModel().findSystem(question.system);
+    bool lacksSolver = !hasSolver() && data;
+    if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
+      attempt = undecided(attempt, needsSolver());
+    if (endedBy != Budget::Limit::None && !holds(attempt))
+      attempt = undecided(attempt, budget.describe(endedBy));
+    result.kind = CheckKind::Repair;
+    result.system = question.system;
+    result.property = question.aim();
+    result.verdict = holds(attempt)                        ? Verdict::Holds
+                     : attempt.outcome == Outcome::Unknown ? Verdict::Unknown
+                                                           : Verdict::Violated;
+    result.iterations = result.iterations.value_or(1);
+    result.membershipQueries = result.membershipQueries.value_or(0);
+    result.equivalenceQueries = result.equivalenceQueries.value_or(0);
+    result.notes = why;
+    if (holds(attempt))
+      result.reason = attempt.outcome == Outcome::Verified   ? "nothing to repair"
+                      : attempt.outcome == Outcome::Repaired ? "repaired"
+                                                             : "repaired, but only trivially";
+    else if (attempt.outcome == Outcome::Trivial)
+      result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
+
+    RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
+    repair.outcome = outcomeName(attempt.outcome);
+    if (repair.component.empty())
+      repair.component = question.component.empty() ? question.system : question.component;
+    if (repair.method.empty())
+      repair.method = repairMethodName(loopMethod);
+    repair.details.insert(repair.details.begin(), "method: " + repair.method);
+    RepairReport::Alternative best =
+        attempt.repairs.empty() ? RepairReport::Alternative() : describe(attempt.repairs.front());
+    for (const std::string &change : best.changes)
+      result.notes.push_back((holds(attempt) ? "" : "not taken: ") + change);
+    append_range(result.notes, best.costs);
+    append_range(result.notes, advice);
+    if (!holds(attempt) || attempt.repairs.empty())
+      return result;
+    if (!attempt.repairs.front().isCompared)
+      result.notes.emplace_back("what this costs was compared on some states and values, not on all");
+    for (const FoundRepair &found : attempt.repairs)
+      repair.alternatives.push_back(describe(found));
+    repair.source = best.source;
+    repair.diff = best.diff;
+    repair.remarks = best.changes;
+    repair.costs = best.costs;
+    result.certified = attempt.repairs.front().certified;
+    result.isAfterTranslation = attempt.repairs.front().isAfterTranslation;
+    if (endedBy != Budget::Limit::None)
+      result.notes.push_back(formatv("this is the best repair so far, proved{0}; the search was cut short, as {1}",
+                                     result.certified ? "" : " but not certified", budget.describe(endedBy)));
+    else if (!result.certified)
+      result.notes.push_back(lacksSolver ? needsSolver("proved, but the independent check")
+                                         : "proved, but too large for the independent check");
+    return result;
+  }
+
+  StringRef text, file;
+  const RepairQuestion &question;
+  const RepairSettings &settings;
+  const Budget &budget;
+  LoadedModel original;
+  Answer asWritten;
+  bool isLoopNamed = false;
+  RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
+  Budget::Limit endedBy = Budget::Limit::None; ///< What has cut the search short.
+  std::string unwritable;                      ///< Why a definition has no words for what the loop has made of it.
+  std::vector<std::string> why, advice;
+};
+
+} // namespace
+
+Expected<Answer> repairSource(StringRef text, StringRef file, const RepairQuestion &question,
+                              const RepairSettings &settings, const Budget &budget) {
+  return SourceRepairer(text, file, question, settings, budget).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,567 @@
+//===- RepairSearch.cpp - The search for repairs --------------------------===//
+
+#include "tenon/Repair/Selection/RepairSearch.h"
+
+#include "Regret.h"
+#include "RepairAnswers.h"
+#include "RepairTarget.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Repair/Selection/ConditionGame.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+// The limits of the search, in StateSpace::work, of which a second has some millions.
+constexpr uint64_t ShortWork = 30'000;      ///< For a look at one version.
+constexpr uint64_t ProofWork = 1'500'000;   ///< For the comparison of a version that is proved.
+constexpr uint64_t GameWork = 8'000'000;    ///< For computing the conditions of the faulty model.
+constexpr uint64_t SearchWork = 42'000'000; ///< For all versions.
+constexpr double ProofSeconds = 2;          ///< For a first attempt; a solver does not count its work.
+
+/// A budget that ends with another, or after some seconds. Finite systems count the work of so many seconds.
+struct Allowance : Budget {
+  Allowance(const Budget &outer, double seconds, bool isTimed) {
+    inherit(outer);
+    isTimed ? limitTo(seconds) : limitWork(static_cast<Work>(seconds * 1000) * WorkPerMillisecond);
+  }
+};
+
+/// Judges edits by the goals of the model, and by what the faulty model could do.
+class RepairJudge final : public EditJudge {
+public:
+  RepairJudge(StringRef text, StringRef file, const RepairQuestion &question, RepairSettings given,
+              const RepairSearchOptions &options, const Budget &budget)
+      : file(file), question(question), settings(std::move(given)), options(options), budget(budget),
+        original(text, file, settings, budget) {
+    maxStates = ShortWork;
+  }
+
+  /// Answers the questions of the file as it is.
+  Error prepare() {
+    if (!original.isGood())
+      return original.failure();
+    settings.sema.labels = original.theModel().labels;
+    alone = settings;
+    alone.check.jobs = 1;
+    std::vector<RepairQuestion> all{question};
+    append_range(all, questionsOf(original.lowering(), settings));
+    for (const RepairQuestion &one : all) {
+      if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
+        continue;
+      std::optional<Answer> answer = answerOf(one, original.lowering(), settings);
+      if (!answer)
+        return original.failure();
+      if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
+        continue; // What stops is judged by the comparison, which knows what may.
+      if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
+        continue; // Nobody has said that this has to hold.
+      aims.push_back({one, answer->verdict, {}, {}});
+      if (aims.size() > 1)
+        continue;
+      asWritten = *answer;
+      if (answer->verdict != Verdict::Violated)
+        return Error::success();
+    }
+    numbers = numbersOf(question.system, original.lowering(),
+                        isTraceAim(question) && !regret.processOf(question.property) ? question.property : "");
+    learn(aims.front(), asWritten, /*takesValues=*/true);
+    for (const Aim &aim : aims)
+      if (aim.before == Verdict::Violated)
+        regret.allowFor(aim.question);
+    isRace = isTraceAim(question) && question.kind != Goal::Kind::DeadlockFree && regret.findRace(question);
+    return Error::success();
+  }
+
+  Expected<RepairSearchResult> run() {
+    if (Error error = prepare())
+      return error;
+    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    if (!words)
+      return words.takeError();
+    RepairSearchResult result;
+    // The faulty model is looked at before there are workers, so that they need not each do it.
+    if (Revision unchanged; asWritten.verdict == Verdict::Violated &&
+                            regret.weigh(unchanged, question.system, original.lowering(), ShortWork, true, work)) {
+      // A goal that is only vacuous stays that, unless a repair counts.
+      bool isVacuous = asWritten.vacuous && !asWritten.counterexample;
+      static_cast<EditSearchResult &>(result) = searchEdits(
+          original, file, *this, settings,
+          {options.alternatives, options.maxEdits, settings.hasFailed ? SearchWork / 3 : SearchWork, !isVacuous},
+          budget);
+      if (result.repairs.empty() && isVacuous)
+        asWritten.verdict = Verdict::Holds;
+      result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) { return !certify(repair); });
+      if (const std::optional<Run> &run = asWritten.counterexample; run && isTraceAim(question))
+        result.why.push_back(
+            question.system +
+            (question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
+             : run->condition || run->culprit == question.property || regret.processOf(question.property)
+                 ? " violates " + question.property
+                 : " comes to ERROR in " + run->culprit) +
+            " after " + describeSteps(*run));
+    }
+    for (const ast::Definition *definition : words->editable)
+      result.editable.push_back(nameOf(*definition).str());
+    result.asWritten = std::move(asWritten);
+    return result;
+  }
+
+  std::optional<FoundRepair> judge(StringRef text) {
+    Revision revision;
+    revision.repair.text = text;
+    proveWithin(revision, budget);
+    revision.repair.counts = revision.counts();
+    return revision.outcome == Outcome::Proved && certify(revision.repair) ? std::optional(revision.repair)
+                                                                           : std::nullopt;
+  }
+
+private:
+  using Outcome = Assessment::Outcome;
+  struct Aim {
+    RepairQuestion question;
+    Verdict before;
+    std::vector<BadRun> known, recent; ///< These are the counterexamples of proofs, and those of the last looks.
+  };
+
+  /// Whether one run to ERROR or to a deadlock is a counterexample.
+  bool isTraceAim(const RepairQuestion &asked) const {
+    const Model &model = original.theModel();
+    return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
+           (asked.kind == Goal::Kind::Satisfies &&
+            (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property) ||
+             regret.processOf(asked.property)));
+  }
+
+  bool looksAtValues() const {
+    const Model &model = original.theModel();
+    const AssertionModel *assertion = model.findAssertion(question.property);
+    return model.findObserver(question.property) ||
+           (assertion && assertion->formula && any_of(fluentsOf(*assertion->formula), [&](uint32_t number) {
+              return model.fluents[number].condition != nullptr;
+            }));
+  }
+
+  bool isUnbounded(StringRef system) const {
+    const SystemModel *data = original.theModel().findSystem(system);
+    return data && !whyInfinite(*data).empty();
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Edits
+  //===--------------------------------------------------------------------===//
+
+  /// Where the game is solved, no condition has to be guessed.
+  void addComputed(EditWords &words) {
+    std::vector<RepairQuestion> questions;
+    for (const Aim &aim : aims)
+      if (aim.before != Verdict::Unknown)
+        questions.push_back(aim.question);
+    ComputedConditions computed = computeConditions(*base, *mentions, words, questions, settings, budget,
+                                                    base == &original ? GameWork : GameWork / 4);
+    work += computed.work;
+    // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
+    words.guessesConditions = !computed.isComplete || options.allows || isUnbounded(question.system);
+    for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
+      for (ModelEdit &edit : *edits) {
+        // To skip statements gets around many a goal, so it is a large edit.
+        StringRef text = edit.changes.front().text;
+        bool skips = text.ltrim("{ ").starts_with("if (");
+        // Between two calls, a lock may be let go.
+        if (skips && text.count("();") > 1)
+          continue;
+        if (skips)
+          edit.ownWeight = SmallWeight + 1;
+        edit.familiarity = edits == &computed.beaten ? -1 : 0;
+        words.computed.emplace_back(std::move(edit)).isComputed = true;
+      }
+  }
+
+  /// A race is mended by the order of steps. This removes the edits that would forge its result instead, because they
+  /// store something else in a counter, or in a variable that an `assert` or a goal reads.
+  static void spareResults(std::vector<ModelEdit> &edits, const EditWords &words) {
+    StringSet<> results;
+    for (const ast::Definition *definition : words.system) {
+      bool isCode = isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::SharedDefinition>(definition);
+      bool isInAssert = false;
+      std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
+      tokens.resize(tokens.size() + 2);
+      for (auto [token, next, third] : zip(tokens, drop_begin(tokens), drop_begin(tokens, 2))) {
+        isInAssert = token.text == "assert" || (isInAssert && token.text != ";");
+        bool counts =
+            is_contained({"++", "--", "+=", "-="}, next.text) || (next.text == "=" && third.text == token.text);
+        if (token.kind == TextToken::Kind::LowerName && (isInAssert || counts || !isCode))
+          results.insert(token.text);
+      }
+    }
+    erase_if(edits, [&](const ModelEdit &edit) {
+      if (!edit.changesValues || edit.kind == EditKind::Exchange || edit.kind == EditKind::Move)
+        return false;
+      // The statement begins with the variable. An edit may put in a new one, or change the rest of an old one.
+      const SourceEdit &change = edit.changes.front();
+      StringRef head = words.text.take_front(change.offset);
+      head = head.substr(head.find_last_of(";{})") + 1);
+      auto storesResult = [&](const std::string &statement) {
+        return results.contains(
+            StringRef(statement).ltrim("{ \t\r\n").take_while([](char c) { return isAlnum(c) || c == '_'; }));
+      };
+      return storesResult(head.str() + change.text) ||
+             storesResult(head.str() + words.text.substr(change.offset, change.length).str());
+    });
+  }
+
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known) override {
+    base = &loaded;
+    mentions = &known;
+    isOffTheRun.clear();
+    std::vector<RepairQuestion> questions;
+    for (const Aim &aim : aims) {
+      questions.push_back(aim.question);
+      if (isTraceAim(aim.question)) // What is lowered here, the versions take over.
+        regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
+    }
+    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions));
+    if (!words)
+      return {};
+    failure.reset();
+    if (BadRun run; isTraceAim(question) && refute(aims.front(), loaded.lowering(), &run))
+      failure = std::move(run);
+    if (&loaded == &original || failure)
+      addComputed(*words);
+    if (&loaded == &original && words->guessesConditions && isTraceAim(question) && !question.property.empty())
+      for (const ast::Definition *definition : words->editable)
+        if (StringRef name = definition->name.name; original.theModel().findComponent(name))
+          abduced[name] = abducedConditions(original, {question.system, name.str(), question.property}, settings,
+                                            Allowance(budget, 3 * ProofSeconds, /*isTimed=*/true));
+    words->conditions = abduced;
+    std::vector<ModelEdit> edits = editsOf(*words);
+    // A step that lacks its partner is as good as named.
+    StringSet<> lone = regret.loneWords(question.system);
+    for (ModelEdit &edit : edits)
+      if (edit.kind == EditKind::Insert &&
+          lone.contains(wordOfLabel(StringRef(edit.changes.front().text).take_while([](char c) {
+            return isAlnum(c) || c == '_' || c == '.';
+          }))))
+        edit.ownWeight = weightOf({});
+    spareTests(edits, *words, regret.forbiddenWords());
+    if (isRace)
+      spareResults(edits, *words);
+    erase_if(edits, [&](const ModelEdit &edit) {
+      return (edit.kind == EditKind::Recast && question.component.empty()) || (options.allows && !options.allows(edit));
+    });
+    // A goal that looks at values is there to judge them, so that changing them is the last resort.
+    for (ModelEdit &edit : edits)
+      if (edit.changesValues && looksAtValues())
+        edit.ownWeight = weightOf(EditKind::Recast);
+    return edits;
+  }
+
+  /// An edit at a place that the counterexample does not reach leaves it as it is. A probe that is hidden shows
+  /// nothing.
+  bool canHelp(const ModelEdit &edit) override {
+    if (!failure || !edit.probe)
+      return true;
+    auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text}, false);
+    if (!isNew)
+      return !entry->second;
+    ModelVersion version(*base, *mentions, *edit.probe, settings, budget, ShortWork);
+    if (auto space =
+            version.lowering() ? regret.spaceFor(question.system, question.property, *version.lowering()) : nullptr) {
+      auto isProbe = [&](const auto &action) {
+        return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
+      };
+      entry->second = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
+      work += version.work + space->work;
+    }
+    return !entry->second;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Looks
+  //===--------------------------------------------------------------------===//
+
+  BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
+    BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
+    for (const Run::Step &step : run.trace) {
+      StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
+      if (LabelId label = 0; settings.sema.labels->lookup(action.take_front(action.find_first_of("!?(")), label) &&
+                             label != LabelTable::Tau)
+        bad.steps.push_back(label);
+    }
+    return bad;
+  }
+
+  /// A run without actions is told by its length.
+  std::string describeSteps(const Run &run) const {
+    BadRun actions = badRunOf(run, question);
+    return actions.steps.empty() && !run.trace.empty()
+               ? std::to_string(run.trace.size()) + (run.trace.size() == 1 ? " step" : " steps")
+               : describeRun(actions, *settings.sema.labels);
+  }
+
+  /// Keeps the counterexample of a proof, and perhaps its values as samples.
+  void learn(Aim &aim, const Answer &answer, bool takesValues) {
+    constexpr size_t MaxNumbers = 12, MaxKnown = 8;
+    if (!answer.counterexample || !isTraceAim(aim.question))
+      return;
+    aim.known.resize(std::min(aim.known.size(), MaxKnown));
+    aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
+    // Transition systems have tried all values already.
+    for (const Run::Step &step : takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace)
+                                                                                : ArrayRef<Run::Step>())
+      for (const DataValue &value : step.inPrograms.inputs)
+        if (numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
+          numbers.push_back(value.scalar());
+  }
+
+  /// The length of a counterexample that is known or quickly found. It is 0 if it is `same`. `found` gets the run.
+  std::optional<size_t> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr) {
+    if (!isTraceAim(aim.question)) {
+      // To find out that the components are small by themselves takes longer than to search their system.
+      lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
+      std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
+      lowering.setMaxStates(DefaultMaxStates);
+      work += ShortWork / 10 + (answer ? answer->statistics.transitions : 0);
+      return answer && answer->verdict != Verdict::Violated
+                 ? std::nullopt
+                 : std::optional(answer && answer->counterexample ? answer->counterexample->trace.size() : 0);
+    }
+    std::unique_ptr<StateSpace> space = regret.spaceFor(aim.question.system, aim.question.property, lowering);
+    if (!space)
+      return lowering.theDiagnostics().hasErrors() ? std::optional(0) : std::nullopt;
+    bool isSame = same && goesAsBadly(*space, *same);
+    std::optional<BadRun> run;
+    for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
+      if (!isSame && !run && goesAsBadly(*space, known))
+        run = known;
+    // Neighboring edits fail alike.
+    if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)))
+      aim.recent.insert(aim.recent.begin(), *run);
+    work += space->work;
+    if (found && run)
+      *found = *run;
+    return isSame ? std::optional<size_t>(0) : run ? std::optional(run->steps.size()) : std::nullopt;
+  }
+
+  void forget() override {
+    for (Aim &aim : aims)
+      aim.recent.clear();
+  }
+
+  Assessment look(Lowering &version, const Revision &edited) override {
+    Revision revision = edited;
+    if (std::optional<size_t> depth = refute(aims.front(), version, nullptr, failure ? &*failure : nullptr))
+      return {.outcome = *depth == 0 ? Outcome::Fails : Outcome::FailsLater, .depth = static_cast<uint32_t>(*depth)};
+    std::optional<Behavior> behavior = regret.weigh(revision, question.system, version, ShortWork, true, work);
+    if (behavior && behavior->deadlock && question.kind == Goal::Kind::DeadlockFree)
+      return {};
+    revision.outcome = Outcome::Passes;
+
+    for (Aim &aim : drop_begin(aims)) {
+      bool isChanged = revision.changed.contains(aim.question.system);
+      if (revision.loses || aim.before == Verdict::Unknown)
+        continue;
+      bool fails = isChanged ? refute(aim, version).has_value() : aim.before == Verdict::Violated;
+      revision.harms |= fails && aim.before == Verdict::Holds;
+      revision.unmended += fails;
+    }
+    return revision;
+  }
+
+  void weigh(Revision &revision) override {
+    if (LoadedModel loaded(revision.repair.text, file, settings, budget); loaded.isGood())
+      regret.weigh(revision, question.system, loaded.lowering(), ShortWork, true, work);
+  }
+
+  std::optional<std::string> difference(const Revision &better, const Revision &other) override {
+    LoadedModel first(better.repair.text, file, settings, budget), second(other.repair.text, file, settings, budget);
+    auto spaceIn = [&](LoadedModel &loaded) {
+      return loaded.isGood() ? regret.spaceFor(question.system, "", loaded.lowering(), /*showsStores=*/true) : nullptr;
+    };
+    std::unique_ptr<StateSpace> one = spaceIn(first), two = spaceIn(second);
+    std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+    work += ShortWork + (two ? two->work : 0);
+    if (!found)
+      return std::nullopt;
+    return (found->isOfFirst ? "unlike the first repair, it cannot begin with "
+                             : "unlike the first repair, it can begin with ") +
+           describeRun({false, found->steps}, *settings.sema.labels);
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Proofs
+  //===--------------------------------------------------------------------===//
+
+  void prove(Revision &revision, bool isPatient) override {
+    // A clock also counts what else the machine does.
+    double seconds = (isPatient ? 4 : isUnbounded(question.system) ? 2 : 1) * ProofSeconds;
+    proveWithin(revision, Allowance(budget, seconds, isUnbounded(question.system)));
+    if (revision.outcome == Outcome::Undecided)
+      work += static_cast<uint64_t>(2 * seconds * ProofWork);
+  }
+
+  /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
+  void proveWithin(Revision &revision, const Budget &allowance) {
+    FoundRepair &repair = revision.repair;
+    LoadedModel loaded(repair.text, file, settings, allowance);
+    // An earlier proof may have found a counterexample since.
+    revision.outcome = Outcome::Fails;
+    if (!loaded.isGood() || (isTraceAim(question) && refute(aims.front(), loaded.lowering())))
+      return;
+    repair.costs.clear();
+    repair.isCompared = true;
+    revision.loses = revision.harms = false;
+    revision.unmended = 0;
+    auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
+    std::vector<SourceEdit> expectations;
+    SetVector<StringRef> systems;
+    for (Aim &aim : aims) {
+      bool isAsked = &aim == &aims.front();
+      if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
+        revision.unmended += aim.before == Verdict::Violated;
+        continue;
+      }
+      std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), settings,
+                                                   /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
+      if (!answer)
+        return;
+      // A decision diagram counts transitions that it has never taken.
+      work += ShortWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
+      learn(aim, *answer, /*takesValues=*/false);
+      if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
+        revision.outcome = Outcome::Undecided;
+      if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
+        return;
+      systems.insert(aim.question.system);
+      revision.unmended += answer->verdict == Verdict::Violated;
+      if (answer->vacuous && (isAsked || aim.before == Verdict::Holds)) {
+        revision.loses = true;
+        bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
+        repair.costs.push_back(
+            join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
+      } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
+        blame(revision, aim.question.statement());
+      } else if (answer->verdict == Verdict::Holds) {
+        expectToHold(aim.question, loaded, expectations);
+      }
+    }
+    for (const CompositeModel &composite : original.theModel().composites)
+      if (!composite.modifiers.property && composite.control == ControlKind::None && composite.deferredErrors.empty() &&
+          isChanged(composite.name.text))
+        systems.insert(composite.name.text);
+    for (StringRef system : systems)
+      if (system == question.system || revision.counts())
+        compareSystem(revision, system.str());
+    // A comparison that the budget has cut short proves nothing.
+    revision.outcome = budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
+    repair.text = withLineEndsOf(original.text(), applyEdits(repair.text, expectations));
+  }
+
+  static void blame(Revision &revision, StringRef statement) {
+    revision.harms = true;
+    if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
+        !is_contained(revision.repair.costs, cost))
+      revision.repair.costs.push_back(cost);
+  }
+
+  static void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
+    for (const Goal &goal : loaded.theModel().goals)
+      if (StringRef text = spellingOf(goal.range), word = "violated";
+          held.asksTheSame(RepairQuestion::of(goal)) && goal.expectation == Goal::Expectation::Violated &&
+          text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
+        edits.push_back(
+            {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
+  }
+
+  /// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.
+  /// Nobody has asked for these, so they get little work.
+  void compareSystem(Revision &revision, const std::string &system) {
+    bool isAsked = system == question.system, isSampled = isUnbounded(system);
+    Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, isSampled);
+    LoadedModel loaded(revision.repair.text, file, settings, allowance);
+    std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(),
+                                                    isSampled || !isAsked ? 8 * ShortWork : ProofWork, isAsked, work);
+    if (!behavior) {
+      revision.repair.isCompared = false;
+      return;
+    }
+
+    const Model &model = loaded.theModel();
+    bool hasMore = !model.progressTests.empty() || !model.assertions.empty() ||
+                   any_of(model.observers, std::mem_fn(&ObserverModel::isInvariant));
+    if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
+      return;
+    auto verdictsIn = [&](StringRef text) {
+      Allowance brief(budget, ProofSeconds / 4, /*isTimed=*/false);
+      LoadedModel version(text, file, settings, brief);
+      work += ShortWork;
+      return defaultVerdictsOf(system, version.lowering(), settings);
+    };
+    for (const auto &[statement, verdict] : verdictsIn(revision.repair.text)) {
+      if (verdict != Verdict::Violated)
+        continue;
+      auto [before, isNew] = defaults.try_emplace(system);
+      if (isNew)
+        before->second = verdictsIn(original.text());
+      if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds)
+        blame(revision, statement);
+    }
+  }
+
+  /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
+  bool certify(FoundRepair &repair) {
+    LoadedModel loaded(repair.text, file, settings, budget);
+    std::optional<Answer> answer = loaded.isGood()
+                                       ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
+                                       : std::nullopt;
+    repair.certified = answer ? answer->certified : false;
+    repair.isAfterTranslation = answer && answer->isAfterTranslation;
+    return repair.certified.value_or(true);
+  }
+
+  StringRef file;
+  const RepairQuestion &question;
+  RepairSettings settings, alone; ///< A look has one job, because the others have looks of their own.
+  const RepairSearchOptions &options;
+  const Budget &budget;
+  LoadedModel original;
+  Answer asWritten;
+  std::vector<Aim> aims; ///< The question comes first.
+  std::vector<Rational> numbers;
+  bool isRace = false;
+  Regret regret{original, settings, numbers, budget};
+  std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
+  StringMap<std::vector<std::string>> abduced;
+  // These are about the text whose edits are being tried.
+  LoadedModel *base = nullptr;
+  Mentions *mentions = nullptr;
+  std::optional<BadRun> failure;
+  std::map<std::pair<size_t, std::string>, bool> isOffTheRun;
+};
+
+} // namespace
+
+Expected<RepairSearchResult> searchRepairs(StringRef text, StringRef file, const RepairQuestion &question,
+                                           const RepairSettings &settings, const RepairSearchOptions &options,
+                                           const Budget &budget) {
+  return RepairJudge(text, file, question, settings, options, budget).run();
+}
+
+Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef after, StringRef file,
+                                                 const RepairQuestion &question, const RepairSettings &settings,
+                                                 const Budget &budget) {
+  RepairSearchOptions options;
+  RepairJudge judge(before, file, question, settings, options, budget);
+  if (Error error = judge.prepare())
+    return error;
+  return judge.judge(after);
+}
+
+} // namespace tenon

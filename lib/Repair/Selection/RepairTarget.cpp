@@ -1,0 +1,327 @@
+//===- RepairTarget.cpp - What a repair is about --------------------------===//
+
+#include "RepairTarget.h"
+
+#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
+#include "tenon/Repair/TraceRemoval/TraceBlocking.h"
+
+#include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/PrintedDiagnostics.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Texts
+//===----------------------------------------------------------------------===//
+
+LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget,
+                         decltype(Frontend::overlay) overlay) {
+  front.overlay = std::move(overlay);
+  if (front.parseText(text, file))
+    model = front.analyze(settings.sema);
+  if (model)
+    lowerer = std::make_unique<Lowering>(*model, front.diagnosticEngine(), budget, settings.sema.language);
+}
+
+StringRef LoadedModel::text() const {
+  const SourceMgr &sources = front.sourceManager();
+  return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
+}
+
+std::vector<const ast::Definition *> LoadedModel::definitions() const {
+  std::vector<const ast::Definition *> result;
+  for (const ast::SourceFile &file : front.files())
+    append_range(result, file.definitions);
+  return result;
+}
+
+const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
+  for (const ast::SourceFile &file : front.files())
+    for (const ast::Definition *definition : file.definitions)
+      if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
+          definition->name.name == name &&
+          isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition>(definition))
+        return definition;
+  return nullptr;
+}
+
+Error LoadedModel::failure() const {
+  const DiagnosticEngine &diagnostics = const_cast<Frontend &>(front).diagnosticEngine();
+  if (!diagnostics.hasErrors() && lowerer && lowerer->limit() != Budget::Limit::None)
+    return createStringError(make_error_code(std::errc::operation_canceled), lowerer->describeLimit());
+  return make_error<PrintedDiagnostics>(diagnostics);
+}
+
+//===----------------------------------------------------------------------===//
+// Systems
+//===----------------------------------------------------------------------===//
+
+StringRef definitionName(StringRef componentName) {
+  StringRef name = componentName.take_until([](char c) { return c == '('; });
+  return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
+}
+
+bool isAboutSafety(const RepairQuestion &question, const Model &model) {
+  return is_contained({Goal::Kind::Satisfies, Goal::Kind::ErrorFree}, question.kind) &&
+         question.property != DefaultProgress && !model.findAssertion(question.property) &&
+         model.findProgressTests(question.property).empty();
+}
+
+Error checkNames(const RepairQuestion &question, const Model &model) {
+  const SystemModel *system = model.findSystem(question.system);
+  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
+    return problem("there is no system '" + question.system + "'");
+  if (!isAboutSafety(question, model) || question.property.empty())
+    return Error::success();
+  if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
+    return problem("there is no property '" + question.property + "'");
+  if ((model.findProcess(question.property) || model.findComposite(question.property)) &&
+      !isDeclaredProperty(question.property, model))
+    return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
+  return Error::success();
+}
+
+namespace {
+
+class TargetFinder {
+public:
+  TargetFinder(LoadedModel &loadedModel, RepairQuestion asked, const RepairSettings &repairSettings)
+      : loaded(loadedModel), model(loadedModel.theModel()), question(std::move(asked)), settings(repairSettings) {}
+
+  Expected<RepairTarget> run();
+
+private:
+  Error addComponents(const SystemModel &system);
+  Error addNetwork();
+  void addCopy(uint32_t position, StringRef name, StringRef definition, const ComponentModel *component, Program own);
+
+  LoadedModel &loaded;
+  const Model &model;
+  RepairQuestion question;
+  const RepairSettings &settings;
+  RepairTarget target;
+  std::vector<std::string> known; ///< Names of what could be repaired.
+};
+
+} // namespace
+
+void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definition, const ComponentModel *component,
+                           Program own) {
+  if (!is_contained(known, definition))
+    known.push_back(definition.str());
+  const ProcessModel *process = model.findProcess(definition);
+  if (loaded.definitionOf(definition) && !(process && process->modifiers.property) &&
+      !is_contained(target.editable, definition))
+    target.editable.push_back(definition.str());
+  if (question.component.empty() && !target.editable.empty())
+    question.component = definition;
+  if (component && component->extended.isValid())
+    target.extended = definition;
+  if (definition != question.component && name != question.component)
+    return;
+  target.definition = definition.str();
+  target.copies.push_back(position);
+  target.models.push_back(component);
+  target.own.push_back(std::move(own));
+}
+
+Error TargetFinder::addComponents(const SystemModel &composite) {
+  std::optional<ProgramSystem> system = lowerSystem(composite, loaded.lowering());
+  if (!system ||
+      (!question.property.empty() && !addMonitor(*system, composite, question.property, nullptr, loaded.lowering())))
+    return loaded.failure();
+  if (model.findObserver(question.property) &&
+      !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
+    return loaded.failure();
+  target.system = std::move(*system);
+  for (auto [position, leaf] : enumerate(composite.leaves)) {
+    Program own;
+    if (leaf.component)
+      own = lowerComponent(*leaf.component, model, *target.system.terms);
+    else if (const ProcessModel *process = model.findProcess(leaf.definition))
+      own = programOf(*loaded.lowering().process(*process, leaf.arguments), leaf.definition);
+    StringRef definition = leaf.component ? StringRef(leaf.component->declaredName) : StringRef(leaf.definition);
+    addCopy(static_cast<uint32_t>(position), leaf.name, definition, leaf.component, std::move(own));
+  }
+  return Error::success();
+}
+
+/// A system without data: its components as programs without variables.
+Error TargetFinder::addNetwork() {
+  std::optional<Network> network = loaded.lowering().networkNamed(question.system);
+  bool isMonitored = !question.property.empty();
+  LtsRef property = network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
+  if (!network || (isMonitored && !property))
+    return loaded.failure();
+  if (network->priority)
+    return problem("'" + question.system + "' has priority, which only --method=best and restriction know");
+  ProgramSystem &system = target.system;
+  system.terms = std::make_shared<TermContext>();
+  system.labels = model.labels;
+  DenseSet<LabelId> hidden;
+  for (auto [position, component] : enumerate(network->components)) {
+    system.components.push_back(programOf(*component.lts, component.name));
+    for (LabelId label : component.lts->alphabet().labels())
+      if (LabelId seen = network->visible(label); seen == LabelTable::Tau)
+        hidden.insert(label);
+      else if (seen != label)
+        system.seenAs[label] = seen;
+    StringRef name = definitionName(component.name);
+    LtsRef own;
+    if (const ProcessModel *process = model.findProcess(name))
+      own = loaded.lowering().process(*process, {});
+    // With other arguments its states are others.
+    bool isAlike = own && own->stateCount() == component.lts->stateCount();
+    addCopy(static_cast<uint32_t>(position), component.name, name, nullptr,
+            isAlike ? programOf(*own, name.str()) : Program());
+  }
+  system.hidden.assign(hidden.begin(), hidden.end());
+  sort(system.hidden);
+  if (property)
+    system.monitor = monitorOf(*property, *system.terms);
+  return Error::success();
+}
+
+Expected<RepairTarget> TargetFinder::run() {
+  const SystemModel *system = model.findSystem(question.system);
+  if (Error error = system ? addComponents(*system) : addNetwork())
+    return error;
+  target.system.reading = settings.check.meaning.reading;
+  if (is_contained(target.editable, target.definition))
+    return std::move(target);
+  if (!target.copies.empty() || question.component.empty())
+    return problem("'" + (target.copies.empty() ? join(known, "', '") : target.definition) +
+                   "' cannot be repaired: it is given, a property, or not defined in this file");
+  bool isDefined = model.findDefinition(question.component) || model.findComponent(question.component);
+  if (isDefined)
+    return problem("'" + question.component + "' is no component of '" + question.system + "', which has " +
+                   join(known, ", "));
+  std::string meant = suggestion(question.component, std::vector<StringRef>(known.begin(), known.end()));
+  return problem("there is no component '" + question.component + "'" + (meant.empty() ? "; " : meant + " ") + "'" +
+                 question.system + "' has " + join(known, ", "));
+}
+
+Expected<RepairTarget> targetOf(LoadedModel &loaded, const RepairQuestion &question, const RepairSettings &settings) {
+  return loaded.isGood() ? TargetFinder(loaded, question, settings).run() : loaded.failure();
+}
+
+std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQuestion &question,
+                                           const RepairSettings &settings, const Budget &budget) {
+  constexpr size_t MaxTraces = 6, MaxConditions = 12;
+  const SystemModel *data = loaded.theModel().findSystem(question.system);
+  std::optional<RepairTarget> target = data && isAboutSafety(question, loaded.theModel())
+                                           ? expectedToStdOptional(targetOf(loaded, question, settings))
+                                           : std::nullopt;
+  // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
+  if (!target || (!target->extended.empty() && whyInfinite(*data).empty()))
+    return {};
+  const ProgramSystem &system = target->system;
+  uint32_t position = target->copies.front();
+  AgrOptions options;
+  options.check.maxSets = 300;
+  ComponentRepair repair(system.components[position]);
+  TraceBlocker blocker(system, position, options, repair, budget);
+  std::vector<Term> found;
+  for (size_t i = 0; i < MaxTraces; ++i) {
+    SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
+    if (RepairStep step; !blocker.block(answer.run, step))
+      break;
+    append_range(found, blocker.considered);
+  }
+  // What stands in the end is about all of these traces, and so comes first.
+  for (const ComponentRepair::Gate &gate : repair.gates())
+    found.insert(found.begin(), gate.condition);
+  // One trace has one value of a counter, where a person would write a bound.
+  for (Term term : std::exchange(found, {})) {
+    if (Term equal = system.terms->notOf(term);
+        equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
+      for (unsigned side : {0, 1})
+        found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
+    // A part may be enough, where the rest holds anyway.
+    if (term->op() == TermOp::And)
+      append_range(found, term->operands());
+    found.push_back(term);
+  }
+  std::vector<std::string> conditions;
+  for (Term term : found)
+    if (std::string text = printWithin(repair.program(), term, system.variables);
+        conditions.size() < MaxConditions && !is_contained(conditions, text))
+      conditions.push_back(std::move(text));
+  return conditions;
+}
+
+//===----------------------------------------------------------------------===//
+// Names
+//===----------------------------------------------------------------------===//
+
+/// Labels are the same where they are on the same transitions.
+static std::map<LabelId, std::vector<std::vector<uint32_t>>> occurrences(const Program &program) {
+  std::map<LabelId, std::vector<std::vector<uint32_t>>> result;
+  for (ArrayRef<LabelId> alphabet : {ArrayRef(program.channels), ArrayRef(program.events)})
+    for (LabelId label : alphabet)
+      result[label];
+  for (const ProgramTransition &transition : program.transitions) {
+    ActionKind kind = transition.action.kind;
+    if (kind == ActionKind::Read || kind == ActionKind::Write || kind == ActionKind::Event)
+      result[transition.action.label].push_back({transition.from, transition.to, static_cast<uint32_t>(kind)});
+  }
+  for (auto &[label, places] : result)
+    sort(places);
+  return result;
+}
+
+std::optional<Program> withOwnLabels(const Program &program, const Program &lowered, const Program &own,
+                                     const LabelTable &labels) {
+  if (own.locations.size() != lowered.locations.size() || own.transitions.size() != lowered.transitions.size())
+    return std::nullopt;
+  std::map<std::vector<std::vector<uint32_t>>, std::vector<LabelId>> ownLabels;
+  for (auto &[label, places] : occurrences(own))
+    ownLabels[places].push_back(label);
+  std::map<LabelId, LabelId> back{{LabelTable::Tau, LabelTable::Tau}};
+  for (auto &[label, places] : occurrences(lowered)) {
+    std::vector<LabelId> &candidates = ownLabels[places];
+    if (candidates.empty())
+      return std::nullopt;
+    auto chosen = find(candidates, label);
+    if (chosen == candidates.end())
+      chosen = find_if(candidates, [&](LabelId candidate) {
+        return labels.text(label).ends_with(("." + labels.text(candidate)).str());
+      });
+    if (chosen == candidates.end() && (candidates.size() == 1 || places.empty()))
+      chosen = candidates.begin();
+    if (chosen == candidates.end())
+      return std::nullopt;
+    back.try_emplace(label, *chosen);
+    candidates.erase(chosen);
+  }
+  Program result = program;
+  result.name = own.name;
+  for (ProgramTransition &transition : result.transitions)
+    transition.action.label = back[transition.action.label];
+  result.channels = own.channels;
+  result.events = own.events;
+  return result;
+}
+
+std::vector<ProgramVariable> withOwnNames(const ProgramSystem &system, uint32_t component) {
+  std::vector<ProgramVariable> result = system.variables;
+  for (ProgramVariable &variable : result) {
+    StringRef name = variable.name;
+    if (variable.component == component && name.consume_front(system.components[component].name + "."))
+      variable.name = name.str();
+  }
+  return result;
+}
+
+} // namespace tenon

@@ -1,0 +1,53 @@
+//===- RepairTarget.h - What a repair is about ------------------*- C++ -*-===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H
+#define TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Repair/Selection/Versions.h"
+
+namespace tenon {
+
+/// Whether the question is about what happens in one trace, and so can be answered by leaving traces out.
+bool isAboutSafety(const RepairQuestion &question, const Model &model);
+
+/// Fails if the model does not have the question's system or property.
+llvm::Error checkNames(const RepairQuestion &question, const Model &model);
+
+/// What the paper's loop works on: a system, its property, and a component, of which it may have several copies.
+struct RepairTarget {
+  ProgramSystem system;
+  std::string definition;       ///< Of the component.
+  std::vector<uint32_t> copies; ///< Their positions in the system.
+  /// For each copy: null where it is a process of FSP.
+  std::vector<const ComponentModel *> models;
+  /// For each copy: as its definition has it, with its own labels and variables' own names.
+  std::vector<Program> own;
+  std::vector<std::string> editable; ///< All definitions of components that this text may change.
+  std::string extended;              ///< A definition with constructs that the paper does not have, if there is one.
+};
+
+/// Lowers the system and finds the component, which may be named by its definition or by its place in the system.
+/// Without a name it is the first editable one. Systems without data become programs without variables.
+llvm::Expected<RepairTarget> targetOf(LoadedModel &loaded, const RepairQuestion &question,
+                                      const RepairSettings &settings);
+
+/// The conditions that abduction finds for the error traces of the question's component, in its own names. There are
+/// none where the paper's loop does not apply.
+std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQuestion &question,
+                                           const RepairSettings &settings, const Budget &budget);
+
+/// The program with the labels of `own`, whose locations and transitions are those of `lowered`, the component as the
+/// system has it. Nullopt if a label of the program has none.
+std::optional<Program> withOwnLabels(const Program &program, const Program &lowered, const Program &own,
+                                     const LabelTable &labels);
+
+/// The system's variables with the names that the component itself uses.
+std::vector<ProgramVariable> withOwnNames(const ProgramSystem &system, uint32_t component);
+
+/// Returns the definition that a component of a network stems from: `P` for `a:b.P(2)`.
+llvm::StringRef definitionName(llvm::StringRef componentName);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H

@@ -1,0 +1,208 @@
+//===- Versions.cpp - A model with an edit --------------------------------===//
+
+#include "tenon/Repair/Selection/Versions.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/Participants.h"
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+Mentions::Mentions(const LoadedModel &loaded) {
+  for (const ast::Definition *definition : loaded.definitions()) {
+    if (definition->name.name.empty())
+      continue;
+    StringSet<> &own = mentioned[definition->name.name];
+    const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
+    const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
+    for (const TextToken &token : tokenize(spellingOf(definition->range)))
+      own.insert(token.text);
+    for (const ast::LocalProcess &local : process     ? process->locals
+                                          : component ? component->locals
+                                                      : ArrayRef<ast::LocalProcess>())
+      own.erase(local.name.name);
+    // An observer or fluent that looks at the variables of a component is not made of it.
+    const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);
+    for (const ast::Definition *other :
+         (fluent && fluent->condition) || loaded.theModel().findObserver(definition->name.name)
+             ? loaded.definitions()
+             : std::vector<const ast::Definition *>())
+      if (isa<ast::ComponentDefinition>(other))
+        own.erase(other->name.name);
+    if (process || component)
+      mentioned["DEFAULT"].insert(definition->name.name);
+  }
+}
+
+StringSet<> Mentions::partsOf(StringRef name) const {
+  StringSet<> parts{name};
+  for (SmallVector<StringRef> pending{name}; !pending.empty();)
+    if (auto found = mentioned.find(pending.pop_back_val()); found != mentioned.end())
+      for (StringRef part : found->second.keys())
+        if (mentioned.contains(part) && parts.insert(part).second)
+          pending.push_back(part);
+  return parts;
+}
+
+const StringSet<> &Mentions::usersOf(StringRef name) {
+  if (!users.contains(name))
+    for (StringRef user : mentioned.keys())
+      if (!mentioned.contains(name) || partsOf(user).contains(name))
+        users[name].insert(user);
+  return users[name];
+}
+
+static bool liesIn(const SourceEdit &change, const ast::Definition &definition, StringRef file) {
+  const char *place = file.begin() + change.offset;
+  return place > definition.range.Start.getPointer() && place <= definition.range.End.getPointer();
+}
+
+StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> changes) {
+  StringSet<> changed;
+  for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
+    if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
+      for (StringRef user : usersOf(definition->name.name).keys())
+        changed.insert(user);
+  return changed;
+}
+
+ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
+                           const RepairSettings &settings, const Budget &outer, uint64_t maxStates)
+    : changed(mentions.changedBy(base, changes)) {
+  budget.inherit(outer);
+  budget.onProgress = [this, maxStates](const SearchProgress &progress) {
+    work += 1000;
+    if (progress.states > maxStates)
+      budget.cancel();
+  };
+  const SourceMgr &original = base.frontend().sourceManager();
+  for (unsigned id = 1; id <= original.getNumBuffers(); ++id)
+    sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(original.getMemoryBuffer(id)->getMemBufferRef(), false), {});
+  std::deque<ast::SourceFile> files = base.frontend().files();
+  for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
+    StringRef text = spellingOf(definition->range);
+    size_t start = text.begin() - base.text().begin();
+    std::vector<SourceEdit> own;
+    for (const SourceEdit &change : changes)
+      if (liesIn(change, *definition, base.text()))
+        own.emplace_back(change).offset -= start;
+    work += own.empty() ? text.size() / 2 : 8 * text.size();
+    if (own.empty()) {
+      files.back().definitions.push_back(definition);
+      continue;
+    }
+    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(applyEdits(text, own)), {});
+    append_range(files.back().definitions, parseSource(sources, id, context, diagnostics).definitions);
+  }
+  SemaOptions options = settings.sema;
+  options.readFile = [&](StringRef path) {
+    return find_if(base.theModel().imports, [&](const ImportModel &import) { return import.path == path; })->text;
+  };
+  if (!diagnostics.hasErrors())
+    model = analyze(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, diagnostics);
+  if (model)
+    lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
+}
+
+/// The labels that a leaf could write to take part in one of these, or that it has already.
+static std::vector<std::string> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
+  std::set<std::string> names;
+  for (LabelId action : actions)
+    names.insert(labels.text(action).split('#').first.str());
+  // What each renaming may have made them of, from the outside in.
+  for (const LabelOperation &operation : make_pointee_range(reverse(leaf.operations)))
+    for (StringRef name : std::set(names)) {
+      for (auto [old, renamed] : operation.oldToNew)
+        if (isLabelPrefix(labels.text(renamed), name))
+          names.insert((labels.text(old) + name.substr(labels.text(renamed).size())).str());
+      for (LabelId prefix : operation.labels)
+        if (isLabelPrefix(labels.text(prefix), name) && name != labels.text(prefix))
+          names.insert(name.substr(labels.text(prefix).size() + 1).str());
+    }
+  std::erase_if(names, [&](StringRef name) {
+    return none_of(labelsInSystem(labels.intern(name), leaf, labels),
+                   [&](LabelId label) { return actions.contains(label); });
+  });
+  return {names.begin(), names.end()};
+}
+
+Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
+                             ArrayRef<RepairQuestion> others) {
+  const Model &model = loaded.theModel();
+  StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
+              fixed = model.given;
+  std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
+  std::set<LabelId> actions;
+  StringRef named = question.component;
+  for (const Participant &who : participants) {
+    for (const Participant::Part &part : who.parts)
+      for (LabelId label :
+           part.isChannel ? std::vector<LabelId>() : labelsInSystem(part.written, who.leaf, *model.labels))
+        actions.insert(label);
+    if (named == who.leaf.name || named == who.leaf.prefix + ":" + who.leaf.definition)
+      named = who.leaf.definition;
+    if (who.isProperty)
+      fixed.insert(who.leaf.definition);
+  }
+  for (StringRef name : to_vector(fixed.keys()))
+    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
+      fixed.insert(part);
+  for (const RepairQuestion &other : others) {
+    const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
+    if (LtsRef property = process ? loaded.lowering().process(*process, {}) : nullptr)
+      for (LabelId label : property->alphabet().labels())
+        actions.insert(label);
+  }
+  for (const Fluent &fluent : model.fluents)
+    if (specification.contains(StringRef(fluent.name).split('.').first))
+      for (LabelId label : concat<const LabelId>(fluent.starting, fluent.ending))
+        actions.insert(label);
+
+  EditWords words{loaded.text(), {}, {}, fixed, {}, {}};
+  for (StringRef name : specification.keys())
+    words.fixed.insert(name);
+  std::vector<StringRef> known;
+  for (const ast::Definition *definition : loaded.definitions()) {
+    StringRef name = definition->name.name;
+    if (parts.contains(name) || specification.contains(name) ||
+        isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
+      words.system.push_back(definition);
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+        channel && !channel->given && named.empty() && model.findSystem(question.system) &&
+        is_contained(loaded.frontend().files().back().definitions, definition))
+      words.editable.push_back(definition);
+    if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
+        !is_contained(loaded.frontend().files().back().definitions, definition) ||
+        !isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition, ast::FunctionDefinition>(
+            definition))
+      continue;
+    known.push_back(name);
+    if (!named.empty() && name != named)
+      continue;
+    words.editable.push_back(definition);
+    auto who = find_if(participants,
+                       [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
+    if (who != participants.end())
+      words.labels[name] = namesFor(who->leaf, actions, *model.labels);
+  }
+  if (named.empty() || !words.editable.empty())
+    return words;
+  if (parts.contains(named))
+    return problem("'" + named + "' cannot be repaired: it is " +
+                   (model.given.contains(named)  ? "given"
+                    : loaded.definitionOf(named) ? "part of a property or of what is given"
+                                                 : "not defined in this file"));
+  std::string meant = suggestion(named, known);
+  return problem("there is no component '" + named + "' in '" + question.system + "'" +
+                 (meant.empty() ? "; there is " + join(known, ", ") : meant));
+}
+
+} // namespace tenon

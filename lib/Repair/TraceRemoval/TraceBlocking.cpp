@@ -1,0 +1,117 @@
+//===- TraceBlocking.cpp - A constraint for an error trace ----------------===//
+
+#include "tenon/Repair/TraceRemoval/TraceBlocking.h"
+
+#include "RegionShape.h"
+#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
+
+#include "tenon/Core/Solver/ReadableTerm.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A constraint stands in front of one step only where it must, or where the text has no other place.
+TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const {
+  Site site{constraint};
+  site.location = site.step == 0 ? repair.program().initial : run[site.step - 1].target[component];
+  for (size_t i = site.step; i < run.size() && !site.next; ++i)
+    site.next = transitionIn(run[i], component);
+  site.isEnd =
+      !site.next && !is_contained(ArrayRef(run.back().target).take_front(system.components.size()), ErrorLocation);
+  Location origin = repair.origins()[site.location];
+  site.isWritable = !options.hasPlaceFor || options.hasPlaceFor(origin);
+  if (!site.next)
+    return site;
+  std::vector<ProgramTransition> actions = repair.actionsAt(*site.next);
+  site.isForNext &= actions.size() != system.components[component].from(origin).size();
+  site.isForNext |= options.place == Placement::Early && !site.isWritable && options.hasPlaceBefore;
+  if (site.isForNext)
+    site.isWritable = !options.hasPlaceBefore || options.hasPlaceBefore(actions);
+  return site;
+}
+
+ComponentRepair TraceBlocker::with(const Site &site) {
+  ComponentRepair changed = repair;
+  // What is written in front of the first statement is passed at the start as well.
+  bool isWritten = options.place == Placement::Early && options.hasPlaceFor && site.isWritable;
+  if (site.isForNext && site.next)
+    changed.insertBefore(*site.next, site.condition, context, budget);
+  else
+    changed.insertConstraint(site.location, site.condition, site.isEnd, site.step == 0 || isWritten, context, budget);
+  return changed;
+}
+
+Verdict TraceBlocker::glanceAt(const Program &program) const {
+  ProgramCheckOptions glance = options.check;
+  glance.maxSets = 150;
+  return ErrorSearch(system, component, glance, budget).check(program).verdict;
+}
+
+/// False if the constraint helps only because no run gets past it.
+bool TraceBlocker::isPassed(const Site &site) {
+  ComponentRepair changed = with(site);
+  Program program = changed.program();
+  for (uint32_t gate : changed.lastInserted())
+    program.transitions[gate].to = ErrorLocation;
+  return glanceAt(program) != Verdict::Holds;
+}
+
+/// The first with which the property holds. Where each error trace is a little longer than the one before, the row of
+/// their constraints is continued.
+std::optional<TraceBlocker::Site> TraceBlocker::sufficient(ArrayRef<Site> sites) {
+  constexpr size_t RowLength = 3;
+  auto isEnough = [&](const Site &site) { return glanceAt(with(site).program()) == Verdict::Holds; };
+  if (const Site *found = find_if(sites, isEnough); found != sites.end())
+    return *found;
+  for (Site site : sites) {
+    if (site.hasToSuffice)
+      continue;
+    std::vector<Term> &row = excluded[repair.origins()[site.location]];
+    row.push_back(context.terms().notOf(site.condition));
+    if (row.size() < RowLength)
+      continue;
+    for (Term region : continuationsOf(ArrayRef(row).take_back(RowLength), context, budget)) {
+      site.condition = readable(context, context.terms().notOf(region), sourceNumbers(system), budget);
+      if (isEnough(site) && isPassed(site))
+        return site;
+    }
+  }
+  return std::nullopt;
+}
+
+bool TraceBlocker::block(ArrayRef<SystemStep> run, RepairStep &step) {
+  ProgramSystem whole = system;
+  whole.components[component] = repair.program();
+  Abduction abduction = abduce(whole, run, component, context, budget);
+  if (!abduction.atEnd)
+    return false;
+  std::vector<Site> sites;
+  if (options.place == Placement::Early)
+    for (const AbducedConstraint &constraint : abduction.places) {
+      Site site = siteOf(run, constraint);
+      // What stands behind the violation does not prevent it.
+      if (site.isEnd)
+        continue;
+      // A constraint for an earlier round of a loop would give up the good rounds that follow.
+      erase_if(sites, [&](const Site &other) {
+        return other.step < site.step && repair.origins()[other.location] == repair.origins()[site.location];
+      });
+      sites.push_back(site);
+    }
+  erase_if(sites, [&](const Site &site) { return !isPassed(site); });
+  // Of those that are equally short the earliest comes first.
+  std::ranges::stable_sort(sites, {},
+                           [](const Site &site) { return std::pair(!site.isWritable, termSize(site.condition)); });
+  if (all_of(sites, std::mem_fn(&Site::hasToSuffice)))
+    sites.push_back(siteOf(run, *abduction.atEnd));
+  considered.clear();
+  transform(sites, std::back_inserter(considered), std::mem_fn(&Site::condition));
+  Site chosen = sufficient(sites).value_or(*find_if_not(sites, std::mem_fn(&Site::hasToSuffice)));
+  step.location = system.components[component].locations[repair.origins()[chosen.location]].name;
+  step.constraint = printWithin(repair.program(), chosen.condition, system.variables);
+  repair = with(chosen);
+  return true;
+}
+
+} // namespace tenon

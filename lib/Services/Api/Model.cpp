@@ -1,0 +1,282 @@
+//===- Model.cpp - The calls of Tenon.h -----------------------------------===//
+
+#include "tenon/Tenon.h"
+
+#include "GuestHost.h"
+#include "Reporter.h"
+
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Services/Workspace/GivenNames.h"
+#include "tenon/Services/Workspace/RepairInTurn.h"
+#include "tenon/Services/Workspace/RepairTasks.h"
+#include "tenon/Support/Characters.h"
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What a model is loaded from.
+struct GivenModel {
+  std::string path;
+  std::optional<std::string> text; ///< There is none if the file could not be read.
+  api::Values constants;
+  std::error_code flaw = {}; ///< Why the text could not be decoded.
+};
+
+namespace {
+
+/// One call. It has a workspace of its own, so a call that meets a limit leaves nothing behind for the next one.
+class ApiCall {
+public:
+  ApiCall(const GivenModel &given, const api::Options &wanted, Budget &limits)
+      : model(given), options(wanted), budget(limits),
+        reporter(given.path), scope{canonicalName(wanted.system), canonicalName(wanted.property),
+                                    canonicalName(wanted.component)} {}
+
+  api::Report load() { return open() ? conclude().report() : reporter.report(); }
+  api::Report check();
+  api::Report checkGoalsAbout(StringRef system);
+  api::Report repair();
+
+private:
+  Error setLimits();
+  Error checkScopeOfCheck() const;
+  bool open();
+  Reporter &conclude(Error error = Error::success());
+  api::Report mutate(ArrayRef<RepairTask> tasks);
+  api::Report withRepair(api::Report report, StringRef repaired) const;
+
+  const GivenModel &model;
+  const api::Options &options;
+  Budget &budget;
+  Reporter reporter;
+  RepairScope scope;
+  std::optional<Workspace> workspace;
+};
+
+Error ApiCall::setLimits() {
+  constexpr double Greatest = 1e9; // More would overflow the clock, or a count of bytes.
+  if (!(options.timeout >= 0 && options.maxMemory >= 0))
+    return problem("timeout and maxMemory are positive numbers, or 0");
+  if (options.timeout > 0)
+    budget.setTimeout(std::min(options.timeout, Greatest));
+  if (options.maxMemory > 0)
+    budget.setMaxMemory(std::min(options.maxMemory, Greatest), Budget::residentBytes());
+  else
+    budget.setMaxMemory(defaultMaxMemory());
+  return Error::success();
+}
+
+/// Returns false after an error, which the reporter then has.
+bool ApiCall::open() {
+  if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
+                                        : setLimits()) {
+    reporter.add(std::move(error));
+    return false;
+  }
+  if (model.flaw) {
+    reporter.add(problem("cannot read '" + model.path + "': " + model.flaw.message()));
+    return false;
+  }
+  WorkspaceOptions how;
+  how.check.certify = options.certify;
+  for (const auto &[name, value] : model.constants)
+    how.sema.overrides[canonicalName(name)] = canonicalName(value);
+  workspace.emplace(std::move(how), budget);
+  workspace->frontend().overlay = [this](StringRef path) {
+    return path == model.path && model.text ? std::optional(withLineFeeds(*model.text)) : std::nullopt;
+  };
+  if (workspace->load(model.path))
+    return true;
+  conclude();
+  return false;
+}
+
+/// A mistake in the model explains an error that has followed from it.
+Reporter &ApiCall::conclude(Error error) {
+  reporter.add(workspace->diagnostics());
+  if (workspace->diagnostics().hasErrors())
+    consumeError(std::move(error));
+  else
+    reporter.add(std::move(error));
+  return reporter;
+}
+
+Error ApiCall::checkScopeOfCheck() const {
+  if (!scope.property.empty() || !scope.component.empty())
+    return problem("the options property and component are for repair()");
+  return scope.system.empty() ? Error::success() : checkSystemName(workspace->model(), scope.system);
+}
+
+api::Report ApiCall::check() {
+  if (!open())
+    return reporter.report();
+  if (Error wrong = checkScopeOfCheck())
+    return conclude(std::move(wrong)).report();
+  std::vector<Answer> answers = workspace->check(scope.system);
+  return conclude().report(std::move(answers));
+}
+
+api::Report ApiCall::checkGoalsAbout(StringRef system) {
+  if (!open())
+    return reporter.report();
+  if (!scope.system.empty())
+    return conclude(problem("the option system is for check() and repair()")).report();
+  if (Error wrong = checkScopeOfCheck())
+    return conclude(std::move(wrong)).report();
+  std::vector<Question> questions;
+  for (const Goal &goal : workspace->model().goals)
+    if (Question question = workspace->question(goal); question.system == system)
+      questions.push_back(std::move(question));
+  if (questions.empty()) {
+    Error unknown = checkSystemName(workspace->model(), system);
+    return conclude(unknown ? std::move(unknown) : problem("the model has no goal about '" + system + "'")).report();
+  }
+  std::vector<Answer> answers;
+  for (const Question &question : questions)
+    append_range(answers, workspace->ask(question));
+  workspace->lowering().warnOfDeferred();
+  return conclude().report(std::move(answers));
+}
+
+api::Report ApiCall::withRepair(api::Report report, StringRef repaired) const {
+  if (repaired == workspace->text())
+    return report;
+  // The text of a benchmark is its translation, whose line ends nobody has saved.
+  bool isAsGiven = model.text && workspace->frontend().format() == InputFormat::Source;
+  StringRef before = isAsGiven ? StringRef(*model.text) : workspace->text();
+  report.repairedText = withLineEndsOf(before, repaired);
+  report.diff = diffOfFiles(FileChange{model.path, before, report.repairedText});
+  return report;
+}
+
+/// Each task is about the model as it is, so different repairs are not known to be right together.
+api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
+  MutationSearchOptions search;
+  search.mutations.level = 2; // As the command does without --level.
+  std::vector<MutationReport> reports;
+  std::vector<std::string> texts;
+  for (const RepairTask &task : tasks) {
+    if (Error error = workspace->mutate(task, {}, search).moveInto(reports.emplace_back()))
+      return conclude(std::move(error)).report();
+    if (!reports.back().repairs.empty())
+      texts.push_back(reports.back().repairs.front().source);
+  }
+  if (!all_equal(texts))
+    return conclude(problem("the goals have different repairs by mutation; the options component, system and property "
+                            "choose one"))
+        .report(reports);
+  return withRepair(conclude().report(reports), texts.empty() ? workspace->text() : texts.front());
+}
+
+api::Report ApiCall::repair() {
+  if (!open())
+    return reporter.report();
+  Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, scope);
+  if (!tasks || workspace->diagnostics().hasErrors())
+    return conclude(tasks.takeError()).report();
+  Expected<bool> byMutation = asksForMutations(*tasks);
+  if (!byMutation)
+    return conclude(byMutation.takeError()).report();
+  if (*byMutation)
+    return mutate(*tasks);
+  Expected<RepairedModel> repaired = repairInTurn(*workspace, *tasks, {});
+  if (!repaired)
+    return conclude(repaired.takeError()).report();
+  return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
+}
+
+using ApiWork = function_ref<api::Report(ApiCall &)>;
+
+/// Where there is not even the memory for a reason, the status alone says that the call is undecided.
+api::Report answerCall(const GivenModel &model, const api::Options &options, ApiWork call) {
+  api::Report report;
+  Budget budget;
+  auto work = [&] {
+    ApiCall one(model, options, budget);
+    report = call(one);
+  };
+  if (std::optional<Shortage> shortage = runAsGuest(work, budget, options.shouldCancel))
+    runGuarded([&] {
+      Reporter reporter(model.path);
+      reporter.add(undecidedBecause(*shortage == Shortage::Unknown
+                                        ? "a step has failed, which is a fault in Tenon or in a solver"
+                                        : describeShortage(*shortage)));
+      report = reporter.report();
+    });
+  return report;
+}
+
+} // namespace
+
+/// A model lacks it only if there was no memory for it, or after a move.
+struct api::Model::Source {
+  GivenModel given;
+  Report loading;
+
+  /// Without a text, the file is read.
+  static Model load(std::string_view path, std::optional<std::string_view> text, const Values &constants) {
+    Model model;
+    runGuarded([&] {
+      GivenModel given{std::string(path == "-" ? "./-" : path), std::nullopt, constants}; // Never standard input.
+      if (text)
+        given.text = *text;
+      else if (auto file = MemoryBuffer::getFile(given.path, /*IsText=*/false, /*RequiresNullTerminator=*/false,
+                                                 /*IsVolatile=*/true))
+        given.text = (*file)->getBuffer();
+      if (ErrorOr<std::string> plain = decodedText(given.text.value_or("")); !plain)
+        given.flaw = plain.getError();
+      else if (given.text)
+        given.text = std::move(*plain);
+      Report loading = answerCall(given, {}, std::mem_fn(&ApiCall::load));
+      model.source = std::make_shared<const Source>(Source{std::move(given), std::move(loading)});
+    });
+    return model;
+  }
+
+  static Report answer(const Model &model, const Options &options, ApiWork call) {
+    if (model)
+      return answerCall(model.source->given, options, call);
+    Report report;
+    if (model.source)
+      runGuarded([&] { report = model.source->loading; });
+    return report;
+  }
+};
+
+api::Model api::Model::fromFile(std::string_view path, const Values &constants) {
+  return Source::load(path, std::nullopt, constants);
+}
+
+api::Model api::Model::fromText(std::string_view text, std::string_view name, const Values &constants) {
+  return Source::load(name, text, constants);
+}
+
+api::Model::operator bool() const {
+  return source && source->loading.status == Status::Success;
+}
+
+std::vector<api::Diagnostic> api::Model::diagnostics() const {
+  std::vector<Diagnostic> all;
+  if (source)
+    runGuarded([&] { all = source->loading.diagnostics; });
+  return all;
+}
+
+api::Report api::Model::check(const Options &options) const {
+  return Source::answer(*this, options, std::mem_fn(&ApiCall::check));
+}
+
+api::Report api::Model::checkGoalsAbout(std::string_view system, const Options &options) const {
+  return Source::answer(*this, options, [&](ApiCall &call) { return call.checkGoalsAbout(canonicalName(system)); });
+}
+
+api::Report api::Model::repair(const Options &options) const {
+  return Source::answer(*this, options, std::mem_fn(&ApiCall::repair));
+}
+
+} // namespace tenon

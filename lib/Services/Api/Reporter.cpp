@@ -1,0 +1,160 @@
+//===- Reporter.cpp - Answers in the types of Tenon.h ---------------------===//
+
+#include "Reporter.h"
+
+#include "tenon/Services/Workspace/ExitCodes.h"
+#include "tenon/Support/PrintedDiagnostics.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static api::Diagnostic published(const PlacedDiagnostic &diagnostic) {
+  api::Diagnostic result;
+  result.severity = diagnostic.severity == "error"     ? api::Severity::Error
+                    : diagnostic.severity == "warning" ? api::Severity::Warning
+                                                       : api::Severity::Note;
+  result.message = diagnostic.message;
+  result.name = diagnostic.name;
+  result.begin = {diagnostic.file, diagnostic.begin.line, diagnostic.begin.column};
+  result.end = {diagnostic.file, diagnostic.end.line, diagnostic.end.column};
+  for (const PlacedDiagnostic &note : diagnostic.notes)
+    result.notes.push_back(published(note));
+  return result;
+}
+
+static api::Values published(ArrayRef<Valuation> values) {
+  api::Values result;
+  for (const Valuation &value : values)
+    if (!value.isScratch)
+      result[value.variable] = value.text();
+  return result;
+}
+
+static std::vector<api::Step> published(ArrayRef<Run::Step> steps) {
+  std::vector<api::Step> result;
+  for (const Run::Step &step : steps) {
+    result.push_back({step.action, step.movers, {}, published(step.values)});
+    for (const Run::Statement &statement : step.statements)
+      if (statement.source.line != 0)
+        result.back().statements.push_back({statement.source.file, statement.source.line});
+  }
+  return result;
+}
+
+static api::Verdict published(Verdict verdict) {
+  return verdict == Verdict::Holds      ? api::Verdict::Holds
+         : verdict == Verdict::Violated ? api::Verdict::Violated
+                                        : api::Verdict::Unknown;
+}
+
+static api::Result published(const Answer &answer) {
+  api::Result result;
+  result.kind = checkKindName(answer.kind);
+  result.system = answer.system;
+  result.property = answer.property;
+  result.verdict = published(answer.verdict);
+  result.isVacuous = answer.vacuous;
+  result.isAsWanted = answer.asWanted();
+  result.reason = answer.reason;
+  if (const std::optional<Run> &run = answer.counterexample)
+    result.trace = {published(run->initialValues), published(run->trace), published(run->cycle)};
+  for (const AssumptionReport &assumption : answer.assumptions)
+    result.assumptions.push_back(assumption.automaton.source);
+  return result;
+}
+
+static api::Result published(const MutationReport &report) {
+  api::Result result;
+  result.kind = checkKindName(CheckKind::Repair);
+  result.system = report.system;
+  result.property = report.property;
+  result.verdict = published(report.verdict);
+  result.isVacuous = report.isVacuous;
+  result.isAsWanted = exitCodeOf(report) == ExitCode::Success;
+  result.reason = (report.repairs.empty() ? "" : countOf(report.repairs.size(), "repair")) + report.summary;
+  return result;
+}
+
+Error undecidedBecause(const Twine &reason) {
+  return createStringError(std::make_error_code(std::errc::operation_canceled), reason);
+}
+
+void Reporter::add(const DiagnosticEngine &engine) {
+  raw_string_ostream os(printed);
+  engine.print(os);
+  for (PlacedDiagnostic &diagnostic : placed(engine)) {
+    diagnostic.input = path;
+    diagnostics.push_back(std::move(diagnostic));
+  }
+}
+
+void Reporter::add(Error error) {
+  auto keep = [this](PlacedDiagnostic diagnostic) {
+    diagnostic.input = path;
+    if (!is_contained(diagnostics, diagnostic))
+      diagnostics.push_back(std::move(diagnostic));
+  };
+  handleAllErrors(
+      std::move(error),
+      [&](const PrintedDiagnostics &others) {
+        printed += others.message() + '\n';
+        for_each(others.all(), keep);
+      },
+      [&](const ErrorInfoBase &other) {
+        std::string severity = other.convertToErrorCode() == std::errc::operation_canceled ? "undecided" : "error";
+        printed += severity + ": " + other.message() + '\n';
+        keep({severity, other.message()});
+      });
+}
+
+ReportOptions Reporter::style() const {
+  auto isWarning = [](const PlacedDiagnostic &diagnostic) { return diagnostic.severity == "warning"; };
+  return {.warnings = static_cast<size_t>(count_if(diagnostics, isWarning))};
+}
+
+api::Report Reporter::begin(ExitCode code) const {
+  api::Report result;
+  for (const PlacedDiagnostic &diagnostic : diagnostics) {
+    result.diagnostics.push_back(published(diagnostic));
+    if (diagnostic.severity == "error")
+      code = ExitCode::BadInput;
+    else if (diagnostic.severity == "undecided")
+      code = worseOf(code, ExitCode::Undecided);
+  }
+  result.status = static_cast<api::Status>(code);
+  result.text = printed;
+  return result;
+}
+
+api::Report Reporter::report() const {
+  return report(std::vector<Answer>());
+}
+
+api::Report Reporter::report(std::vector<Answer> answers) const {
+  FileReport file{path, std::move(answers)};
+  api::Report result = begin(exitCodeOf(file.results));
+  for (const Answer &answer : file.results)
+    result.results.push_back(published(answer));
+  raw_string_ostream text(result.text), json(result.json);
+  if (!file.results.empty())
+    writeText(file, style(), watch.seconds(), text);
+  writeJson(file, diagnostics, watch.seconds(), json);
+  return result;
+}
+
+api::Report Reporter::report(ArrayRef<MutationReport> mutations) const {
+  ExitCode code = ExitCode::Success;
+  for (const MutationReport &mutation : mutations)
+    code = worseOf(code, exitCodeOf(mutation));
+  api::Report result = begin(code);
+  raw_string_ostream text(result.text), json(result.json);
+  for (const MutationReport &mutation : mutations) {
+    result.results.push_back(published(mutation));
+    writeText(mutation, style(), text);
+  }
+  writeJson(mutations, diagnostics, watch.seconds(), json);
+  return result;
+}
+
+} // namespace tenon

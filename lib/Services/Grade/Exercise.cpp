@@ -1,0 +1,573 @@
+//===- Exercise.cpp - A reference, its goals and their points -------------===//
+
+#include "Exercise.h"
+
+#include "InnerGoals.h"
+#include "SavedFiles.h"
+
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Lts/Failures.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isIndex(StringRef part) {
+  return all_of(part.ltrim('-'), isDigit);
+}
+
+static SmallVector<StringRef> wordsOfLabel(StringRef label) {
+  SmallVector<StringRef> parts;
+  label.split(parts, '.');
+  erase_if(parts, isIndex);
+  return parts;
+}
+
+StringRef lastWordOf(StringRef label) {
+  SmallVector<StringRef> words = wordsOfLabel(label);
+  return words.empty() ? label : words.back();
+}
+
+static std::string familyOf(StringRef label) {
+  return join(wordsOfLabel(label), ".") + "/" + std::to_string(label.count('.'));
+}
+
+//===----------------------------------------------------------------------===//
+// Reading
+//===----------------------------------------------------------------------===//
+
+static bool readPoints(StringRef text, double &points) {
+  constexpr double MaxPoints = 1e6;
+  auto [number, unit] = getToken(text);
+  return is_contained({"point", "points"}, unit.trim()) && to_float(number, points) && points >= 0 &&
+         points <= MaxPoints;
+}
+
+void Exercise::readDirective(StringRef text, SMRange place) {
+  DiagnosticEngine &diagnostics = written->frontend().diagnosticEngine();
+  StringRef word = getToken(text).first, rest = getToken(text).second.trim();
+  if (word == "system" && !rest.empty() && systems.empty()) {
+    SmallVector<StringRef> names;
+    SplitString(rest, names, ", \t");
+    for (StringRef name : names)
+      if (std::ranges::count(systems, name.str(), &GradedSystem::name) == 0)
+        systems.emplace_back().name = name;
+    systemPlace = place;
+  } else if (word == "actions" && !rest.empty() && actions.empty()) {
+    actions = rest;
+    actionsPlace = place;
+  } else if (word == "relation" && (rest == "weak" || rest == "failures" || rest == "trace")) {
+    relation = rest == "weak" ? Relation::Weak : rest == "failures" ? Relation::Failures : Relation::Trace;
+  } else if (rest.empty() && (word == "lenient" || word == "partial-credit" || word == "by-student")) {
+    (word == "lenient" ? modes.lenient : word == "by-student" ? modes.byStudent : modes.partialCredit) = true;
+  } else if (word == "handout" && !rest.empty()) {
+    SmallString<128> file = sys::path::parent_path(path);
+    sys::path::append(file, rest.trim('"'));
+    files.push_back(realPathOf(file));
+    if (Error error = readSavedText(file).moveInto(handouts[sys::path::filename(file)]))
+      diagnostics.error(place, toString(std::move(error)));
+  } else if (double points = 0; readPoints(text, points)) {
+    StringRef before = written->text().take_front(place.Start.getPointer() - written->text().begin()).rtrim(" \t");
+    ArrayRef<Goal> all = written->theModel().goals;
+    const Goal *goal = find_if(all, [&](const Goal &one) { return one.range.End.getPointer() == before.end(); });
+    if (goal == all.end())
+      diagnostics.error(place, "points stand behind their goal, on its line");
+    goalPoints[goal - all.begin()] = points;
+  } else if (word != "behavior" || !readPoints(rest, behaviorPoints)) {
+    diagnostics.error(place, "this is not understood, or was said before")
+        .note("after 'grade:' comes 'system NAME', 'actions {a, b}', 'N points', 'behavior N points', 'relation weak', "
+              "'relation failures', 'handout FILE', 'lenient', 'partial-credit' or 'by-student'");
+  }
+}
+
+Error Exercise::refuse(SMRange place, const Twine &message) {
+  written->frontend().diagnosticEngine().error(place, message);
+  return written->failure();
+}
+
+std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
+  if (goal.kind == Goal::Kind::Simulates)
+    return {goal.property.text, goal.subject.text};
+  return {goal.subject.text, goal.property.text};
+}
+
+static bool isCheck(const Goal &goal) {
+  return goal.kind != Goal::Kind::Interface && goal.kind != Goal::Kind::Repair;
+}
+
+static bool isAbout(const Goal &goal, const StringSet<> &names) {
+  return isCheck(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
+}
+
+/// A goal that is about none of the systems so far adds one. Students are not asked for the teacher's own means: the
+/// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
+void Exercise::chooseSystems() {
+  const Model &model = written->theModel();
+  if (systems.empty())
+    systems.emplace_back().name = model.goals.empty() ? "" : systemOf(model.goals.front());
+  Mentions mentions(*written);
+  StringSet<> covered, means;
+  auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
+  auto cover = [&](StringRef system) {
+    addTo(covered, mentions.usersOf(system));
+    addTo(means, mentions.partsOf(system));
+  };
+  for (const GradedSystem &system : systems)
+    cover(system.name);
+  for (const Goal &goal : model.goals) {
+    addTo(means, mentions.partsOf(sidesOf(goal).second));
+    if (systemPlace.isValid() && isAbout(goal, covered))
+      addTo(means, mentions.partsOf(sidesOf(goal).first));
+  }
+  for (const Goal &goal : model.goals)
+    if (StringRef name = sidesOf(goal).first;
+        isCheck(goal) && !isAbout(goal, covered) && !means.contains(name) && written->definitionOf(name))
+      cover(systems.emplace_back().name = name);
+  for (GradedSystem &system : systems) {
+    system.isProperty = isDeclaredProperty(system.name, model);
+    system.labels = model.labels;
+    system.called = system.own = system.name;
+  }
+}
+
+Error Exercise::loadJudge(const Budget &budget) {
+  std::vector<SourceEdit> blanks;
+  for (const GradedSystem &system : systems) {
+    const ast::Definition *definition = written->definitionOf(system.name);
+    if (!definition)
+      return refuse(systemPlace,
+                    "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
+    StringRef old = spellingOf(definition->range);
+    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP."});
+  }
+  for (const ast::Definition *definition : written->frontend().files().back().definitions) {
+    StringRef old = spellingOf(definition->range);
+    size_t offset = old.begin() - written->text().begin();
+    if (isa<ast::InvariantDefinition>(definition))
+      blanks.push_back({offset, old.size(), ""});
+    for (const Goal &goal : written->theModel().goals)
+      if (goal.range.Start == definition->range.Start && looksInside(goal, written->theModel()))
+        blanks.push_back({offset, old.size(), "check errorfree " + mainSystem() + ";"});
+  }
+  std::ranges::sort(blanks, {}, &SourceEdit::offset);
+  std::string text = applyEdits(written->text(), blanks);
+
+  size_t lastLine = StringRef(text).count('\n') + 1;
+  // A menu has the actions evaluated. Another process takes the values of -D, which may have been for the system alone.
+  if (!actions.empty())
+    text += "\nmenu Counted_ = " + actions.str();
+  for (const std::string &name : make_first_range(settings.sema.overrides))
+    text += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
+  judge = std::make_unique<LoadedModel>(text, path, settings, budget);
+  for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
+    if (error.severity == "error") {
+      if (error.begin.line > lastLine)
+        return refuse(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
+      return refuse(written->definitionOf(mainSystem())->name.range,
+                    "goals see the actions of a submission, but not its parameters or variables: " + error.message);
+    }
+  Mentions mentions(*judge);
+  for (GradedSystem &system : systems) {
+    system.users = mentions.usersOf(system.name);
+    users.insert(system.users.keys().begin(), system.users.keys().end());
+  }
+  return Error::success();
+}
+
+/// If the system has none of the named actions, all of its actions count.
+static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named) {
+  std::vector<LabelId> all = version.network.visibleAlphabet().labels();
+  system.listed = LabelMatcher(system.labels, named);
+  if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
+    system.listed = LabelMatcher(system.labels, all);
+  for (LabelId label : all)
+    system.families.insert(familyOf(system.labels->text(label)));
+  for (LabelId label : all)
+    if (system.listed.matches(label))
+      system.watched.insert(label);
+    else
+      system.families.erase(familyOf(system.labels->text(label)));
+  system.reference = version;
+  system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
+}
+
+/// A minimized system is exact only up to ERROR, which is enough where the reference has none.
+static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
+  if (version.network.components.size() == 1)
+    version.compose(FewStates, lowering);
+  else if (system.reference.error.holds())
+    version.minimize(isWeak, lowering.theBudget());
+}
+
+Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering) {
+  const LabelTable &labels = *settings.sema.labels;
+  std::vector<LabelId> all, named;
+  if (!actions.empty())
+    named = judge->theModel().menus.back().labels;
+  for (auto [system, version] : zip(systems, versions)) {
+    append_range(all, version->network.visibleAlphabet().labels());
+    takeReference(system, *version, named);
+    findVisible(system, system.reference, seesChoices(), lowering);
+  }
+  for (LabelId name : named)
+    if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
+      return refuse(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
+                                      labels.text(name) + "'");
+  return Error::success();
+}
+
+void Exercise::leaveUngraded(size_t number) {
+  const Goal &goal = written->theModel().goals[number];
+  StringRef name = sidesOf(goal).first;
+  std::string why = "only 'check' goals are graded";
+  if (isCheck(goal)) {
+    why = "students are not asked to define " + name.str();
+    if (written->definitionOf(name))
+      why += formatv("; '// grade: system {0}, {1}' asks them",
+                     join(map_range(systems, std::mem_fn(&GradedSystem::name)), ", "), name);
+  }
+  if (goalPoints.contains(number))
+    written->frontend().diagnosticEngine().error(goal.range, "this goal has points, but " + why);
+  notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
+}
+
+void Exercise::chooseGoals(Lowering &lowering) {
+  const Model &model = judge->theModel();
+  for (auto [number, source] : enumerate(written->theModel().goals)) {
+    const Goal &goal = looksInside(source, written->theModel()) ? source : model.goals[number];
+    if (!isAbout(goal, users)) {
+      leaveUngraded(number);
+      continue;
+    }
+    goals.emplace_back(goal).range = source.range;
+    std::string name = goal.expectation == Goal::Expectation::Violated ? "not " : "";
+    if (goal.subject.text != mainSystem())
+      name += goal.subject.text.str() + " ";
+    name += RepairQuestion::of(goal).aim();
+    criteria.push_back({name, goalPoints.contains(number) ? goalPoints[number] : 1});
+    std::vector<LabelId> labels;
+    if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
+      collectLabels(model, *assertion->formula, labels);
+    else if (LtsRef property =
+                 model.findDefinition(goal.property.text) ? judge->lowering().ltsNamed(goal.property.text) : nullptr)
+      labels = property->alphabet().labels();
+    for (GradedSystem &system : systems)
+      if (isAbout(goal, system.users))
+        system.watched.insert(labels.begin(), labels.end());
+    if (LabelMatcher own(model.labels, labels);
+        goal.kind != Goal::Kind::Reaches && doesAnyOf(*options.check.engines, goal.subject.text, lowering, own))
+      concerns[{goal.subject.text, goal.property.text}] = own;
+  }
+  criteria.push_back({"behavior", behaviorPoints});
+}
+
+static Error undecidedReference(const Twine &reason) {
+  return createStringError(make_error_code(std::errc::operation_canceled), "the reference is undecided: " + reason);
+}
+
+Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowering) {
+  std::vector<Mark> marks = checkGoals(versions, lowering, *written, written->text());
+  if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
+    return undecidedReference(lowering.theBudget().describe(limit));
+  for (const Goal &goal : goals)
+    if (std::optional<Answer> answer = answerOf(RepairQuestion::of(goal), written->lowering(), settings);
+        answer && answer->vacuous && goal.expectation != Goal::Expectation::Vacuous)
+      lowering.theDiagnostics().error(goal.range, answer->reason);
+  if (lowering.theDiagnostics().hasErrors())
+    return written->failure();
+  for (auto [goal, mark] : zip(goals, marks))
+    if (!mark.holds())
+      return refuse(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
+  return Error::success();
+}
+
+Error Exercise::load(StringRef file, const Budget &budget) {
+  Expected<std::string> text = readSavedText(path = file);
+  if (!text)
+    return text.takeError();
+  settings.check = options.check;
+  settings.sema = options.sema;
+  settings.sema.labels = std::make_shared<LabelTable>();
+  written = std::make_unique<LoadedModel>(*text, file, settings, budget);
+  if (!written->isGood())
+    return written->failure();
+  const SourceMgr &sources = written->frontend().sourceManager();
+  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+    files.push_back(realPathOf(sources.getMemoryBuffer(id)->getBufferIdentifier()));
+  for (const TextToken &token : tokenize(written->text()))
+    if (token.kind == TextToken::Kind::Number)
+      numbers.insert(token.text);
+  for (const ast::Comment &comment : written->frontend().files().back().comments)
+    if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
+      readDirective(words, comment.range);
+  chooseSystems();
+  if (Error error = loadJudge(budget))
+    return error;
+  Lowering lowering = unwatched(written->lowering(), systems.front());
+  SystemVersions versions = lowerSystems(lowering, systems.front());
+  if (!versions.empty())
+    chooseGoals(lowering);
+  if (lowering.theDiagnostics().hasErrors())
+    return written->failure();
+  if (versions.empty())
+    return undecidedReference(lowering.describeLimit());
+  if (Error error = chooseActions(versions, lowering))
+    return error;
+  return checkReference(versions, lowering);
+}
+
+//===----------------------------------------------------------------------===//
+// Judging
+//===----------------------------------------------------------------------===//
+
+Lowering Exercise::unwatched(Lowering &lowering, const GradedSystem &system) const {
+  lowering.setMaxStates(options.maxStates);
+  if (system.isProperty)
+    return {lowering.theModel(), lowering.theDiagnostics(), lowering.theBudget(), settings.sema.language};
+  return lowering.withoutProperties(lowering.theDiagnostics(), lowering.theBudget());
+}
+
+SystemVersions Exercise::lowerSystems(Lowering &lowering, const GradedSystem &system) const {
+  SystemVersions versions;
+  for (const GradedSystem &one : systems) {
+    std::optional<SystemVersion> &version = versions.emplace_back();
+    if (!lowering.theModel().findDefinition(one.own))
+      continue;
+    if (one.isProperty == system.isProperty) {
+      version = SystemVersion::lower(*options.check.engines, one.own, lowering);
+    } else {
+      Lowering other = unwatched(lowering, one);
+      version = SystemVersion::lower(*options.check.engines, one.own, other);
+      lowering.setLimit(other.limit());
+    }
+    if (!version)
+      return {};
+    version->shown = one.visiblePart(version->network.visibleAlphabet());
+  }
+  return versions;
+}
+
+bool GradedSystem::counts(LabelId label) const {
+  return listed.matches(label) || families.contains(familyOf(labels->text(label)));
+}
+
+Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
+  std::vector<LabelId> counted = all.labels(), shown = counted;
+  erase_if(counted, [&](LabelId label) { return !counts(label); });
+  LabelMatcher matcher(labels, counted);
+  erase_if(shown, [&](LabelId label) { return !matcher.matches(label); });
+  return {labels, shown};
+}
+
+/// Both have the same runs and no silent cycles, so each has a stable state after each run.
+static Mark compareRefusals(const Lts &own, const Lts &reference) {
+  FailuresComparison found = cantFail(compareFailures(own, reference, Budget()));
+  if (found.equivalent)
+    return {"holds"};
+  if (!found.refused)
+    return {"violated", found.trace, {}, found.leftHas ? IsTooMuch : IsTooLittle};
+  std::string refused = "refuse {" + join(*found.refused, ", ") + "}";
+  return {"violated",
+          found.trace,
+          {},
+          found.leftHas ? "then it can " + refused + ", which it should not" : "then it should be able to " + refused};
+}
+
+Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
+  ComparisonResult runs = cantFail(compareLts(visible, reference, Equivalence::Trace, Budget()));
+  if (!runs.equivalent && runs.endsInError)
+    return {"violated", runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
+  if (!runs.equivalent)
+    return {"violated", runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
+  auto stuck = [&](const Lts &lts) {
+    return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
+  };
+  if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0)
+    return stuck(visible);
+  // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
+  auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
+  Lts own = settled(visible);
+  if (own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
+    return {"violated",
+            stuck(own).trace,
+            {},
+            "then it can go on for ever with ungraded actions, and never do a graded one again"};
+  if (relation == Relation::Failures)
+    return compareRefusals(own, settled(reference));
+  if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
+    return {.verdict = "violated", .reason = "the runs are right, but a choice is made too early or too late"};
+  return {"holds"};
+}
+
+static Mark markOfMissing(const GradedSystem &system) {
+  return {.verdict = "violated", .reason = system.name + " is not defined"};
+}
+
+Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
+  SystemVersion reference = system.reference;
+  if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
+    return {"holds"};
+  findVisible(system, own, seesChoices(), lowering);
+  if (!own.visible || !reference.visible) {
+    Mark mark = compareParts(*options.check.engines, own, reference, seesChoices(), lowering.theBudget());
+    uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
+    if (mark.verdict != "unknown" || !own.compose(maxStates, lowering) || !reference.compose(maxStates, lowering))
+      return mark;
+  }
+  return compare(*own.visible, *reference.visible);
+}
+
+Mark Exercise::compareAll(SystemVersions &versions, Lowering &lowering) const {
+  Mark result{"holds"};
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!version)
+      return markOfMissing(system);
+    if (Mark mark = compare(system, *version, lowering); mark.verdict == "unknown") {
+      result = mark;
+    } else if (!mark.holds()) {
+      mark.reason += systems.size() > 1 ? " (" + system.name + ")" : "";
+      return mark;
+    }
+  }
+  return result;
+}
+
+static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
+  std::vector<std::string> actions;
+  for (const Run::Step &step : steps)
+    if (step.action != "tau")
+      actions.push_back(step.action);
+  return actions;
+}
+
+/// A short direct search comes first, because its runs are shortest. Then comes the method that the goal names. It is
+/// not binding, because a rule may be unable to divide the submission.
+std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
+  CheckOptions check = options.check;
+  check.review = goal.expectation == Goal::Expectation::Vacuous;
+  Question question(check, goal);
+  Method named = {question.method.engine, question.method.mayDivide};
+  question.goal = nullptr; // Its place is in the exercise, and a slip in its method is not the student's.
+  std::vector<Answer> results;
+  auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
+    question.method = method;
+    budget.setMaxStates(maxStates);
+    results = Checker(lowering, check).ask(question);
+    budget.setMaxStates(std::nullopt);
+    lowering.setLimit(Budget::Limit::None);
+    lowering.theDiagnostics().takeSince(0);
+    return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
+  };
+  // A review takes a search that has reached a limit for one that has found an action.
+  if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
+    return results;
+  // ERROR fails the goal in any case, and only the direct search could tell whether something else does, too.
+  if (errs && goal.kind == Goal::Kind::Satisfies)
+    if (std::optional<Network> subject = lowering.networkNamed(goal.subject.text);
+        subject && !runToFailure(*options.check.engines, *subject, /*isDeadlock=*/false, budget).holds())
+      return results;
+  decides(named, {});
+  return results;
+}
+
+/// `asked` is the goal in the model of `lowering`. The reasons of the checker are not passed on, because they quote the
+/// exercise.
+Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
+                         Budget &budget) const {
+  const Mark *erring = nullptr;
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!isAbout(goal, system.users))
+      continue;
+    if (!version)
+      return markOfMissing(system);
+    if (!version->error.holds() && system.reference.error.holds())
+      erring = &version->error;
+  }
+  std::vector<Answer> results = ask(asked, erring != nullptr, lowering, budget);
+  if (results.empty())
+    return {"unknown"};
+  auto result = find_if_not(results, std::mem_fn(&Answer::asWanted));
+  // An ERROR violates every property, so it does not show that what is expected can happen.
+  bool needsRun = goal.expectation == Goal::Expectation::Violated && goal.kind != Goal::Kind::Reaches;
+  if (erring && (needsRun || (result != results.end() && result->verdict == Verdict::Unknown)))
+    return *erring;
+  if (result == results.end()) {
+    auto own = concerns.find({goal.subject.text, goal.property.text});
+    if (own != concerns.end() && !doesAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
+      return {.verdict = "vacuous", .reason = "nothing happens that this goal is about"};
+    return {"holds"};
+  }
+  if (result->verdict == Verdict::Unknown)
+    return {"unknown"};
+  if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
+    return {.verdict = "violated", .reason = "what this goal is about should never happen"};
+  const std::optional<Run> &run = result->counterexample;
+  if (!run && goal.kind == Goal::Kind::Reaches)
+    return {.verdict = "violated", .reason = "no run gets there"};
+  if (!run || !users.contains(goal.subject.text))
+    return {"violated"};
+  Mark mark{"violated", visibleActions(run->trace), visibleActions(run->cycle)};
+  if (result->kind == CheckKind::Deadlock)
+    mark.reason = "then it is stuck";
+  else if (result->kind == CheckKind::Stuck)
+    mark.reason = "then a thread is stuck for ever";
+  else if (result->kind == CheckKind::Reachability)
+    mark.reason = "no run should get there";
+  else if (run->condition)
+    mark.reason = "then the invariant is broken";
+  else if (result->kind == CheckKind::Invariant || goal.kind == Goal::Kind::ErrorFree)
+    mark.reason = "then it is in ERROR";
+
+  else if (result->kind == CheckKind::Progress || !run->cycle.empty())
+    mark.reason = mark.cycle.empty() ? "then nothing happens any more" : "";
+  else
+    mark.reason = std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0
+                      ? "then it is in ERROR"
+                      : "the last step is not allowed";
+  return mark;
+}
+
+Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
+                           Budget &budget) const {
+  for (auto [system, version] : zip(systems, versions))
+    if (!version && isAbout(goal, system.users))
+      return markOfMissing(system);
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  LoadedModel joined(text.str() + textToAdd(goal, *written, systems, settings.sema),
+                     sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings, budget,
+                     loaded.frontend().overlay);
+  if (!joined.isGood())
+    return {.verdict = "violated", .reason = "it lacks a variable that this goal looks at"};
+  Lowering lowering = joined.lowering().withoutProperties(joined.frontend().diagnosticEngine(), budget);
+  return checkGoal(goal, joined.theModel().goals.back(), versions, lowering, budget);
+}
+
+std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
+                                       StringRef text) {
+  DiagnosticEngine unheard(judge->frontend().sourceManager());
+  Budget budget;
+  budget.inherit(origin.theBudget());
+  std::vector<Mark> marks(goals.size());
+  for (bool restMatters : {false, true}) {
+    Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
+    lowering.reuse(judge->lowering(), users);
+    // Without an action in its alphabet, a system would let the processes of the exercise do it alone.
+    for (auto [system, version] : zip(systems, versions))
+      if (version)
+        lowering.substitute(system.name, version->network, system.reference.shown.labels(), origin, restMatters);
+    for (auto [goal, mark] : zip(goals, marks))
+      if (restMatters == (goal.kind != Goal::Kind::Satisfies))
+        mark = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
+                                                      : checkGoal(goal, goal, versions, lowering, budget);
+  }
+  return marks;
+}
+
+} // namespace tenon

@@ -1,0 +1,237 @@
+//===- Grade.cpp - Each submission in a process of its own ----------------===//
+
+#include "tenon/Services/Grade/Grade.h"
+
+#include "Marking.h"
+
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Host/Worker.h"
+
+#include <ctime>
+#include <future>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Carries a result from a worker to its parent. One list of members serves for writing and for reading.
+struct Parcel {
+  std::string bytes;
+  std::optional<size_t> position; ///< Of a reader.
+
+  template <typename... Values> void all(Values &...values) { (carry(values), ...); }
+  template <typename Number>
+  requires std::is_arithmetic_v<Number>
+  void carry(Number &number) {
+    if (position)
+      *position += bytes.copy(reinterpret_cast<char *>(&number), sizeof number, std::min(*position, bytes.size()));
+    else
+      bytes.append(reinterpret_cast<const char *>(&number), sizeof number);
+  }
+  template <std::ranges::contiguous_range List> void carry(List &list) {
+    size_t size = list.size();
+    carry(size);
+    list.resize(size);
+    for (auto &item : list)
+      carry(item);
+  }
+  template <typename Key, typename Item> void carry(std::map<Key, Item> &map) {
+    std::vector<std::pair<Key, Item>> list(map.begin(), map.end());
+    carry(list);
+    map = {list.begin(), list.end()};
+  }
+  template <typename Key, typename Item> void carry(std::pair<Key, Item> &pair) { all(pair.first, pair.second); }
+  void carry(Mark &m) { all(m.verdict, m.trace, m.cycle, m.reason); }
+  void carry(GradeHint &h) { all(h.line, h.edit); }
+  void carry(PlacedDiagnostic &d) {
+    all(d.severity, d.name, d.message, d.file, d.begin.line, d.begin.column, d.end.line, d.end.column, d.notes);
+  }
+  void carry(Submission &s) {
+    all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,
+        s.inputs, s.lacksSystem, s.assumed, s.remarks);
+  }
+};
+
+} // namespace
+
+static Submission undecidedBecause(std::string reason) {
+  Submission result;
+  result.status = "undecided";
+  result.reason = std::move(reason);
+  return result;
+}
+
+/// In a worker, whose end also ends the thread. Time is that of the processor, so that other work has no say.
+static Submission markWithinLimits(Exercise &exercise, const HandedFile &file, HintLevel level) {
+  constexpr size_t GiB = size_t(1) << 30;
+  const GradeOptions &options = exercise.options;
+  Budget wording;
+  wording.setTimeout(options.seconds);
+  wording.setMaxMemory(options.memory);
+  double maxBytes = double(Budget::residentBytes()) + options.memory * GiB;
+  auto task = std::make_shared<std::packaged_task<Submission()>>(
+      [&exercise, &file, level] { return markFile(exercise, file, level, Budget()); });
+  std::future<Submission> result = task->get_future();
+  if (!startWithLargeStack([task] { (*task)(); }))
+    return undecidedBecause(describeShortage(Shortage::Threads));
+  while (result.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
+    if (double(std::clock()) / CLOCKS_PER_SEC > options.seconds)
+      return undecidedBecause(wording.describe(Budget::Limit::Time));
+    if (double(Budget::residentBytes()) > maxBytes)
+      return undecidedBecause(wording.describe(Budget::Limit::Memory));
+  }
+  return result.get();
+}
+
+/// A result for each file, which is missing if its work was not finished.
+using MarkedFiles = std::vector<std::optional<Submission>>;
+
+/// Without workers, only the steps that ask a budget can be limited. Returns why it has stopped early, or nothing.
+static std::string markHere(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+                            MarkedFiles &results) {
+  for (auto [file, result] : zip(files, results)) {
+    Budget limits;
+    limits.inherit(budget);
+    limits.setTimeout(exercise.options.seconds);
+    limits.setMaxMemory(exercise.options.memory);
+    Submission marked = markFile(exercise, file, level, limits);
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      return budget.describe(limit);
+    result = std::move(marked);
+  }
+  return "";
+}
+
+/// Returns why it has stopped early, or nothing.
+static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
+                             MarkedFiles &results) {
+  std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
+  for (size_t next = 0; next < files.size() || !running.empty();) {
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      return budget.describe(limit);
+    for (; next < files.size() && running.size() < exercise.options.jobs; ++next) {
+      std::unique_ptr<Worker> worker = Worker::start([&] {
+        Submission result = markWithinLimits(exercise, files[next], level);
+        result.inputs = inputPaths();
+        Parcel parcel;
+        parcel.carry(result);
+        return parcel.bytes;
+      });
+      if (!worker)
+        break;
+      running.emplace_back(next, std::move(worker));
+    }
+    if (running.empty())
+      return describeShortage(Shortage::Threads);
+    auto workers = to_vector<8>(map_range(running, [](const auto &entry) { return entry.second.get(); }));
+    if (std::optional<size_t> ended = Worker::waitForAny(workers, /*milliseconds=*/100)) {
+      if (const std::optional<std::string> &answer = workers[*ended]->answer())
+        Parcel{*answer, 0}.carry(results[running[*ended].first].emplace());
+      running.erase(running.begin() + ptrdiff_t(*ended));
+    }
+  }
+  return "";
+}
+
+/// The results are in the order of the files. After a stop, which the book notes, nothing more is marked.
+static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level,
+                                       const Budget &budget, Gradebook &book) {
+  MarkedFiles results(files.size());
+  if (book.stopped.empty())
+    book.stopped = (hasWorkers() ? markApart : markHere)(exercise, files, level, budget, results);
+  Submission missing = undecidedBecause(book.stopped.empty() ? "the process that graded it broke down" : book.stopped);
+  std::vector<Submission> all;
+  for (std::optional<Submission> &result : results) {
+    all.push_back(std::move(result).value_or(missing));
+    // The report is written by this process, which must not replace what its workers have read.
+    for_each(std::exchange(all.back().inputs, {}), noteInput);
+  }
+  return all;
+}
+
+/// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
+static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector<Submission> &all, const Budget &budget,
+                     Gradebook &book) {
+  if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
+    return;
+  std::vector<HandedFile> failed;
+  std::vector<Submission *> places;
+  for (auto [file, submission] : zip(files, all))
+    if (submission.status == "failed" || (submission.status == "error" && submission.points > 0)) {
+      failed.push_back(file);
+      places.push_back(&submission);
+    }
+  std::vector<Submission> hinted = markAll(exercise, failed, HintLevel::Edit, budget, book);
+  for (auto [place, submission] : zip(places, hinted))
+    if (submission.status == place->status)
+      *place = std::move(submission);
+    else if (exercise.modes.partialCredit)
+      place->remarks.push_back("the search for edits did not end, so it may deserve more: " + submission.reason);
+}
+
+static void formGroups(std::vector<Submission> all, Gradebook &book) {
+  StringMap<std::string> includers;
+  // A system under another name counts only in a file that is itself included by none.
+  for (bool isNamed : {true, false})
+    for (const Submission &submission : all)
+      if (isNamed ? !submission.lacksSystem
+                  : !submission.marks.empty() && !includers.contains(realPathOf(submission.file)))
+        for (const std::string &part : submission.includes)
+          includers.try_emplace(part, submission.file);
+  StringMap<size_t> numbers;
+  for (Submission &submission : all) {
+    if (std::string includer = includers.lookup(realPathOf(submission.file));
+        submission.lacksSystem && !includer.empty()) {
+      book.skip(submission.file, "it has no " + book.system + ", and is included by " + includer);
+      continue;
+    }
+    size_t number = numbers.try_emplace(submission.status + submission.likeness, numbers.size()).first->second;
+    book.groups.resize(numbers.size());
+    book.groups[number].push_back(std::move(submission));
+  }
+  std::ranges::stable_sort(book.groups, std::greater(), [](const std::vector<Submission> &group) {
+    return std::pair(group.size(), group.front().points);
+  });
+}
+
+Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, const GradeOptions &options,
+                          const Budget &budget) {
+  // A reference that is beyond the limits would leave every right solution undecided.
+  constexpr double SpareSeconds = 2;
+  Budget loading;
+  loading.inherit(budget);
+  loading.setTimeout(std::max(options.seconds, SpareSeconds));
+  Exercise exercise(options);
+  if (Error error = exercise.load(exerciseFile, loading))
+    return error;
+  exercise.modes.byStudent |= paths.size() == 1 && isArchiveName(paths.front());
+  Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {},
+                 exercise.notes,     exercise.modes};
+  std::vector<HandedFile> files;
+  if (Error error = findSubmissions(paths, exercise.files, book).moveInto(files))
+    return error;
+  if (Error error = book.modes.byStudent ? findStudents(files, paths, book).moveInto(files) : Error::success())
+    return error;
+  for (const auto &[path, skipped] : book.skipped)
+    if (skipped.mayBeSubmission)
+      book.notes.push_back("'" + path + "' is not graded: " + skipped.reason);
+  for (const HandedFile &file : files) {
+    exercise.handedIn.push_back(realPathOf(file.path));
+    noteInput(file.path);
+  }
+  if (Error error = options.beforeMarking ? options.beforeMarking() : Error::success())
+    return error;
+  std::vector<Submission> all = markAll(exercise, files, std::min(options.hints, HintLevel::Run), budget, book);
+  addHints(exercise, files, all, budget, book);
+  for (auto [file, submission] : zip(files, all)) {
+    std::tie(submission.file, submission.student, submission.id) = std::tie(file.path, file.student, file.id);
+    append_range(submission.remarks, file.remarks);
+  }
+  formGroups(std::move(all), book);
+  return book;
+}
+
+} // namespace tenon

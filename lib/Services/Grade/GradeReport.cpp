@@ -1,0 +1,393 @@
+//===- GradeReport.cpp - Grades as text, CSV, JSON and pages --------------===//
+
+#include "tenon/Services/Grade/Grade.h"
+
+#include "tenon/Services/Report/Report.h"
+#include "tenon/Support/Output.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Format.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+#include "llvm/Support/ScopedPrinter.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Names of files and their contents must not break a row, or steer a terminal.
+static std::string oneLine(StringRef text) {
+  std::string line = utf8(text);
+  std::ranges::replace_if(
+      line, [](char c) { return isASCII(c) && !isPrint(c); }, ' ');
+  return line;
+}
+
+static std::string pointsText(double points) {
+  return to_string(format("%.10g", points));
+}
+
+static double mostPoints(const Gradebook &book) {
+  double sum = 0;
+  for (const Criterion &criterion : book.criteria)
+    sum += criterion.points;
+  return sum;
+}
+
+static std::string outcomeOf(const Gradebook &book, const Submission &submission) {
+  return submission.marks.empty() && submission.points == 0 ? submission.status
+                                                            : submission.status + ", " + pointsText(submission.points) +
+                                                                  " of " + pointsText(mostPoints(book)) + " points";
+}
+
+static std::string groupTitle(const Gradebook &book, size_t number) {
+  const std::vector<Submission> &group = book.groups[number];
+  return formatv("group {0}: {1}, {2}", number + 1, countOf(group.size(), "submission"),
+                 outcomeOf(book, group.front()));
+}
+
+static std::string runText(const Mark &mark) {
+  std::vector<std::string> parts{join(mark.trace, ", "),
+                                 mark.cycle.empty() ? "" : "then for ever " + join(mark.cycle, ", "), mark.reason};
+  if (mark.trace.empty() && mark.cycle.empty() && mark.reason.starts_with("then "))
+    parts.back().replace(0, 4, "at the start");
+  erase(parts, "");
+  return join(parts, "; ");
+}
+
+static std::string whose(const Submission &submission) {
+  return submission.student.empty() ? submission.file
+                                    : submission.student + (submission.id.empty() ? "" : " (" + submission.id + ")");
+}
+
+/// What the grade of a submission depends on.
+static std::vector<std::string> conditionsOf(const Submission &submission) {
+  std::vector<std::string> remarks = submission.remarks;
+  if (!submission.assumed.empty())
+    remarks.insert(remarks.begin(), "assumed: " + join(submission.assumed, "; "));
+  return remarks;
+}
+
+/// That, and what is said about its text.
+static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book) {
+  std::vector<std::string> remarks = conditionsOf(submission);
+  if (!submission.reason.empty())
+    remarks.push_back(submission.reason);
+  for (const PlacedDiagnostic &one : submission.diagnostics) {
+    std::string place =
+        one.file.empty() ? "" : formatv("{0}:{1}:{2}: ", one.file, one.begin.line, one.begin.column).str();
+    remarks.push_back(place + one.severity + ": " + one.message + (one.name.empty() ? "" : " [" + one.name + "]"));
+  }
+  for (const GradeHint &hint : submission.hints)
+    remarks.push_back(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
+                                        : formatv("line {0}: {1}", hint.line, hint.edit).str());
+  if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == "failed" &&
+      submission.hints.empty())
+    remarks.emplace_back("no small edit was found that mends it");
+  return remarks;
+}
+
+static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
+  std::vector<std::vector<std::string>> rows{{"group", "points"}};
+  for (const Criterion &criterion : book.criteria)
+    rows.back().push_back(criterion.name);
+  rows.back().emplace_back(book.modes.byStudent ? "student" : "submission");
+  for (auto [number, group] : enumerate(book.groups))
+    for (const Submission &submission : group) {
+      if (quiet && submission.status == "passed")
+        continue;
+      rows.push_back(
+          {std::to_string(number + 1), submission.status == "undecided" ? "?" : pointsText(submission.points)});
+      for (size_t i = 0; i < book.criteria.size(); ++i)
+        rows.back().push_back(submission.marks.empty() ? submission.status : submission.marks[i].verdict);
+      rows.back().push_back(oneLine(whose(submission)));
+    }
+  std::vector<size_t> widths(rows.front().size() - 1);
+  for (const auto &row : rows)
+    for (auto [width, cell] : zip(widths, row))
+      width = std::max(width, cell.size() + 2);
+  for (const auto &row : rows) {
+    for (auto [width, cell] : zip(widths, row))
+      os << left_justify(cell, width);
+    os << row.back() << '\n';
+  }
+}
+
+void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
+  writeTable(book, quiet, os);
+  size_t count = 0, passed = 0;
+  for (auto [number, group] : enumerate(book.groups)) {
+    count += group.size();
+    bool passes = group.front().status == "passed";
+    passed += passes ? group.size() : 0;
+    if (passes && quiet)
+      continue;
+    std::vector<std::string> lines;
+    for (auto [criterion, mark] : zip(book.criteria, group.front().marks))
+      if (std::string run = runText(mark); !run.empty() && !passes)
+        lines.push_back(criterion.name + ": " + run);
+    for (const Submission &submission : group)
+      for (const std::string &remark : passes ? conditionsOf(submission) : remarksOn(submission, book))
+        lines.push_back(remark.starts_with(submission.file + ":") ? remark : whose(submission) + ": " + remark);
+    if (!lines.empty())
+      os << '\n' << groupTitle(book, number) << '\n';
+    for (const std::string &line : lines)
+      os << "  " << oneLine(line) << '\n';
+  }
+  os << '\n';
+  for (const auto &[file, skipped] : book.skipped)
+    os << "skipped " << oneLine(file) << ": " << oneLine(skipped.reason) << '\n';
+  os << countOf(count, "submission") << " in " << countOf(book.groups.size(), "group") << ": " << passed << " passed\n";
+}
+
+/// A spreadsheet may be set to divide cells at semicolons, so a formula could begin there, too.
+static std::string csvCell(StringRef text) {
+  std::string cell = "\"";
+  bool mayBegin = true;
+  for (char c : oneLine(text)) {
+    if (mayBegin && StringRef("=+-@").contains(c))
+      cell += '\'';
+    mayBegin = c == ';' || (mayBegin && (c == ' ' || c == '"'));
+    cell.append(c == '"' ? 2 : 1, c);
+  }
+  return cell + '"';
+}
+
+void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
+  os << (book.modes.byStudent ? "name,id," : "") << "submission,group,status,points";
+  for (const Criterion &criterion : book.criteria)
+    os << ',' << csvCell(criterion.name);
+  os << ",runs,remarks\r\n";
+  for (auto [number, group] : enumerate(book.groups))
+    for (const Submission &submission : group) {
+      if (book.modes.byStudent)
+        os << csvCell(submission.student) << ',' << csvCell(submission.id) << ',';
+      os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.status << ','
+         << (submission.status == "undecided" ? "" : pointsText(submission.points));
+      std::vector<std::string> runs;
+      for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
+        os << ',' << mark.verdict;
+        if (std::string run = runText(mark); !run.empty())
+          runs.push_back(criterion.name + ": " + run);
+      }
+      os << std::string(book.criteria.size() - submission.marks.size() + 1, ',') << csvCell(join(runs, " | ")) << ','
+         << csvCell(join(remarksOn(submission, book), " | ")) << "\r\n";
+    }
+  for (const auto &[file, skipped] : book.skipped)
+    if (!book.modes.byStudent)
+      os << csvCell(file) << ",,skipped,," << std::string(book.criteria.size() + 1, ',') << csvCell(skipped.reason)
+         << "\r\n";
+}
+
+static void writeSubmission(const Gradebook &book, const Submission &submission, size_t group, json::OStream &json) {
+  auto text = [&](StringRef name, StringRef value) {
+    if (!value.empty())
+      json.attribute(name, utf8(value));
+  };
+  text("file", submission.file);
+  text("name", submission.student);
+  text("id", submission.id);
+  json.attribute("group", group);
+  text("status", submission.status);
+  text("reason", submission.reason);
+  if (submission.status != "undecided")
+    json.attribute("points", submission.points);
+  json.attributeArray("goals", [&] {
+    for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
+      json.objectBegin();
+      text("name", criterion.name);
+      text("verdict", mark.verdict);
+      if (!runText(mark).empty())
+        writeTexts(json, "trace", mark.trace);
+      if (!mark.cycle.empty())
+        writeTexts(json, "cycle", mark.cycle);
+      text("reason", mark.reason);
+      json.objectEnd();
+    }
+  });
+  writeObjects(json, "hints", submission.hints, [&](const GradeHint &hint) {
+    json.attribute("line", hint.line);
+    text("edit", hint.edit);
+  });
+  text("diff", submission.diff);
+  if (!submission.assumed.empty())
+    writeTexts(json, "assumed", submission.assumed);
+  if (!submission.remarks.empty())
+    writeTexts(json, "remarks", submission.remarks);
+  writeDiagnostics(submission.diagnostics, json);
+}
+
+void writeGradeJson(const Gradebook &book, raw_ostream &os) {
+  writeDocument(os, [&](json::OStream &json) {
+    json.attribute("exercise", utf8(book.exercise));
+    json.attribute("system", book.system);
+    json.attributeArray("goals", [&] {
+      for (const Criterion &criterion : book.criteria)
+        json.value(json::Object{{"name", utf8(criterion.name)}, {"points", criterion.points}});
+    });
+    json.attributeArray("submissions", [&] {
+      for (size_t number = 0; number < book.groups.size(); ++number)
+        for (const Submission &submission : book.groups[number])
+          json.object([&] { writeSubmission(book, submission, number + 1, json); });
+    });
+    json.attributeArray("skipped", [&] {
+      for (const auto &[file, skipped] : book.skipped)
+        json.value(json::Object{
+            {"file", utf8(file)}, {"reason", utf8(skipped.reason)}, {"may_be_submission", skipped.mayBeSubmission}});
+    });
+    if (!book.stopped.empty())
+      json.attribute("stopped", book.stopped);
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// Pages
+//===----------------------------------------------------------------------===//
+
+/// By this beginning a later run knows the files that it may replace.
+static constexpr StringLiteral PageMark =
+    R"(<!doctype html><html lang="en"><meta name="generator" content="tenon grade">)";
+static constexpr StringLiteral PageHead = R"(
+<meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<style>
+body { font: 17px/1.4 system-ui, sans-serif; margin: 1em 2em }
+h1 { font-size: 1.4em } h2 { font-size: 1em; margin: .7em 0 .2em }
+summary { border-top: 1px solid #bbb; padding: .4em 0; cursor: pointer }
+section { display: flex; flex-wrap: wrap; gap: 0 2em } section > div { flex: 1 20em } section > div + div { flex: 2 30em }
+td { padding: 0 1em 0 0; vertical-align: top } p { margin: .2em 0 }
+code, pre { font: 15px/1.5 monospace; white-space: pre-wrap; overflow-wrap: anywhere }
+.holds { color: #176c2e } .violated, .vacuous { color: #b3261e } li:target { outline: 2px solid #06c }
+</style>
+)";
+
+static std::string html(StringRef text) {
+  std::string escaped;
+  raw_string_ostream os(escaped);
+  printHTMLEscaped(utf8(text), os);
+  return escaped;
+}
+
+static void writeSteps(ArrayRef<std::string> steps, const Submission &submission, size_t member, raw_ostream &os) {
+  os << "<table>";
+  for (const std::string &step : steps) {
+    os << "<tr><td><code>" << html(step) << "</code><td>";
+    for (int line : submission.lines.at(step))
+      os << formatv(R"(<a href="#s{0}-{1}">line {1}</a> )", member, line);
+  }
+  os << "</table>\n";
+}
+
+static void writeMember(const Gradebook &book, const Submission &submission, size_t member, raw_ostream &os) {
+  os << (member == 0 ? "<details open>" : "<details>") << "<summary>" << html(submission.file)
+     << "</summary><section><div>\n";
+  for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
+    os << formatv(R"(<h2 class="{0}">{1}: {0}</h2>)", mark.verdict, html(criterion.name));
+    writeSteps(mark.trace, submission, member, os);
+    if (!mark.cycle.empty())
+      writeSteps(mark.cycle, submission, member, os << "<p>then for ever</p>");
+    os << "<p>" << html(mark.reason) << "</p>\n";
+  }
+  os << "</div><div>\n";
+  for (const std::string &remark : remarksOn(submission, book))
+    os << "<p><b>" << html(remark) << "</b></p>\n";
+  os << "<ol>\n";
+  int number = 0;
+  for (StringRef line : split(StringRef(submission.text).rtrim(), "\n")) {
+    ++number;
+    bool isMarked = any_of(submission.hints, [&](const GradeHint &hint) { return hint.line == number; }) ||
+                    any_of(submission.diagnostics, [&](const PlacedDiagnostic &one) {
+                      return one.severity == "error" && one.file == submission.file && int(one.begin.line) == number;
+                    });
+    os << formatv("<li id=\"s{0}-{1}\"><code>{2}</code>\n", member, number,
+                  isMarked ? "<mark>" + html(line) + "</mark>" : html(line));
+  }
+  os << "</ol><pre>" << html(submission.diff) << "</pre></div></section></details>\n";
+}
+
+static bool isGradePage(const std::string &path) {
+  auto start = MemoryBuffer::getFileSlice(path, PageMark.size(), 0);
+  return start && (*start)->getBuffer() == PageMark;
+}
+
+static Error checkIsNoOtherFile(const std::string &path) {
+  if (sys::fs::exists(path) && !isGradePage(path))
+    return problem("'" + path + "' would be replaced, which 'tenon grade' has not written");
+  return Error::success();
+}
+
+static Error writeGradePage(const std::string &path, const std::string &title, function_ref<void(raw_ostream &)> body) {
+  if (Error error = checkIsNoOtherFile(path))
+    return error;
+  return writeOutput(path, [&](raw_ostream &os) {
+    body(os << PageMark << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
+    return Error::success();
+  });
+}
+
+/// The name comes from an archive, so only its plain letters and digits reach the disk.
+static std::string pageNameOf(const Submission &submission, StringSet<> &taken) {
+  constexpr size_t MaxLength = 60;
+  std::string stem = StringRef(submission.id + " " + submission.student).trim().take_front(MaxLength).str();
+  std::ranges::replace_if(stem, std::not_fn(isAlnum), '-');
+  stem.erase(llvm::unique(stem, [](char a, char b) { return a == '-' && b == '-'; }), stem.end());
+  while (!taken.insert(StringRef(stem).lower()).second)
+    stem += '_';
+  return "student-" + stem + ".html";
+}
+
+static std::vector<std::string> earlierPagesIn(StringRef folder) {
+  static const Regex PageName("^(group-[0-9]+|student-.*)[.]html$");
+  std::vector<std::string> pages;
+  std::error_code unread;
+  for (sys::fs::directory_iterator entry(folder, unread), end; !unread && entry != end; entry.increment(unread))
+    if (PageName.match(sys::path::filename(entry->path())) && isGradePage(entry->path()))
+      pages.push_back(entry->path());
+  std::ranges::sort(pages);
+  return pages;
+}
+
+Error prepareGradePages(StringRef folder) {
+  if (std::error_code error = sys::fs::create_directories(folder))
+    return problem("cannot write '" + folder + "': " + error.message());
+  for (const std::string &page : earlierPagesIn(folder))
+    if (Error error = checkWritable(page))
+      return error;
+  std::string index = (folder + "/index.html").str();
+  if (Error error = checkIsNoOtherFile(index))
+    return error;
+  return checkWritable(index);
+}
+
+Error writeGradePages(const Gradebook &book, StringRef folder) {
+  if (Error error = prepareGradePages(folder))
+    return error;
+  // A page that is left over could hold hints of a higher level.
+  for (const std::string &page : earlierPagesIn(folder))
+    if (std::error_code failure = sys::fs::remove(page))
+      return problem("cannot remove '" + page + "': " + failure.message());
+  std::string index;
+  StringSet<> taken;
+  // A student's page has neither a link to another one nor the group, so that it can be sent as it is.
+  for (auto [number, group] : enumerate(book.groups))
+    for (ArrayRef<Submission> rest = group; !rest.empty();) {
+      bool isOne = book.modes.byStudent;
+      ArrayRef<Submission> members = isOne ? rest.take_front() : rest;
+      rest = rest.drop_front(members.size());
+      std::string name = isOne ? pageNameOf(members[0], taken) : formatv("group-{0}.html", number + 1).str();
+      std::string title = isOne ? whose(members[0]) + ": " + outcomeOf(book, members[0]) : groupTitle(book, number);
+      index += formatv("<h2><a href=\"{0}\">{1}</a></h2><p>{2}</p>\n", name, html(title),
+                       html(join(map_range(members, std::mem_fn(&Submission::file)), ", ")));
+      if (Error error = writeGradePage((folder + "/" + name).str(), book.system + ", " + title, [&](raw_ostream &os) {
+            for (auto [member, submission] : enumerate(members))
+              writeMember(book, submission, member, os);
+          }))
+        return error;
+    }
+  return writeGradePage((folder + "/index.html").str(), book.system, [&](raw_ostream &os) { os << index; });
+}
+
+} // namespace tenon

@@ -1,0 +1,229 @@
+//===- Hints.cpp - Edits after which a submission passes ------------------===//
+
+#include "Hints.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/Participants.h"
+#include "tenon/Repair/Selection/Behavior.h"
+#include "tenon/Repair/Selection/EditSearch.h"
+
+#include "llvm/ADT/SetOperations.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ComposedSpace final : public StateSpace {
+public:
+  explicit ComposedSpace(const Lts &lts) : lts(lts) { labels = lts.alphabet().table(); }
+
+private:
+  void expand(StateId state, std::vector<Edge> &found) override {
+    for (const Transition &transition : lts.successors(state)) {
+      LabelId label = lts.alphabet().label(transition.action);
+      found.push_back({label, label, transition.target});
+    }
+  }
+  bool mayRest(StateId state) override { return lts.mayRest(state); }
+
+  const Lts &lts;
+};
+
+constexpr uint64_t MaxHintWork = 8'000'000;
+
+/// Judges edits by the reference. A text that behaves in another way, which the exercise allows, is the second choice.
+class HintJudge final : public EditJudge {
+public:
+  HintJudge(Exercise &exercise, const GradedSystem &system)
+      : exercise(exercise), system(system), reference(*system.reference.visible) {}
+
+  StringMap<unsigned> weights; ///< Of the texts that pass.
+
+private:
+  using Outcome = Assessment::Outcome;
+
+  /// Whether the student has another name for an action of the reference, so that a hint must not bring this one in.
+  bool isRenamed(StringRef word) const {
+    return system.own != system.called && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
+                                                 [&](const TextToken &token) { return token.text == word; });
+  }
+
+  /// Slips that only a reference can show: another number than the task has, and another name for an action.
+  std::vector<ModelEdit> editsTowardReference(const EditWords &words) const {
+    std::vector<ModelEdit> edits;
+    auto replace = [&](ArrayRef<StringRef> places, StringRef text) {
+      ModelEdit &edit = edits.emplace_back();
+      edit.description = (places.front() + " becomes " + text + (places.size() > 1 ? " everywhere" : "")).str();
+      for (StringRef place : places)
+        edit.changes.push_back({size_t(place.begin() - words.text.begin()), place.size(), text.str()});
+    };
+    std::set<StringRef> wanted;
+    for (LabelId label : reference.alphabet().labels())
+      wanted.insert(lastWordOf(exercise.settings.sema.labels->text(label)));
+    std::erase_if(wanted, [&](StringRef word) { return isRenamed(word); });
+    std::map<StringRef, std::vector<StringRef>> names, numbers;
+    for (const ast::Definition *definition : words.system)
+      if (StringRef text = spellingOf(definition->range);
+          text.begin() >= words.text.begin() && text.end() <= words.text.end())
+        for (const TextToken &token : tokenize(text)) {
+          if (token.kind == TextToken::Kind::LowerName)
+            names[token.text].push_back(token.text);
+          else if (token.kind == TextToken::Kind::Number &&
+                   (!exercise.numbers.contains(token.text) || isa<ast::ConstDefinition>(definition)))
+            numbers[token.text].push_back(token.text);
+        }
+    for (const auto &[name, places] : names)
+      for (StringRef word : wanted)
+        if (!wanted.contains(name) && !isRenamed(name) &&
+            (!names.contains(word) || name.edit_distance_insensitive(word) <= 2))
+          replace(places, word);
+    for (const auto &[number, places] : numbers)
+      for (StringRef other : exercise.numbers)
+        if (other != number)
+          replace(places, other);
+    return edits;
+  }
+
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &mentions) override {
+    constexpr uint64_t MaxGrowth = 4;
+    base = &loaded;
+    before.emplace(exercise.unwatched(loaded.lowering(), system));
+    LtsRef original = before->ltsNamed(system.own);
+    if (!original)
+      return {};
+    known = exercise.compare(visiblePart(*original), reference);
+    maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
+    forget();
+    EditWords words = cantFail(wordsFor(loaded, mentions, {system.own, "", ""}, {}));
+    if (system.own != system.called) {
+      erase(words.system, loaded.definitionOf(system.own));
+      erase(words.editable, loaded.definitionOf(system.own));
+    }
+    // A step that was forgotten everywhere has no name in the submission.
+    for (auto &entry : words.labels)
+      for (LabelId label : reference.alphabet().labels())
+        if (StringRef word = lastWordOf(loaded.theModel().labels->text(label));
+            none_of(entry.second, [&](StringRef own) { return lastWordOf(own) == word; }) && !isRenamed(word))
+          entry.second.push_back(word.str());
+    std::vector<ModelEdit> edits = editsOf(words), more = editsTowardReference(words);
+    edits.insert(find_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Operator; }), more.begin(),
+                 more.end());
+    return edits;
+  }
+
+  bool canRun(StateSpace &space, ArrayRef<std::string> trace) {
+    SetVector<std::pair<StateId, size_t>> seen;
+    seen.insert({0, 0});
+    for (size_t i = 0; i < seen.size() && space.work < MaxHintWork; ++i, ++work) {
+      auto [state, done] = seen[i];
+      if (done == trace.size())
+        return true;
+      for (const StateSpace::Edge &edge : space.edges(state))
+        if (bool isNext = space.labels->text(edge.label) == trace[done];
+            edge.target != ErrorState && (isNext || !system.counts(edge.label)))
+          seen.insert({edge.target, done + size_t(isNext)});
+    }
+    return false;
+  }
+
+  void keepDifference(const Mark &mark) {
+    ComposedSpace wanted(reference);
+    differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
+  }
+
+  /// Most versions are ruled out without being composed. One that only differs later than the text before the edit may
+  /// be good for a second edit, as long as there is work to spare.
+  bool differsAsKnown(Lowering &lowering) {
+    bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.own);
+    std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.own, lowering, {}) : nullptr;
+    if (!space)
+      return false;
+    bool differs = any_of(differences, [&](const auto &difference) {
+      const auto &[length, trace, isWanted] = difference;
+      return (length < known.trace.size() || trace == known.trace || work > MaxHintWork / 8) &&
+             canRun(*space, trace) != isWanted;
+    });
+    work += space->work;
+    return differs;
+  }
+
+  Lts visiblePart(const Lts &whole) const {
+    return hidden(whole, {LabelMatcher(system.labels, system.visiblePart(whole.alphabet()).labels()), /*expose=*/true});
+  }
+
+  bool passes(Lowering &lowering, StringRef text) {
+    SystemVersions versions = exercise.lowerSystems(lowering, system);
+    return !versions.empty() &&
+           all_of(exercise.checkGoals(versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
+           (!exercise.needsSameBehavior() || exercise.compareAll(versions, lowering).holds());
+  }
+
+  void forget() override {
+    differences.clear();
+    keepDifference(known);
+  }
+
+  Assessment look(Lowering &version, const Revision &revision) override {
+    Lowering lowering = exercise.unwatched(version, system);
+    lowering.reuse(*before, revision.changed);
+    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.own);
+    if (!whole || version.theDiagnostics().hasErrors())
+      return {};
+    work += whole->transitionCount();
+    Lts visible = visiblePart(*whole);
+    Mark mark = exercise.compare(visible, reference);
+    keepDifference(mark);
+    bool mayPass = mark.holds() || (!exercise.needsSameBehavior() &&
+                                    set_is_subset(labelsDoneBy(reference, false), labelsDoneBy(visible, false)));
+    if (mayPass && passes(lowering, revision.repair.text))
+      return {.outcome = Outcome::Passes, .unmended = !mark.holds()};
+    if (mark.trace.size() < known.trace.size() || mark.trace == known.trace)
+      return {};
+    ComposedSpace wanted(reference), found(visible);
+    RunCounts runs = compareRuns(wanted, found, known.trace.size() + RunCounts::Length);
+    work += found.work;
+    return {.outcome = Outcome::FailsLater,
+            .depth = static_cast<uint32_t>(mark.trace.size()),
+            .distance = runs.lost + runs.added};
+  }
+
+  /// A look has composed the version, and asked all goals.
+  void prove(Revision &revision, bool) override {
+    revision.outcome = Outcome::Proved;
+    weights[revision.repair.text] = revision.weight;
+  }
+
+  Exercise &exercise;
+  const GradedSystem &system;
+  const Lts &reference;
+  // These are about the text whose edits are being tried.
+  LoadedModel *base = nullptr;
+  std::optional<Lowering> before;
+  Mark known;
+  /// Runs in which some version has differed, the shortest first, and whether the reference has them.
+  std::set<std::tuple<size_t, std::vector<std::string>, bool>> differences;
+};
+
+} // namespace
+
+std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+                                    StringRef file) {
+  HintJudge judge(exercise, system);
+  RepairSettings settings = exercise.settings;
+  settings.check.jobs = 1; // The jobs mark other submissions.
+  Budget unlimited;
+  EditSearchResult found =
+      searchEdits(submission, file, judge, settings, {.maxEdits = 2, .maxWork = MaxHintWork}, unlimited);
+  if (found.repairs.empty())
+    return std::nullopt;
+  MendedText mended{std::move(found.repairs.front().text), {}};
+  mended.isSmall = judge.weights.lookup(mended.text) <= SmallWeight;
+  for (const FoundRepair::Change &change : found.repairs.front().changes)
+    mended.hints.push_back({static_cast<int>(change.line), change.description});
+  return mended;
+}
+
+} // namespace tenon

@@ -1,0 +1,23 @@
+//===- Hints.h - Edits after which a submission passes --------------------===//
+
+#ifndef TENON_LIB_SERVICES_GRADE_HINTS_H
+#define TENON_LIB_SERVICES_GRADE_HINTS_H
+
+#include "Exercise.h"
+
+namespace tenon {
+
+struct MendedText {
+  std::string text;
+  std::vector<GradeHint> hints;
+  bool isSmall = false; ///< One word or one step has changed.
+};
+
+/// Runs the search of a repair for up to two edits, with the reference as its judge. The limit counts work, not time.
+/// It composes each version, and needs the visible part of the reference.
+std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
+                                    llvm::StringRef file);
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_GRADE_HINTS_H

@@ -1,0 +1,25 @@
+//===- InnerGoals.h - Goals that look at variables or threads -------------===//
+//
+// Most goals are asked of the actions of a submission, within the exercise. That hides its variables and its threads,
+// so a goal about those is asked the other way round: it is added to the text of the submission.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_GRADE_INNERGOALS_H
+#define TENON_LIB_SERVICES_GRADE_INNERGOALS_H
+
+#include "Exercise.h"
+
+namespace tenon {
+
+/// Whether a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
+bool looksInside(const Goal &goal, const Model &model);
+
+/// The goal and the definitions of `exercise` that it needs, with new names, so that those of a submission do not
+/// count. The `graded` systems and their components are left out, and are called as the submission calls them.
+std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
+                      const SemaOptions &options);
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_GRADE_INNERGOALS_H

@@ -1,0 +1,400 @@
+//===- Marking.cpp - From one file to its marks ---------------------------===//
+
+#include "Marking.h"
+
+#include "Hints.h"
+#include "Readings.h"
+
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/Participants.h"
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/SHA256.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Marks one reading of a file.
+class Marking {
+public:
+  Marking(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget)
+      : exercise(exercise), file(file), level(std::min(level, exercise.options.hints)) {
+    limits.inherit(budget);
+    limits.setMaxStates(exercise.options.searchStates);
+  }
+
+  LoadedModel &compile(const Reading &chosen) {
+    reading = chosen;
+    auto overlay = [this](StringRef path) { return readIncluded(path); };
+    std::string text = reading.text + reading.renamings;
+    loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+    if (!loaded->isGood()) {
+      // The student's own goals do not count, so neither do mistakes in them.
+      for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
+        if (StringRef goal = spellingOf(definition->range); isa<ast::GoalDefinition>(definition))
+          blankOut(text, goal.begin() - loaded->text().begin(), goal.size());
+      if (text != loaded->text())
+        loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+    }
+    return *loaded;
+  }
+
+  /// `text` is as the student has written it.
+  void run(const std::string &text, const Reading &chosen) {
+    result.text = text;
+    result.assumed = chosen.assumed;
+    compile(chosen);
+    useNames();
+    if (isComplete())
+      judge();
+  }
+
+  /// Adds the hints, the partial credit and the diagnostics. So many `slips` have been mended in the text already.
+  Submission finish(bool searchesEdits, unsigned slips) {
+    useNames();
+    if (result.status == "failed" && searchesEdits && !is_contained(versions, std::nullopt))
+      addHints();
+    if (exercise.modes.partialCredit && (result.status == "failed" || (result.status == "passed" && slips > 0)))
+      giveCredit(slips);
+    // A warning often tells the edit.
+    if (result.status == "error" || level == HintLevel::Edit)
+      result.diagnostics = placed(diagnostics());
+    erase_if(result.diagnostics, [&](const PlacedDiagnostic &one) {
+      return !reading.renamings.empty() && one.file == file.path &&
+             one.begin.line > StringRef(result.text).count('\n') + 1;
+    });
+    return result;
+  }
+
+  Submission result;
+
+private:
+  void useNames() {
+    for (auto [number, system] : enumerate(exercise.systems))
+      std::tie(system.called, system.own) =
+          reading.names.empty() ? std::pair(system.name, system.name) : reading.names[number];
+  }
+
+  DiagnosticEngine &diagnostics() { return loaded->frontend().diagnosticEngine(); }
+
+  bool definesSystem(StringRef text) const {
+    Frontend other;
+    other.overlay = [](StringRef) { return "//"; };
+    other.parseText(text, "");
+    return any_of(other.files().back().definitions,
+                  [&](const ast::Definition *one) { return one->name.name == exercise.mainSystem(); });
+  }
+
+  /// A loose file has no folder of its own where other submissions lie: a file beside it may belong to any that is
+  /// graded with it, and a folder beside it to anybody.
+  bool isOwn(StringRef real) const {
+    if (!isWithin(real, file.home) || is_contained(exercise.files, real))
+      return false;
+    if (!file.isLoose)
+      return true;
+    bool isBeside = sys::path::parent_path(real) == file.home;
+    return none_of(
+        isBeside ? exercise.handedIn : modelsBelow(file.home, exercise.files), [&](const std::string &other) {
+          if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
+            return false;
+          std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
+          // Where a system may have any name, each file that this one does not include may be a submission.
+          return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
+                 (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
+        });
+  }
+
+  /// An export changes the names and folders of files, so the name alone is enough where the path is not there. A file
+  /// that is not found is left out, as a missing one on the disk is.
+  std::string readSaved(StringRef path) {
+    SmallString<128> plain = path;
+    sys::path::remove_dots(plain, /*remove_dot_dot=*/true);
+    StringRef name = sys::path::filename(path, sys::path::Style::windows);
+    auto found =
+        find_if(file.own, [&](const SavedFile &one) { return sys::path::remove_leading_dotslash(one.path) == plain; });
+    if (found == file.own.end())
+      found = find_if(file.own, [&](const SavedFile &one) {
+        return name.equals_insensitive(one.name) ||
+               (one.upload && one.path.ends_with(std::to_string(one.upload) + "_" + name.str()));
+      });
+    if (found == file.own.end() || found->text.empty()) {
+      leftOut.insert("'" + name.str() + "' is left out, because it is no handout and none of this student's files");
+      return "//";
+    }
+    // The front end reads a file once for each path, and many paths lead to it here.
+    return found->path != file.path && paths.try_emplace(found->path, plain).first->second == plain ? found->text
+                                                                                                    : "//";
+  }
+
+  /// A file that may not be read is replaced by a comment, so that no message can quote it.
+  std::optional<std::string> readIncluded(StringRef path) {
+    if (auto handout = exercise.handouts.find(sys::path::filename(path, sys::path::Style::windows));
+        handout != exercise.handouts.end())
+      return handout->second;
+    if (!file.own.empty())
+      return readSaved(path);
+    std::string real = realPathOf(path);
+    if (real.empty() && !sys::fs::exists(path))
+      return std::nullopt;
+    if (isOwn(real))
+      if (std::optional<std::string> text = expectedToStdOptional(readSavedText(real)); text && !definesSystem(*text)) {
+        if (!is_contained(result.includes, real))
+          result.includes.push_back(real);
+        return text;
+      }
+    refused.push_back(path.str());
+    return "//";
+  }
+
+  void reportRefused() {
+    diagnostics().takeSince(0);
+    SMRange place;
+    for (const ast::Definition *definition : loaded->definitions())
+      if (isa<ast::IncludeDefinition, ast::ImportDefinition>(definition) &&
+          spellingOf(definition->range).contains(sys::path::filename(refused.front())))
+        place = definition->range;
+    diagnostics().error(place, "a submission may read only handouts, and files that do not define " +
+                                   exercise.mainSystem() + " in a folder that is its own alone");
+  }
+
+  bool isComplete() {
+    result.lacksSystem = !(loaded->isGood() ? loaded->theModel().findDefinition(exercise.mainSystem()).has_value()
+                                            : StringRef(result.text).contains(exercise.mainSystem()));
+    bool isMissing = loaded->isGood() && !loaded->theModel().findDefinition(exercise.systems.front().own);
+    if (!loaded->isGood() || isMissing)
+      append_range(result.remarks, leftOut);
+    if (!refused.empty())
+      reportRefused();
+    else if (isMissing)
+      diagnostics().error(loaded->definitions().back()->name.range,
+                          Twine(loaded->theModel().definitions.empty() ? "the file has no process; " : "") +
+                              "the system has to be called '" + exercise.mainSystem() + "'");
+    return !diagnostics().hasErrors();
+  }
+
+  /// No goal can object to what it does not see.
+  void refuseHiding(const GradedSystem &system, const Alphabet &visible, ArrayRef<Participant> participants) {
+    const Model &model = loaded->theModel();
+    for (const Participant &who : participants) {
+      std::vector<LabelId> written;
+      for (const Participant::Part &part : who.parts)
+        written.push_back(part.written);
+      if (const ProcessModel *process = model.findProcess(who.leaf.definition); process && process->hiding) {
+        ProcessModel open = *process;
+        open.hiding.reset();
+        if (LtsRef lts = exercise.unwatched(loaded->lowering(), system).process(open, who.leaf.arguments))
+          written = lts->alphabet().labels();
+      }
+      SystemLeaf leaf = who.leaf;
+      erase_if(leaf.operations, [](const auto &operation) { return operation->kind >= LabelOperation::Kind::Hide; });
+      for (LabelId own : written)
+        for (LabelId label : labelsInSystem(own, leaf, *model.labels))
+          if (StringRef name = model.labels->text(label); system.watched.contains(label) && !visible.contains(label) &&
+                                                          none_of(visible.labels(), [&](LabelId shown) {
+                                                            return isLabelPrefix(name, model.labels->text(shown));
+                                                          })) {
+            diagnostics().error(placeOfAction(who, own, model),
+                                "'" + name + "' counts in this exercise, and must not be hidden by `\\` or `@`");
+            return;
+          }
+    }
+  }
+
+  void findLines(const std::string &action, ArrayRef<Participant> participants) {
+    const LabelTable &labels = *loaded->theModel().labels;
+    std::set<int> lines;
+    for (const Participant &who : participants)
+      for (const Participant::Part &part : who.parts)
+        if (StringRef name = labels.text(part.label); part.isChannel ? isLabelPrefix(name, action) : name == action)
+          if (const ast::Definition *definition = loaded->definitionOf(who.leaf.definition))
+            for (const TextToken &token : tokenize(spellingOf(definition->range)))
+              if (token.text == lastWordOf(labels.text(part.written)))
+                lines.insert(int(std::count(loaded->text().begin(), token.text.begin(), '\n') + 1));
+    result.lines[action].assign(lines.begin(), lines.end());
+  }
+
+  /// The least deterministic system with some runs is unique, and so is the numbering of its states.
+  std::string digestOfRuns(const Lts &visible) const {
+    std::string text;
+    raw_string_ostream os(text);
+    writeAut(cantFail(minimized(visible, Equivalence::Trace, Budget())), os);
+    return toHex(SHA256::hash(arrayRefFromStringRef(text)));
+  }
+
+  void judge() {
+    Lowering &lowering = unwatched.emplace(exercise.unwatched(loaded->lowering(), exercise.systems.front()));
+    versions = exercise.lowerSystems(lowering, exercise.systems.front());
+    std::vector<Participant> participants;
+    for (auto [system, version] : zip(exercise.systems, versions))
+      if (version) {
+        std::vector<Participant> own = participantsOf(system.own, lowering);
+        refuseHiding(system, version->network.visibleAlphabet(), own);
+        append_range(participants, own);
+      }
+    if (diagnostics().hasErrors())
+      return;
+    Mark behavior = exercise.compareAll(versions, lowering);
+    if (versions.empty() || (behavior.verdict == "unknown" && exercise.needsSameBehavior())) {
+      result.status = "undecided";
+      result.reason = lowering.describeLimit();
+      return;
+    }
+    result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
+    result.marks.push_back(behavior);
+    bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
+    result.status = passes ? "passed" : "failed";
+    if (!result.marks.back().holds())
+      for (std::optional<SystemVersion> &version : versions)
+        result.likeness += !version                                ? "missing"
+                           : version->compose(FewStates, lowering) ? digestOfRuns(*version->visible)
+                                                                   : result.text;
+    for (auto [criterion, mark] : zip(exercise.criteria, result.marks)) {
+      result.points += mark.holds() ? criterion.points : 0;
+      result.likeness += mark.verdict;
+      if (level < HintLevel::Run || (&mark == &result.marks.back() && !exercise.needsSameBehavior()))
+        mark = {mark.verdict};
+      for (const std::string &action : concat<std::string>(mark.trace, mark.cycle))
+        if (!result.lines.contains(action))
+          findLines(action, participants);
+    }
+  }
+
+  void addHints() {
+    Lowering &lowering = *unwatched;
+    // Where the behavior has to be the same and is not, only a system that differs is worth editing.
+    bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
+    for (auto [system, version] : zip(exercise.systems, versions))
+      if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
+          system.reference.compose(UINT64_MAX, lowering))
+        mended = findHints(exercise, system, *loaded, file.path);
+    if (!mended || level < HintLevel::Place)
+      return;
+    for (const GradeHint &hint : mended->hints)
+      result.hints.push_back({hint.line, level == HintLevel::Edit ? hint.edit : ""});
+    // What was blanked or added for grading is no part of the diff.
+    auto own = [&](StringRef text) { return text.drop_back(reading.renamings.size()); };
+    if (level == HintLevel::Edit)
+      result.diff = diffOfFiles(FileChange{file.path, result.text,
+                                           applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
+  }
+
+  /// The mean over the systems. One that is too large to compose is no stub, and a small one is far from a large one.
+  double closeness() {
+    double sum = 0;
+    for (auto [system, version] : zip(exercise.systems, versions))
+      if (version && !version->compose(FewStates, *unwatched))
+        sum += 1;
+      else if (SystemVersion reference = system.reference; version && reference.compose(ManyStates, *unwatched))
+        sum += closenessOf(*version->visible, *reference.visible);
+    return sum / double(versions.size());
+  }
+
+  /// Each edit costs a fifth, and a large one counts twice. What two edits do not mend earns less than that.
+  void giveCredit(unsigned slips) {
+    constexpr double OneEdit = 0.8, TwoEdits = 0.6;
+    double most = 0;
+    for (const Criterion &criterion : exercise.criteria)
+      most += criterion.points;
+    unsigned edits = slips + (result.status == "passed" ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
+    if (edits <= 2) {
+      result.points = most * (edits == 1 ? OneEdit : TwoEdits);
+      result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit mends it"
+                                             : "partial credit: two small edits or a larger one mend it");
+    } else {
+      double share = closeness();
+      result.points = TwoEdits * share * (result.points + most) / 2;
+      result.remarks.push_back(formatv("partial credit: its closeness to the solution is {0:F0}%", 100 * share));
+    }
+    result.points = std::round(100 * result.points) / 100;
+  }
+
+  Exercise &exercise;
+  const HandedFile &file;
+  HintLevel level;
+  Budget limits;
+  Reading reading;
+  std::unique_ptr<LoadedModel> loaded;
+  std::vector<std::string> refused;
+  std::set<std::string> leftOut;
+  StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.
+  std::optional<Lowering> unwatched;
+  SystemVersions versions;
+  std::optional<MendedText> mended;
+};
+
+} // namespace
+
+/// A lenient reading never costs points, except with partial credit, where it is nearer to the solution.
+static Submission markText(Exercise &exercise, const HandedFile &file, const std::string &text, unsigned slips,
+                           HintLevel level, const Budget &budget) {
+  auto mark = [&](const Reading &reading) {
+    auto marking = std::make_unique<Marking>(exercise, file, level, budget);
+    marking->run(text, reading);
+    return marking;
+  };
+  std::unique_ptr<Marking> best = mark({text});
+  bool gaveUp = false;
+  if (exercise.modes.lenient && best->result.status != "passed") {
+    Marking scratch(exercise, file, level, budget);
+    auto load = [&](const Reading &reading) -> LoadedModel & { return scratch.compile(reading); };
+    for (auto [rank, reading] : enumerate(lenientReadings(exercise, text, load, gaveUp))) {
+      if (best->result.status == "passed" || reading.assumed.empty())
+        continue;
+      std::unique_ptr<Marking> next = mark(reading);
+      bool isBetter = next->result.status == "error"
+                          ? best->result.status == "error" && reading.renamings.empty()
+                          : next->result.points >= best->result.points || exercise.modes.partialCredit;
+      if (next->result.status == "passed" || (rank == 0 && isBetter))
+        best = std::move(next);
+    }
+  }
+  if (gaveUp && best->result.status != "passed")
+    best->result.remarks.emplace_back(
+        "the search for other names of its actions gave up, so it may be right under some");
+  return best->finish(level >= HintLevel::Place, slips);
+}
+
+/// A text with errors stays one, but earns what it would with the best correction of one word or sign.
+static void creditSlip(Submission &result, Exercise &exercise, const HandedFile &file, HintLevel level,
+                       const Budget &budget) {
+  auto first = std::ranges::find(result.diagnostics, "error", &PlacedDiagnostic::severity);
+  if (first == result.diagnostics.end() || first->file != file.path)
+    return;
+  for (const std::string &text : textsWithoutSlip(result.text, *first))
+    if (Marking(exercise, file, level, budget).compile({text}).isGood())
+      if (Submission next = markText(exercise, file, text, 1, level, budget); next.points > result.points)
+        std::tie(result.points, result.remarks) = std::tie(next.points, next.remarks);
+}
+
+Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level, const Budget &budget) {
+  auto saved = std::ranges::find(file.own, file.path, &SavedFile::path);
+  Expected<std::string> text = saved == file.own.end()  ? readSavedText(file.path)
+                               : saved->problem.empty() ? Expected<std::string>(saved->text)
+                                                        : problem(saved->problem);
+  Submission result;
+  if (!text)
+    result.diagnostics.push_back({"error", toString(text.takeError())});
+  else if (StringRef(*text).trim().empty())
+    result.diagnostics.push_back({"error", "the file is empty"});
+  else
+    result = markText(exercise, file, *text, 0, level, budget);
+  if (exercise.modes.partialCredit && result.status == "error")
+    creditSlip(result, exercise, file, level, budget);
+  for (const PlacedDiagnostic &diagnostic : result.diagnostics)
+    if (diagnostic.severity == "error" && result.likeness.empty())
+      result.likeness = diagnostic.message;
+  result.likeness += std::to_string(result.points);
+  return result;
+}
+
+} // namespace tenon

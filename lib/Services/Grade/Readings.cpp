@@ -1,0 +1,224 @@
+//===- Readings.cpp - What a student may have meant -----------------------===//
+
+#include "Readings.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void blankOut(std::string &text, size_t offset, size_t size) {
+  for (char &c : MutableArrayRef(text.data() + offset, size))
+    c = c == '\n' ? c : ' ';
+}
+
+/// The definition around a place, or else the text between two definitions, and the name that it defines.
+static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast::SourceFile &file, StringRef text) {
+  const char *begin = text.begin(), *end = text.end();
+  for (const ast::Definition *definition : file.definitions) {
+    StringRef own = spellingOf(definition->range);
+    if (own.begin() <= place && place <= own.end())
+      return {own, definition->name.name};
+    begin = own.end() < place ? std::max(begin, own.end()) : begin;
+    end = own.begin() > place ? std::min(end, own.begin()) : end;
+  }
+  StringRef gap(begin, end - begin);
+  std::vector<TextToken> tokens = tokenize(gap);
+  for (auto [name, next] : zip(tokens, drop_begin(tokens, !tokens.empty())))
+    if (name.kind == TextToken::Kind::UpperName && (next.text == "=" || next.text == "("))
+      return {gap, name.text};
+  return {gap, ""};
+}
+
+/// Blanks what has errors in the file itself, and adds its names to `broken`.
+static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
+  StringRef text = loaded.text();
+  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all()) {
+    // What is expected may be missed only in the next definition. A note then shows where it belongs.
+    bool isMissed =
+        StringRef(error.message).starts_with("expected") && !error.notes.empty() && error.notes.front().range.isValid();
+    const char *place = (isMissed ? error.notes.front().range : error.range).Start.getPointer();
+    if (error.severity != Severity::Error || place < text.begin() || place > text.end())
+      continue;
+    auto [piece, name] = pieceAround(place, loaded.frontend().files().back(), text);
+    size_t offset = piece.begin() - text.begin();
+    if (StringRef(reading.text).substr(offset, piece.size()).trim().empty())
+      continue;
+    blankOut(reading.text, offset, piece.size());
+    broken.insert(name);
+    reading.assumed.push_back(formatv("line {0} does not matter, although it has an error: {1}",
+                                      std::count(text.begin(), place, '\n') + 1, error.message));
+  }
+}
+
+/// The definitions that could be meant. A part or a specification may be right where the whole is wrong, so it is none
+/// of them, unless its name says so or the exercise asks for several systems.
+static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Exercise &exercise, LoadedModel &loaded) {
+  constexpr size_t MaxCandidates = 16;
+  const Model &model = loaded.theModel();
+  if (model.findDefinition(system.name))
+    return {system.name};
+  Mentions mentions(loaded);
+  StringSet<> means;
+  std::vector<StringRef> names;
+  for (const ast::Definition *definition : loaded.definitions()) {
+    StringRef name = definition->name.name;
+    if (loaded.definitionOf(name) != definition || isDeclaredProperty(name, model) != system.isProperty)
+      continue;
+    names.push_back(name);
+    // One process with a priority is the usual test of that process.
+    const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
+    if (exercise.systems.size() == 1 &&
+        !(composite && composite->priority && spellingOf(definition->range).count("||") == 1))
+      for (StringSet<> parts = mentions.partsOf(name); StringRef part : parts.keys())
+        if (part != name)
+          means.insert(part);
+  }
+  for (const Goal &goal : model.goals)
+    if (!system.isProperty)
+      means.insert(sidesOf(goal).second);
+  auto isAlike = [&](StringRef name) { return name.equals_insensitive(system.name); };
+  erase_if(names, [&](StringRef name) {
+    return !isAlike(name) &&
+           (means.contains(name) || std::ranges::count(exercise.systems, name, &GradedSystem::name) > 0);
+  });
+  std::stable_partition(names.begin(), names.end(), isAlike);
+  names.resize(std::min(names.size(), MaxCandidates));
+  return names;
+}
+
+using NamedRenaming = std::pair<StringRef, Renaming>;
+
+/// The best comes first.
+static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRef<StringRef> names,
+                                             const Exercise &exercise, LoadedModel &loaded, bool &gaveUp) {
+  std::vector<NamedRenaming> all;
+  for (StringRef name : names) {
+    Lowering lowering = exercise.unwatched(loaded.lowering(), system);
+    std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
+    lowering.theDiagnostics().takeSince(0);
+    std::vector<Renaming> found;
+    if (version)
+      found = findRenamings(exercise, system, version->network, gaveUp);
+    // Without a search, the names of the actions have to be right. Grading tells whether they are.
+    if (found.empty())
+      found.push_back({.fits = version.has_value()});
+    for (Renaming &renaming : found)
+      all.emplace_back(name, std::move(renaming));
+  }
+  std::ranges::stable_sort(all, std::greater(),
+                           [](const NamedRenaming &one) { return std::pair(one.second.fits, one.second.closeness); });
+  return all;
+}
+
+/// A label or a pattern as a model writes it.
+static std::string sourceOf(StringRef label) {
+  std::string text;
+  for (StringRef part : split(label, "."))
+    text += part == "#" ? "[i]" : isIndex(part) ? "[" + part.str() + "]" : (text.empty() ? "" : ".") + part.str();
+  return text;
+}
+
+static void assume(const GradedSystem &system, const NamedRenaming &meaning, const Model &model, Reading &reading) {
+  const auto &[name, renaming] = meaning;
+  reading.names.emplace_back(name, name);
+  if (name != system.name)
+    reading.assumed.push_back(formatv("{0} stands for {1}", name, system.name));
+  for (const auto &[from, to] : renaming.patterns)
+    reading.assumed.push_back(sourceOf(from) + " stands for " + sourceOf(to));
+  if (renaming.patterns.empty())
+    return;
+  std::set<std::string> pairs;
+  for (std::pair<StringRef, StringRef> pair : renaming.labels) {
+    auto &[from, to] = pair;
+    // A channel is renamed as a whole. Elsewhere each label is named, so that it does not follow a shorter one.
+    bool hasData = model.findSystem(name) != nullptr;
+    while (hasData && from.contains('.') && to.contains('.') && from.rsplit('.').second == to.rsplit('.').second)
+      pair = {from.rsplit('.').first, to.rsplit('.').first};
+    if (!hasData || from != to)
+      pairs.insert(sourceOf(to) + "/" + sourceOf(from));
+  }
+  reading.names.back().second = system.name + "_renamed";
+  reading.renamings += formatv("\n||{0} = ({1})/{{{2}}.", reading.names.back().second, name, join(pairs, ", "));
+}
+
+std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string &text,
+                                     function_ref<LoadedModel &(const Reading &)> load, bool &gaveUp) {
+  constexpr size_t MaxRounds = 20, MaxReadings = 24;
+  Reading plain{text};
+  StringSet<> broken;
+  LoadedModel *loaded = &load(plain);
+  for (size_t round = 0; !loaded->isGood(); ++round, loaded = &load(plain)) {
+    size_t before = plain.assumed.size();
+    passOverErrors(*loaded, plain, broken);
+    if (round == MaxRounds || plain.assumed.size() == before)
+      return {};
+  }
+  Mentions mentions(*loaded);
+  auto isBroken = [&](StringRef name) { return broken.contains(name); };
+  std::vector<std::vector<NamedRenaming>> meanings;
+  for (const GradedSystem &system : exercise.systems) {
+    if (any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
+      return {};
+    std::vector<StringRef> names = candidatesFor(system, exercise, *loaded);
+    // Of two definitions with one name, it is not known which the system means.
+    erase_if(names, [&](StringRef name) {
+      StringSet<> parts = mentions.partsOf(name);
+      return any_of(parts.keys(), isBroken) ||
+             any_of(meanings, [&](const auto &earlier) { return !earlier.empty() && earlier.front().first == name; });
+    });
+    std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
+    // The system may be what has the errors, or be missing. Then a definition that is mostly different is not taken for
+    // it.
+    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.fits &&
+        own.front().second.closeness < 0.5 && (!broken.empty() || meanings.size() > 1))
+      own.clear();
+    if (own.empty() && (meanings.size() == 1 || loaded->theModel().findDefinition(system.name)))
+      return {};
+  }
+  std::vector<Reading> readings;
+  for (size_t rank = 0; rank < MaxReadings; ++rank) {
+    Reading reading = plain;
+    bool isNew = false;
+    for (auto [system, own] : zip(exercise.systems, meanings)) {
+      bool mayPass = rank < own.size() && (own[rank].second.fits || !exercise.needsSameBehavior());
+      isNew |= mayPass;
+      assume(system, own.empty() ? NamedRenaming(system.name, {}) : own[mayPass ? rank : 0], loaded->theModel(),
+             reading);
+    }
+    if (rank == 0 || isNew)
+      readings.push_back(std::move(reading));
+  }
+  return readings;
+}
+
+std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic &error) {
+  size_t line = 0;
+  for (size_t number = 1; number < error.begin.line; ++number)
+    line = text.find('\n', line) + 1;
+  std::vector<TextToken> tokens = tokenize(text);
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  auto offsetOf = [&](const TextToken &token) { return size_t(token.text.begin() - text.begin()); };
+  size_t at =
+      partition_point(tokens, [&](const TextToken &token) { return offsetOf(token) + 1 < line + error.begin.column; }) -
+      tokens.begin();
+  std::vector<std::string> texts;
+  StringRef meant = StringRef(error.message).split("did you mean '").second.split('\'').first;
+  if (at < tokens.size() && !meant.empty())
+    texts.push_back(applyEdits(text, {{offsetOf(tokens[at]), tokens[at].text.size(), meant.str()}}));
+  for (size_t i = at - std::min<size_t>(at, 2); i < std::min(at + 1, tokens.size()); ++i)
+    for (StringRef sign : {"", ".", ",", "(", ")", "[", "]", "{", "}", "->", "|", "||", "=", "==", ";", ":", ".."}) {
+      size_t begin = offsetOf(tokens[i]), size = tokens[i].text.size();
+      texts.push_back(applyEdits(text, {{begin, size, sign.str() + " "}}));
+      if (!sign.empty())
+        texts.push_back(applyEdits(text, {{begin + size, 0, sign.str() + " "}}));
+    }
+  return texts;
+}
+
+} // namespace tenon

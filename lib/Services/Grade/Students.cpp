@@ -1,0 +1,181 @@
+//===- Students.cpp - One model of each student ---------------------------===//
+
+#include "ClassLayout.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Services/Report/Report.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// An archive that can be read becomes a folder with its files.
+static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<SavedFile> &files) {
+  sys::fs::file_status status;
+  SavedFile file{path, sys::fs::status(path, status) ? 0 : sys::toTimeT(status.getLastModificationTime())};
+  if (isArchiveName(path) && is_regular_file(status))
+    file.problem = toString(readArchive(path, isNamed, files));
+  else if (!is_directory(status) && (isModelName(path) || path.ends_with(".aut")))
+    file.problem = toString(readSavedText(path).moveInto(file.text));
+  file.isFolder = is_directory(status) || (isArchiveName(path) && file.problem.empty());
+  return file;
+}
+
+/// Whether a text, which may have errors, has the head of a definition with this name. The time is linear.
+static bool seemsToDefine(StringRef text, StringRef name) {
+  std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  auto is = [&](size_t i, StringRef word) { return i < tokens.size() && tokens[i].text == word; };
+  for (size_t i = 0; i < tokens.size(); ++i)
+    if (is(i, name) && (is(i + 1, "=") || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
+      return true;
+  return false;
+}
+
+static void recognizeModel(SavedFile &file, StringRef system) {
+  StringRef text = file.text;
+  file.definesSystem = seemsToDefine(text, system);
+  file.isModel = !file.isFolder && (file.definesSystem || isSourceName(file.path) ||
+                                    (!file.path.ends_with(".aut") && text.contains('=') && text.contains("->")));
+}
+
+/// Of litter only its folder stays, which may be all that a student has handed in. macOS keeps the attributes of `x` in
+/// a binary file `._x`, but a student's name can begin in that way, too.
+static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
+  std::set<std::string> paths;
+  for (const SavedFile &file : files)
+    paths.insert(file.path);
+  for (SavedFile &file : files) {
+    StringRef name = sys::path::filename(file.path), folder = StringRef(file.path).drop_back(name.size());
+    bool hasAttributes =
+        !file.isFolder && name.consume_front("._") && (!file.problem.empty() || paths.contains((folder + name).str()));
+    if (!file.isLitter && !hasAttributes)
+      continue;
+    book.skip(file.path, LitterReason);
+    file = {.path = folder.rtrim('/').str(), .isFolder = true};
+  }
+  erase_if(files, [](const SavedFile &file) { return file.path.empty(); });
+}
+
+/// Adds the files of a student's shares to the work. Hidden ones count only if no other file is a model.
+static void collectFiles(ArrayRef<StudentShare> shares, HandedFile &work, Gradebook &book) {
+  std::vector<SavedFile> hidden;
+  for (const StudentShare &share : shares)
+    for (SavedFile file : share.files) {
+      const FileOwner &owner = share.owner;
+      if (file.isFolder)
+        continue;
+      file.name =
+          share.place == file.path && !owner.ownName.empty() ? owner.ownName : sys::path::filename(file.path).str();
+      file.upload = owner.upload;
+      bool isHidden = StringRef(file.path).drop_front(share.place.size()).contains("/.");
+      (isHidden ? hidden : work.own).push_back(std::move(file));
+    }
+  auto isModel = std::mem_fn(&SavedFile::isModel);
+  if (none_of(work.own, isModel) && any_of(hidden, isModel))
+    append_range(work.own, hidden);
+  else
+    for (const SavedFile &file : hidden)
+      book.skip(file.path, "it is hidden", file.isModel && any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral)));
+}
+
+/// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
+/// there is no model.
+static const SavedFile *chooseModel(HandedFile &work) {
+  std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
+    return std::tuple(one.upload, one.time, sys::path::stem(one.name), StringRef(one.path));
+  });
+  const SavedFile *chosen = nullptr;
+  std::optional<std::tuple<bool, bool, bool>> best;
+  StringSet<> names;
+  size_t models = 0;
+  for (const SavedFile &file : work.own) {
+    bool isReplaced = !names.insert(file.name).second && file.upload && file.path.ends_with(file.name);
+    if (!file.problem.empty())
+      work.remarks.push_back(file.name + " was not read: " + file.problem);
+    if (!file.isModel || isReplaced)
+      continue;
+    bool isWhole = none_of(work.own, [&](const SavedFile &one) { return one.includes(file.name); });
+    models += size_t(isWhole);
+    if (std::tuple rank(file.definesSystem, file.definesSystem || isWhole, isSourceName(file.path)); rank > best) {
+      best = rank;
+      chosen = &file;
+    }
+  }
+  if (models > 1)
+    work.remarks.push_back("it is one of " + countOf(models, "model") + " that this student has handed in");
+  return chosen;
+}
+
+/// Chooses the file that is graded for a student, and notes all others in the book.
+static HandedFile workOf(ArrayRef<StudentShare> shares, Gradebook &book) {
+  const StudentShare &last = shares.back();
+  HandedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
+  collectFiles(shares, work, book);
+  const SavedFile *chosen = chooseModel(work);
+  bool mayBeSeveral = any_of(shares, std::mem_fn(&StudentShare::mayBeOfSeveral));
+  for (const SavedFile &file : work.own) {
+    if (&file == chosen)
+      continue;
+    if (!file.problem.empty())
+      book.skip(file.path, file.problem, mayBeSubmission(file));
+    else if (!file.isModel)
+      book.skip(file.path, "it is no model");
+    else if (mayBeSeveral && !chosen->includes(file.name))
+      book.skip(file.path, "'" + last.place + "' is taken for one student, but may hold the work of several",
+                /*mayBeSubmission=*/true);
+    else
+      book.skip(file.path, "another file of this student is graded");
+  }
+  if (chosen) {
+    work.path = chosen->path;
+  } else {
+    std::string names = join(map_range(work.own, std::mem_fn(&SavedFile::name)), ", ");
+    work.own = {{.path = work.path, .problem = "no model was handed in" + (names.empty() ? "" : ", only " + names)}};
+  }
+  return work;
+}
+
+/// A link in a student's folder cannot stand for another student, so it matters only if its name is that of a model.
+static void excuseLinks(ArrayRef<StudentShare> shares, Gradebook &book) {
+  for (auto &[path, skipped] : book.skipped)
+    if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))
+      skipped.mayBeSubmission =
+          none_of(shares, [&link = path](const StudentShare &share) { return isWithin(link, share.place); });
+}
+
+Expected<std::vector<HandedFile>> findStudents(ArrayRef<HandedFile> listed, ArrayRef<std::string> paths,
+                                               Gradebook &book) {
+  std::vector<SavedFile> files;
+  for (const HandedFile &file : listed)
+    files.push_back(savedFileAt(file.path, is_contained(paths, file.path), files));
+  if (listed.size() == 1 && !files.back().problem.empty())
+    return problem("cannot read '" + files.back().path + "': " + files.back().problem);
+  passOverLitter(files, book);
+  for (SavedFile &file : files)
+    recognizeModel(file, book.system);
+  std::vector<StudentShare> shares = divideClass(files, book);
+  excuseLinks(shares, book);
+  std::map<std::pair<std::string, FileOwner::Source>, std::vector<StudentShare>> students;
+  for (const StudentShare &share : shares)
+    if (share.owner.isFeedback)
+      book.skip(share.place, "it is a teacher's feedback");
+    else
+      students[{share.owner.key, share.owner.source}].push_back(share);
+  std::vector<HandedFile> found;
+  for (const std::vector<StudentShare> &own : make_second_range(students))
+    found.push_back(workOf(own, book));
+  if (found.empty())
+    return problem("there are no submissions: no file or folder belongs to a student");
+  std::ranges::stable_sort(found, {}, &HandedFile::student);
+  return found;
+}
+
+} // namespace tenon

@@ -1,0 +1,211 @@
+//===- SystemVersion.cpp - One model's version of a graded system ---------===//
+
+#include "SystemVersion.h"
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/Lts/Relations.h"
+#include "tenon/Core/Search/Compositional.h"
+#include "tenon/Lower/Participants.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, const Budget &budget,
+                  ArrayRef<Lts> properties, uint64_t maxStates) {
+  size_t own = network.components.size();
+  DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
+  for (LabelId rule : network.rules().labels())
+    rules[network.visible(rule)].push_back(rule);
+  auto overRules = [&](LabelId label, SmallVectorImpl<LabelId> &images) { images = rules[label]; };
+  for (const Lts &property : properties)
+    network.components.push_back({"", std::make_shared<const Lts>(mapLabels(property, overRules))});
+  if (!isDeadlock && none_of(network.components, [](const Component &part) { return part.lts->hasError(); }))
+    return {"holds"};
+  Task task{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = &network, .maxStates = maxStates};
+  auto search = std::get<SafetySearch>(decide(task, engines, budget).found);
+  const std::optional<SafetySearch::Finding> &finding = isDeadlock ? search.deadlock : search.error;
+  if (!finding)
+    return {search.limit == Budget::Limit::None ? "holds" : "unknown"};
+  Mark mark{"violated", {}, {}, isDeadlock ? "then it is stuck" : finding->culprit < own ? "then it is in ERROR" : ""};
+  for (const Step &step : finding->trace.steps)
+    if (step.label != LabelTable::Tau)
+      mark.trace.push_back(network.table->text(step.label).str());
+  return mark;
+}
+
+/// The property that none of the chosen labels happens.
+static Lts forbidding(const Alphabet &labels, function_ref<bool(LabelId)> isChosen) {
+  LtsBuilder builder(labels.table());
+  builder.addState();
+  for (LabelId label : labels.labels())
+    if (isChosen(label))
+      builder.add(Lts::initial(), label, ErrorState);
+  return builder.build("");
+}
+
+static ModifierSet modifiersOf(StringRef name, const Model &model) {
+  const CompositeModel *composite = model.findComposite(name);
+  return composite ? composite->modifiers : ModifierSet();
+}
+
+bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering, const LabelMatcher &actions) {
+  auto matches = [&](LabelId label) { return actions.matches(label); };
+  if (!modifiersOf(system, lowering.theModel()).property) {
+    std::optional<Network> network = lowering.networkNamed(system);
+    if (!network)
+      return false;
+    Mark run =
+        runToFailure(engines, *network, false, lowering.theBudget(), forbidding(network->visibleAlphabet(), matches));
+    if (run.reason.empty() && run.verdict != "unknown")
+      return !run.holds();
+  }
+  LtsRef whole = lowering.ltsNamed(system);
+  return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false), matches);
+}
+
+/// Returns null if the product has more states, or at a limit of the lowering's budget, which the lowering then tells.
+static LtsRef productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
+  Budget bounded;
+  bounded.inherit(lowering.theBudget());
+  bounded.setMaxStates(maxStates);
+  bool isBounded = maxStates < lowering.theBudget().stateLimit();
+  Expected<Lts> whole = compose(network, isBounded ? bounded : lowering.theBudget());
+  if (whole)
+    return std::make_shared<const Lts>(std::move(*whole));
+  if (!isBounded || bounded.exceeded() != Budget::Limit::None)
+    return lowering.outOfBudget(whole.takeError());
+  consumeError(whole.takeError());
+  return nullptr;
+}
+
+/// Returns null if project() gives up or would lose something. `tellsEnd` asks it to keep END and idle states apart.
+static LtsRef projectionOf(const Network &network, const Alphabet &shown, bool tellsEnd, const Budget &budget) {
+  RestRule rule = network.restRule();
+  if (network.priority || (rule.isPossible() && !rule.covers().empty()) ||
+      (tellsEnd && rule.canEnd() && rule.hasIdle()))
+    return nullptr;
+  ProjectedNetwork small = project(network, shown.labels(), ManyStates / 2, budget);
+  if (small.limit != Budget::Limit::None)
+    return nullptr;
+  auto byName = [&](LabelId own, SmallVectorImpl<LabelId> &images) { images.push_back(network.visible(own)); };
+  return std::make_shared<const Lts>(reachable(mapLabels(*small.network.components[0].lts, byName, shown.labels())));
+}
+
+std::optional<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRef name, Lowering &lowering) {
+  const Budget &budget = lowering.theBudget();
+  ModifierSet modifiers = modifiersOf(name, lowering.theModel());
+  std::optional<Network> network =
+      modifiers.property || modifiers.deterministic ? Network() : lowering.networkNamed(name);
+  if (!network)
+    return std::nullopt;
+  bool hasParts = network->components.size() > 1;
+  LtsRef whole = hasParts ? productOf(*network, FewStates, lowering) : nullptr;
+  if (hasParts && !whole && modifiers.minimal)
+    if (LtsRef small = projectionOf(*network, network->visibleAlphabet(), true, budget); small && !small->hasError())
+      whole = small;
+  if (whole && modifiers.minimal)
+    whole = std::make_shared<const Lts>(cantFail(minimized(*whole, Equivalence::Weak, Budget())));
+  if (lowering.limit() != Budget::Limit::None ||
+      (!whole && (!hasParts || modifiers.minimal) && !(whole = lowering.ltsNamed(name))))
+    return std::nullopt;
+  SystemVersion version{whole ? networkOfOne(whole) : *network, {}, {}, {}};
+  version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
+  if (version.error.verdict != "unknown")
+    return version;
+  lowering.setLimit(budget.causeOfFailure());
+  return std::nullopt;
+}
+
+bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
+  if (visible)
+    return true;
+  if (LtsRef whole =
+          network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering))
+    visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, shown.labels()), true}));
+  return visible != nullptr;
+}
+
+/// Whether a component is deterministic, and takes part in all steps with its labels, which all count.
+/// The runs of the whole are then runs of the component, as far as it sees them.
+static bool isOpen(const Component &part, const Network &network, const Alphabet &shown) {
+  return part.lts->isDeterministic() && all_of(part.lts->alphabet().labels(), [&](LabelId rule) {
+           return shown.contains(rule) && network.visible(rule) == rule &&
+                  !is_contained(make_second_range(network.seenAs), rule);
+         });
+}
+
+/// Whether the runs of a system are all that its components allow.
+static bool isOpen(const SystemVersion &version) {
+  return !version.network.priority && all_of(version.network.components, [&](const Component &part) {
+    return isOpen(part, version.network, version.shown);
+  });
+}
+
+void SystemVersion::minimize(bool isWeak, const Budget &budget) {
+  if (!visible && !isOpen(*this))
+    visible = projectionOf(network, shown, isWeak, budget);
+}
+
+static bool isSamePart(const Component &left, const Component &right) {
+  auto members = [](const RestProfile &p) {
+    return std::tie(p.hasEnd, p.hasIdle, p.needsMark, p.labels, p.awaited, p.inner, p.serves);
+  };
+  return left.lts->alphabet() == right.lts->alphabet() &&
+         (left.rest && right.rest ? members(*left.rest) == members(*right.rest) : left.rest == right.rest) &&
+         cantFail(compareLts(*left.lts, *right.lts, Equivalence::Strong, Budget())).equivalent;
+}
+
+bool haveSameParts(const Network &left, const Network &right) {
+  auto isSame = [&](LabelId rule) {
+    return left.visible(rule) == right.visible(rule) && left.isLow(rule) == right.isLow(rule);
+  };
+  return std::ranges::is_permutation(left.components, right.components, isSamePart) && isSame(LabelTable::Tau) &&
+         all_of(left.rules().labels(), isSame);
+}
+
+/// Looks for a run of one system that the other, which cannot reach ERROR, is known to lack. The open components of
+/// the other serve as properties, except those that both have.
+static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
+                      StringRef reason, const Budget &budget) {
+  std::vector<Lts> properties{forbidding(one.shown, [&](LabelId label) { return !other.shown.contains(label); })};
+  if (other.visible)
+    properties.push_back(completedProperty(cantFail(determinized(*other.visible, Budget()))));
+  else
+    for (const Component &part : other.network.components)
+      if (isOpen(part, other.network, other.shown) && none_of(one.network.components, [&](const Component &own) {
+            return isSamePart(own, part) && isOpen(own, one.network, one.shown);
+          }))
+        properties.push_back(completedProperty(*part.lts));
+  Mark run = runToFailure(engines, one.network, /*isDeadlock=*/false, budget, properties, ManyStates);
+  if (run.reason.empty())
+    run.reason = reason;
+  return run;
+}
+
+Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
+                  const Budget &budget) {
+  if (!reference.error.holds())
+    return {"unknown"};
+  Mark more = runBeyond(engines, own, reference, IsTooMuch, budget);
+  Mark less = own.error.holds() ? runBeyond(engines, reference, own, IsTooLittle, budget) : more;
+  auto stuck = [&](const SystemVersion &one) {
+    return runToFailure(engines, one.network, true, budget, {}, ManyStates);
+  };
+  auto isViolated = [](const Mark &mark) { return mark.verdict == "violated"; };
+  erase_if(more.trace, [&](StringRef action) { return !own.shown.find(action); });
+  erase_if(less.trace, [&](StringRef action) { return !reference.shown.find(action); });
+  auto order = [&](const Mark &mark) { return std::tuple(!isViolated(mark), mark.trace.size(), mark.trace); };
+  if (const Mark &first = std::ranges::min(more, less, {}, order); isViolated(first))
+    return first;
+  Mark deadlock = stuck(own), wanted = deadlock.holds() ? deadlock : stuck(reference);
+  erase_if(deadlock.trace, [&](StringRef action) { return !own.shown.find(action); });
+  if (isViolated(deadlock) && wanted.holds())
+    return deadlock;
+  // Deterministic systems with the same runs are bisimilar, but for where they may rest.
+  bool mayRest = own.network.restRule().isPossible() || reference.network.restRule().isPossible();
+  bool isSame = more.holds() && less.holds() && (deadlock.holds() || isViolated(wanted));
+  return {isSame && isOpen(own) && isOpen(reference) && !(isWeak && mayRest) ? "holds" : "unknown"};
+}
+
+} // namespace tenon

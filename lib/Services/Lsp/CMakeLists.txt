@@ -1,0 +1,2 @@
+tenon_add_library(Lsp OPTIMIZE g
+                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CRepair Report Workspace View)

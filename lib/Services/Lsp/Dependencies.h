@@ -1,0 +1,35 @@
+//===- Dependencies.h - The files that a text needs -----------------------===//
+
+#ifndef TENON_LIB_SERVICES_LSP_DEPENDENCIES_H
+#define TENON_LIB_SERVICES_LSP_DEPENDENCIES_H
+
+#include "tenon/Support/Host/Files.h"
+
+#include "llvm/ADT/StringRef.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace tenon::lsp {
+
+/// Remembers the files that a text includes or imports, also the missing ones, to notice when they change on disk.
+class Dependencies {
+public:
+  /// Call this before the file is read. The disk does not matter for a file whose text comes from the editor.
+  void add(llvm::StringRef path, bool isInEditor);
+  bool empty() const { return stamps.empty(); }
+  /// The file is given by its identityOfFile().
+  bool contains(const std::string &identity) const { return identities.contains(identity); }
+  /// Says whether a file was written, replaced, created or removed since it was added. It reads no contents.
+  bool haveChanged() const;
+
+private:
+  std::map<std::string, std::optional<FileStamp>> stamps;
+  std::set<std::string> identities;
+};
+
+} // namespace tenon::lsp
+
+#endif // TENON_LIB_SERVICES_LSP_DEPENDENCIES_H

@@ -1,0 +1,363 @@
+//===- Goals.cpp - Checks and repairs -------------------------------------===//
+
+#include "FileNames.h"
+#include "Tasks.h"
+
+#include "tenon/C/Repair/RepairReport.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Services/Report/MutationOutput.h"
+#include "tenon/Services/Report/Report.h"
+#include "tenon/Services/View/ModelPage.h"
+#include "tenon/Services/Workspace/RepairTasks.h"
+#include "tenon/Support/Host/Worker.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+static void tell(json::Object message) {
+  Worker::report(formatv("{0}", json::Value(std::move(message))).str());
+}
+
+/// Gives a budget the limits of the server, and has it tell the editor of its progress a few times in a second.
+static void limit(Budget &budget, const ServerOptions &options) {
+  budget.onProgress = [watch = Stopwatch()](const SearchProgress &progress) mutable {
+    if (watch.seconds() < 0.25)
+      return;
+    watch = {};
+    std::string count = formatv("{0:N} state{1}", progress.states, progress.states == 1 ? "" : "s");
+    tell(json::Object{{"message", progress.text.empty() ? count : utf8(join(split(progress.text, '\n'), "; "))}});
+  };
+  budget.setTimeout(options.checkSeconds);
+  budget.setMaxMemory(options.maxMemory);
+  budget.setMaxStates(options.searchStates);
+}
+
+static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
+  std::string text;
+  raw_string_ostream os(text);
+  writeText(FileReport{snapshot.document.path, {result}}, {}, 0, os);
+  // The last line counts goals, and there is one.
+  text.resize(StringRef(text).rtrim('\n').rfind('\n') + 1);
+  return StringRef(text).rtrim('\n').str();
+}
+
+//===----------------------------------------------------------------------===//
+// Checks
+//===----------------------------------------------------------------------===//
+
+static std::string titleOf(const Answer &result) {
+  std::string title = (result.verdict == Verdict::Unknown ? "? " : result.asWanted() ? "✓ " : "✗ ");
+  title += result.word();
+  if (result.vacuous)
+    return title + (result.asWanted() ? ", as expected" : ": nothing was checked");
+  if (result.verdict == Verdict::Holds && result.expectation == Expectation::Vacuous)
+    return title + ", but expected: vacuous";
+  if (result.verdict == Verdict::Violated && result.expectation == Expectation::Violated)
+    title += ", as expected";
+  else if (result.verdict == Verdict::Holds && result.expectation == Expectation::Violated)
+    title += ", but expected: violated";
+  if (const std::optional<Run> &run = result.counterexample; run && run->trace.empty() && !run->cycle.empty())
+    title += " in a cycle of " + countOf(run->cycle.size(), "step");
+  else if (run)
+    title += " after " + countOf(run->trace.size(), "step");
+  return title;
+}
+
+namespace {
+
+/// Where a result is shown.
+struct GoalPlace {
+  std::optional<GoalNumber> goal;
+  SMRange range;
+};
+
+} // namespace
+
+static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange range) {
+  ArrayRef<const ast::Definition *> definitions = parsed.definitions();
+  const auto *found = partition_point(definitions, [&](const ast::Definition *definition) {
+    return std::less()(definition->range.Start.getPointer(), range.Start.getPointer());
+  });
+  if (found == definitions.end() || (*found)->range.Start != range.Start)
+    return std::nullopt;
+  return found - definitions.begin();
+}
+
+/// The definition of the system that a default check is about.
+static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
+  ArrayRef<const ast::Definition *> definitions = parsed.definitions();
+  for (bool wantsComposite : {true, false})
+    for (size_t i = 0; i < definitions.size(); ++i)
+      if (definitions[i]->name.name == result.system && isa<ast::CompositeDefinition>(definitions[i]) == wantsComposite)
+        return {i, definitions[i]->name.range};
+  // The composition of all processes has no definition, and is complete behind the last one.
+  return {std::nullopt, definitions.empty() ? SMRange() : definitions.back()->range};
+}
+
+static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {
+  std::string text = reportOf(snapshot, result), title = titleOf(result);
+  json::Object where = snapshot.locator.range(place.range);
+  json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
+                     {"range", json::Object(where)},
+                     {"kind", checkKindName(result.kind)},
+                     {"system", utf8(result.system)},
+                     {"property", utf8(result.property)},
+                     {"verdict", verdictName(result.verdict)},
+                     {"wanted", result.asWanted()},
+                     {"title", title},
+                     {"text", utf8(text)}};
+  if (result.counterexample) {
+    json::Array trace;
+    for (const Run::Step &step : result.counterexample->trace)
+      trace.push_back(utf8(step.shown()));
+    entry["trace"] = std::move(trace);
+  }
+  if (result.vacuous)
+    entry["vacuous"] = true;
+  bool isUnknown = result.verdict == Verdict::Unknown;
+  // The run to a target is what its goal asks for, so it is shown although nothing is wrong.
+  if (result.asWanted() && !(result.kind == CheckKind::Reachability && result.counterexample))
+    return entry;
+  json::Object diagnostic{{"range", std::move(where)},
+                          {"severity", isUnknown || result.asWanted() ? 3 : 1},
+                          {"source", "tenon check"},
+                          {"code", isUnknown           ? "unknown"
+                                   : result.asWanted() ? "run"
+                                                       : "verdict"},
+                          {"message", utf8(text)}};
+  if (place.goal)
+    diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*place.goal)}};
+  entry["diagnostic"] = std::move(diagnostic);
+  return entry;
+}
+
+static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget) {
+  CFrontend &frontend = *snapshot.parsed.program;
+  json::Array results;
+  if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
+    Answer result = checkBounded(*program, frontend.sourceManager(), seq::BoundedOptions(), budget);
+    std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main");
+    SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
+    results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
+  }
+  return json::Object{{"results", std::move(results)}};
+}
+
+static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers) {
+  ModelPageOptions options;
+  // The page is made after each edit, so it leaves out what takes long. The editor has a command for repairs.
+  options.maxDrawnStates = 30;
+  options.maxPartTransitions = 100'000;
+  options.withRepairs = false;
+  std::optional<Page> page = modelPage(workspace, snapshot.document.path, answers, options);
+  if (!page)
+    return nullptr;
+  std::string data;
+  raw_string_ostream os(data);
+  writeWithDiagnostics(page->data, placed(workspace.diagnostics()), os);
+  return data;
+}
+
+static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage,
+                               const Budget &budget) {
+  std::unique_ptr<Workspace> workspace = snapshot.open(budget);
+  if (!workspace)
+    return json::Object{{"results", json::Array()}};
+  json::Array results;
+  auto hear = [&](const tenon::Question &question, ArrayRef<Answer> answers) {
+    for (const Answer &answer : answers) {
+      SMRange range = question.range();
+      results.push_back(resultJson(snapshot, answer,
+                                   question.goal ? GoalPlace{definitionAt(snapshot.parsed, range), range}
+                                                 : placeOf(snapshot.parsed, answer)));
+      if (withPage)
+        tell(json::Object{{"result", results.back()}});
+    }
+  };
+  if (wanted && !workspace->model().goals.empty()) {
+    for (const Goal &goal : workspace->model().goals)
+      if (definitionAt(snapshot.parsed, goal.range) == wanted)
+        hear(workspace->question(goal), workspace->ask(workspace->question(goal)));
+    return json::Object{{"results", std::move(results)}};
+  }
+  std::vector<Answer> answers = workspace->check(wanted ? snapshot.parsed.definitions()[*wanted]->name.name : "", hear);
+  for (const Answer &controller : reverse(ArrayRef(answers).drop_back(results.size())))
+    results.insert(results.begin(), resultJson(snapshot, controller, placeOf(snapshot.parsed, controller)));
+  json::Object all{{"results", std::move(results)}};
+  if (withPage)
+    all["page"] = pageOf(snapshot, *workspace, answers);
+  return all;
+}
+
+json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage) {
+  Budget budget;
+  limit(budget, snapshot.options);
+  json::Object answer =
+      snapshot.parsed.isC() ? checkProgram(snapshot, budget) : checkModel(snapshot, wanted, withPage, budget);
+  if (withPage)
+    answer.try_emplace("page", nullptr);
+  answer["diagnostics"] = diagnosticsOf(snapshot);
+  return answer;
+}
+
+//===----------------------------------------------------------------------===//
+// Repairs
+//===----------------------------------------------------------------------===//
+
+/// As many as a person looks through.
+static constexpr size_t MaxFixes = 5, ShownAlternatives = 3;
+
+json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
+  json::Array edits;
+  for (const SourceEdit &edit : lineEdits(snapshot.parsed.text(), after))
+    edits.push_back(json::Object{{"range", snapshot.locator.range(edit.offset, edit.offset + edit.length)},
+                                 {"newText", utf8(edit.text)}});
+  return edits;
+}
+
+static json::Object failed(const Twine &message) {
+  return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
+}
+
+static json::Object fix(const Snapshot &snapshot, std::string title, const RepairReport::Alternative &repair) {
+  if (!repair.costs.empty())
+    title += " (but " + join(repair.costs, "; ") + ")";
+  auto texts = [](ArrayRef<std::string> all) {
+    return json::Array(map_range(all, [](StringRef one) { return utf8(one); }));
+  };
+  json::Object found{{"title", utf8(title)},
+                     {"edits", editsBetween(snapshot, repair.source)},
+                     {"diff", utf8(repair.diff)},
+                     {"changes", texts(repair.changes)},
+                     {"costs", texts(repair.costs)}};
+  if (!repair.difference.empty())
+    found["difference"] = utf8(repair.difference);
+  return found;
+}
+
+static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
+  StringRef title = !fixes.empty()                 ? "found, not yet applied"
+                    : verdict == Verdict::Holds    ? "✓ nothing to repair"
+                    : verdict == Verdict::Violated ? "✗ no repair"
+                                                   : "? no repair found";
+  return json::Object{{"title", title}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
+}
+
+static seq::MutationRepairOptions mutationOptions() {
+  seq::MutationRepairOptions options;
+  options.mutations.level = 2;
+  options.maxRepairs = MaxFixes;
+  return options;
+}
+
+static json::Object mutationAnswer(const Snapshot &snapshot, const MutationReport &report, StringRef what) {
+  std::string text;
+  raw_string_ostream os(text);
+  writeText(report, {}, os);
+  json::Array fixes;
+  for (auto [i, repair] : enumerate(report.repairs))
+    fixes.push_back(fix(snapshot,
+                        ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str(),
+                        {repair.source, repair.diff, {}, repair.costs}));
+  return repairAnswer(report.verdict, text, std::move(fixes));
+}
+
+static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget) {
+  CFrontend &frontend = *snapshot.parsed.program;
+  if (!frontend.analyze(/*isMath=*/false))
+    return failed("the program has errors");
+  std::vector<seq::SourceFile> files = {{snapshot.document.path, snapshot.parsed.text()}};
+  seq::MutationRepairOptions options = mutationOptions();
+  options.checkUndefined = true;
+  // An edit is offered for this document alone.
+  for (const seq::Function &function : frontend.program().functions)
+    if (!seq::lineOf(function.range.Start, files))
+      options.mutations.fixedFunctions.push_back(function.name);
+  seq::MutationRepairResult result = seq::repairByMutation(frontend.program(), options, budget);
+  return mutationAnswer(snapshot, reportOf(frontend.program(), result, files, options, budget), "the program");
+}
+
+/// Returns an included or imported file whose text is not that on disk, where a repair reads it. It is empty if there
+/// is none.
+static std::string unsavedFile(const ParsedText &parsed) {
+  const SourceMgr &sources = parsed.sources();
+  for (unsigned id = sources.getMainFileID() + 1; id <= sources.getNumBuffers(); ++id) {
+    const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
+    StringRef path = buffer.getBufferIdentifier();
+    if (path.starts_with("<"))
+      continue; // It is a part of the library, or a translation.
+    // Editors may send other line ends than they save.
+    auto linesOf = [](StringRef text) {
+      SmallVector<StringRef> lines;
+      text.consume_front("\xef\xbb\xbf");
+      SplitString(text, lines, "\r\n");
+      return lines;
+    };
+    if (std::optional<std::string> saved = savedText(path); !saved || linesOf(*saved) != linesOf(buffer.getBuffer()))
+      return path.str();
+  }
+  return "";
+}
+
+static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, const RepairTask &task) {
+  RepairSettings settings;
+  if (task.method == RepairMethod::Mutation) {
+    Expected<MutationReport> report = workspace.mutate(task, settings, mutationOptions());
+    return report ? mutationAnswer(snapshot, *report, report->component) : failed(toString(report.takeError()));
+  }
+  settings.alternatives = ShownAlternatives;
+  Expected<Answer> result = workspace.repair(task, settings);
+  if (!result)
+    return failed(toString(result.takeError()));
+  json::Array fixes;
+  const RepairReport &repair = *result->repair();
+  for (const RepairReport::Alternative &one : repair.alternatives)
+    fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")), one));
+  return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
+}
+
+/// Repairs the first of the violated default checks that has a repair. If a system is named, only its checks count.
+static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
+  Expected<std::vector<RepairTask>> tasks = repairTasks(workspace, {});
+  if (!tasks)
+    return failed(toString(tasks.takeError()));
+  std::optional<json::Object> first;
+  for (const RepairTask &task : *tasks) {
+    if (!system.empty() && task.question.system != system)
+      continue;
+    json::Object answer = repairModel(snapshot, workspace, task);
+    if (!answer.getArray("fixes")->empty())
+      return answer;
+    if (!first)
+      first = std::move(answer);
+  }
+  return first.value_or(repairAnswer(Verdict::Holds, "no default check of the file fails there", {}));
+}
+
+json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
+  Budget budget;
+  limit(budget, snapshot.options);
+  if (snapshot.parsed.isC())
+    return repairProgram(snapshot, budget);
+  std::unique_ptr<Workspace> workspace = snapshot.open(budget);
+  if (!workspace)
+    return failed("the model has errors");
+  if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
+    return failed("save " + path + " first, because a repair reads it from disk");
+  ArrayRef<Goal> goals = workspace->model().goals;
+  if (goals.empty())
+    return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
+  const Goal *goal =
+      find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });
+  if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
+    return failed("there is no goal there that a repair could be for");
+  return repairModel(snapshot, *workspace, RepairTask::of(*goal));
+}
+
+} // namespace tenon::lsp

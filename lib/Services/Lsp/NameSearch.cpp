@@ -1,0 +1,199 @@
+//===- NameSearch.cpp - A name in all files that share it -----------------===//
+
+#include "NameSearch.h"
+
+#include "FileNames.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+NameSearch::NameSearch(const Document &asked, size_t offset, const Surroundings &around)
+    : document(asked), surroundings(around) {
+  addRoot(document.path);
+  for (const Document *other : surroundings.documents)
+    if (other->isC == document.isC)
+      addRoot(other->path);
+  for (const std::string &folder : surroundings.folders)
+    addFolder(folder, /*withSubfolders=*/true);
+  // An editor that was started on one file has no folders.
+  addFolder(sys::path::parent_path(document.path), /*withSubfolders=*/false);
+  start(offset);
+  for (bool hasGrown = wanted != nullptr; hasGrown;) {
+    hasGrown = false;
+    for (Root &root : allRoots)
+      hasGrown |= spread(root);
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Files
+//===----------------------------------------------------------------------===//
+
+/// Looking at tokens is much faster than parsing, and it also finds the includes of a text with syntax errors.
+static std::vector<std::string> includesIn(StringRef text) {
+  std::vector<std::string> names;
+  if (!text.contains("include"))
+    return names;
+  StringRef previous;
+  for (const TextToken &token : tokenize(text)) {
+    if (token.kind == TextToken::Kind::String && previous == "include")
+      names.push_back(token.text.trim('"').str());
+    if (token.kind != TextToken::Kind::Comment)
+      previous = token.text;
+  }
+  return names;
+}
+
+size_t NameSearch::fileAt(StringRef path) {
+  if (auto known = byPath.find(path.str()); known != byPath.end())
+    return known->second;
+  std::string identity = identityOfFile(path);
+  auto [entry, isNew] = byIdentity.try_emplace(identity, allFiles.size());
+  if (isNew) {
+    File &file = allFiles.emplace_back();
+    file.path = path.str();
+    auto open = find_if(surroundings.documents, [&](const Document *other) { return other->identity == identity; });
+    file.open = identity == document.identity ? &document : open != surroundings.documents.end() ? *open : nullptr;
+    file.text = file.open ? file.open->text() : savedText(path);
+    if (file.text)
+      file.includes = includesIn(*file.text);
+  }
+  return byPath[path.str()] = entry->second;
+}
+
+void NameSearch::addFiles(Root &root, StringRef path) {
+  size_t file = fileAt(path);
+  if (is_contained(root.files, file))
+    return;
+  root.files.push_back(file);
+  for (const std::string &name : allFiles[file].includes) {
+    SmallString<128> target(sys::path::is_absolute(name) ? "" : sys::path::parent_path(path));
+    sys::path::append(target, name);
+    addFiles(root, target);
+  }
+}
+
+/// A link in another folder is another root, because its includes start from that folder.
+void NameSearch::addRoot(StringRef path) {
+  size_t file = fileAt(path);
+  if (!allFiles[file].text || !rootKeys.emplace(file, identityOfFile(sys::path::parent_path(path))).second)
+    return;
+  Root &root = allRoots.emplace_back();
+  root.path = path.str();
+  addFiles(root, path);
+}
+
+void NameSearch::addFolder(StringRef folder, bool withSubfolders) {
+  if (!sys::path::is_absolute(folder) || !searchedFolders.insert(identityOfFile(folder)).second)
+    return;
+  std::set<std::string> sources, subfolders; // They are sorted, so that no answer depends on the order on disk.
+  std::error_code error;
+  for (sys::fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
+    StringRef path = entry->path();
+    bool isModel = path.ends_with_insensitive(".fsp") || path.ends_with_insensitive(".lts");
+    if (document.isC ? isCFile(path) : isModel)
+      sources.insert(path.str());
+    if (withSubfolders && entry->type() != sys::fs::file_type::regular_file &&
+        !sys::path::filename(path).starts_with(".") && sys::fs::is_directory(path))
+      subfolders.insert(path.str());
+  }
+  for (const std::string &path : sources)
+    addRoot(path);
+  for (const std::string &path : subfolders)
+    addFolder(path, withSubfolders);
+}
+
+std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<size_t, std::string> &changed) {
+  auto overlay = [this, changed](StringRef path) -> std::optional<std::string> {
+    size_t file = fileAt(path);
+    auto other = changed.find(file);
+    return other != changed.end() ? other->second : allFiles[file].text;
+  };
+  return std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, overlay);
+}
+
+//===----------------------------------------------------------------------===//
+// Uses
+//===----------------------------------------------------------------------===//
+
+std::optional<NameSearch::Spot> NameSearch::spotOf(const ParsedText &parsed, SMRange range) {
+  unsigned id = parsed.sources().FindBufferContainingLoc(range.Start);
+  if (id == 0 || range.Start == range.End || parsed.isInLibrary(range.Start))
+    return std::nullopt;
+  const MemoryBuffer &buffer = *parsed.sources().getMemoryBuffer(id);
+  size_t file = fileAt(buffer.getBufferIdentifier());
+  if (!allFiles[file].text)
+    return std::nullopt;
+  return Spot{file, static_cast<size_t>(range.Start.getPointer() - buffer.getBufferStart())};
+}
+
+/// The document may not know the name by itself. Then a model that includes it does.
+void NameSearch::start(size_t offset) {
+  for (Root &root : allRoots) {
+    if (!is_contained(root.files, 0U))
+      continue;
+    root.parsed = parse(root);
+    const SourceMgr &sources = root.parsed->sources();
+    for (unsigned id = 1; id <= sources.getNumBuffers(); ++id) {
+      const MemoryBuffer &buffer = *sources.getMemoryBuffer(id);
+      if (fileAt(buffer.getBufferIdentifier()) != 0)
+        continue;
+      if (const Occurrence *use = root.parsed->symbols.find(SMLoc::getFromPointer(buffer.getBufferStart() + offset))) {
+        wanted = &root.parsed->symbols[use->symbol];
+        return take(root, use->symbol);
+      }
+    }
+  }
+}
+
+void NameSearch::take(Root &root, SymbolId symbol) {
+  root.symbols.insert(symbol);
+  for (const Occurrence &use : root.parsed->symbols.occurrencesOf(symbol))
+    if (std::optional<Spot> spot = spotOf(*root.parsed, use.range)) {
+      Use &entry = found[*spot];
+      entry.length = static_cast<size_t>(use.range.End.getPointer() - use.range.Start.getPointer());
+      entry.isDefinition |= use.isDefinition;
+    }
+}
+
+bool NameSearch::reachesName(const Root &root) const {
+  return any_of(root.files, [&](size_t file) {
+    auto first = found.lower_bound({file, 0});
+    return first != found.end() && first->first.file == file;
+  });
+}
+
+/// Takes the symbols that this root sees in the uses so far, and says whether one was new.
+bool NameSearch::spread(Root &root) {
+  if (!reachesName(root))
+    return false;
+  if (!root.parsed)
+    root.parsed = parse(root);
+  size_t known = root.symbols.size();
+  const SymbolTable &table = root.parsed->symbols;
+  for (const Occurrence &use : table.occurrences())
+    if (table[use.symbol].name == wanted->name && !root.symbols.contains(use.symbol))
+      if (std::optional<Spot> spot = spotOf(*root.parsed, use.range); spot && found.contains(*spot))
+        take(root, use.symbol);
+  return root.symbols.size() > known;
+}
+
+std::string NameSearch::uriOf(size_t file) const {
+  return allFiles[file].open ? allFiles[file].open->uri : uriOfPath(allFiles[file].path);
+}
+
+json::Object NameSearch::rangeOf(Spot spot) {
+  const LineIndex &index = lines.try_emplace(spot.file, *allFiles[spot.file].text, surroundings.encoding).first->second;
+  return json::Object{{"start", toJson(index.positionOf(spot.offset))},
+                      {"end", toJson(index.positionOf(spot.offset + found.at(spot).length))}};
+}
+
+} // namespace tenon::lsp

@@ -1,0 +1,97 @@
+//===- NameSearch.h - A name in all files that share it -------------------===//
+//
+// A file can be part of several models, and can use names that only its includers define. So the uses of a name are a
+// closure: if one model reads a use as some symbol, all uses of that symbol belong to the name, and the other models
+// that contain those are asked in turn. References and renaming both use it, so they agree.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_LSP_NAMESEARCH_H
+#define TENON_LIB_SERVICES_LSP_NAMESEARCH_H
+
+#include "Document.h"
+
+#include <compare>
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tenon::lsp {
+
+/// What the editor has beside the document of a request.
+struct Surroundings {
+  std::vector<const Document *> documents; ///< Of two that are the same file, the first counts.
+  std::vector<std::string> folders;
+  PositionEncoding encoding = PositionEncoding::Utf16;
+};
+
+class NameSearch {
+public:
+  struct File {
+    std::string path; ///< The first by which it was reached.
+    const Document *open = nullptr;
+    std::optional<std::string> text;   ///< That of the editor, or else that on disk. None if it cannot be read.
+    std::vector<std::string> includes; ///< As they are written.
+  };
+  /// A file that is read as a model or a program of its own.
+  struct Root {
+    std::string path;
+    std::vector<size_t> files;          ///< Itself, and then all that it includes.
+    std::unique_ptr<ParsedText> parsed; ///< Null unless the name stands in one of the files.
+    std::set<SymbolId> symbols;         ///< What the name stands for here.
+  };
+  struct Spot {
+    size_t file = 0, offset = 0;
+    friend auto operator<=>(const Spot &, const Spot &) = default;
+  };
+  struct Use {
+    size_t length = 0;
+    bool isDefinition = false;
+  };
+
+  /// Finds the name at this offset of the document, which becomes file 0. It reads each model in the folders once, and
+  /// parses only those that reach a file with the name.
+  NameSearch(const Document &document, size_t offset, const Surroundings &surroundings);
+
+  /// Returns null if there is no name at the offset.
+  const Symbol *symbol() const { return wanted; }
+  /// Has no entries for the built-in library and for text that is translated from another format.
+  const std::map<Spot, Use> &uses() const { return found; }
+  llvm::ArrayRef<Root> roots() const { return allRoots; }
+  const std::deque<File> &files() const { return allFiles; }
+
+  /// Returns the number of a file, and reads it if it is new.
+  size_t fileAt(llvm::StringRef path);
+  /// Returns where a name is written, or nothing if no file has its text.
+  std::optional<Spot> spotOf(const ParsedText &parsed, llvm::SMRange range);
+  /// Parses a root, with other texts for some files.
+  std::unique_ptr<ParsedText> parse(const Root &root, const std::map<size_t, std::string> &changed = {});
+  std::string uriOf(size_t file) const;
+  llvm::json::Object rangeOf(Spot spot);
+
+private:
+  void addRoot(llvm::StringRef path);
+  void addFolder(llvm::StringRef folder, bool withSubfolders);
+  void addFiles(Root &root, llvm::StringRef path);
+  bool reachesName(const Root &root) const;
+  void start(size_t offset);
+  void take(Root &root, SymbolId symbol);
+  bool spread(Root &root);
+
+  const Document &document;
+  const Surroundings &surroundings;
+  std::deque<File> allFiles;
+  std::map<std::string, size_t> byPath, byIdentity;
+  std::map<size_t, LineIndex> lines;
+  std::vector<Root> allRoots;
+  std::set<std::pair<size_t, std::string>> rootKeys;
+  std::set<std::string> searchedFolders;
+  const Symbol *wanted = nullptr;
+  std::map<Spot, Use> found;
+};
+
+} // namespace tenon::lsp
+
+#endif // TENON_LIB_SERVICES_LSP_NAMESEARCH_H

@@ -1,0 +1,262 @@
+//===- Rename.cpp - Other names for the same ------------------------------===//
+//
+// A new name is tried on each model that has the old one. In the changed texts, the names in the same places must stand
+// for the same things, and there must be no new error.
+//
+//===----------------------------------------------------------------------===//
+
+#include "NameSearch.h"
+#include "Tasks.h"
+
+#include "tenon/Core/Formats/Formats.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Support/Characters.h"
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+/// What is wrong with the name itself; empty if nothing is.
+static std::string problemWith(StringRef name, const Symbol &symbol, bool isC) {
+  if (isC) {
+    bool isName =
+        !name.empty() && !isDigit(name.front()) && all_of(name, [](char c) { return isAlnum(c) || c == '_'; });
+    if (!isName)
+      return ("'" + name + "' is not a name").str();
+    return is_contained(reservedCWords(), name) ? ("'" + name + "' is a keyword").str() : "";
+  }
+  if (is_contained(reservedWords(), name))
+    return ("'" + name + "' is a keyword").str();
+  if (name == "STOP" || name == "END" || name == "ERROR" || name == "tau")
+    return ("'" + name + "' is predefined").str();
+  std::vector<TextToken> tokens = tokenize(name);
+  bool isName =
+      tokens.size() == 1 && tokens.front().text.size() == name.size() &&
+      (tokens.front().kind == TextToken::Kind::UpperName || tokens.front().kind == TextToken::Kind::LowerName);
+  if (!isName)
+    return ("'" + name + "' is not a name").str();
+  bool wasUpper = symbol.name.front() >= 'A' && symbol.name.front() <= 'Z';
+  bool isUpper = tokens.front().kind == TextToken::Kind::UpperName;
+  if (wasUpper != isUpper)
+    return ("'" + name + "': names of this kind (" + symbolKindName(symbol.kind) + ") begin with " +
+            (wasUpper ? "an upper-case letter" : "a lower-case letter or `_`"))
+        .str();
+  return "";
+}
+
+//===----------------------------------------------------------------------===//
+// Uses that cannot be seen or changed
+//===----------------------------------------------------------------------===//
+
+static bool hasWord(StringRef text, StringRef name) {
+  return any_of(tokenize(text), [&](const TextToken &token) { return canonicalName(token.text) == name; });
+}
+
+/// Says why some use in this model is out of reach. It is empty if none is.
+static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
+  ParsedText &parsed = *root.parsed;
+  StringRef name = search.symbol()->name;
+  for (SymbolId symbol : root.symbols) {
+    if (parsed.symbols[symbol].isInMacro)
+      return ("'" + name + "' is used by a macro in " + root.path).str();
+    for (const Occurrence &use : parsed.symbols.occurrencesOf(symbol)) {
+      if (parsed.isInLibrary(use.range.Start))
+        return ("'" + name + "' is a name of the library, at " + parsed.describe(use.range.Start)).str();
+      if (!search.spotOf(parsed, use.range))
+        return ("'" + name + "' comes from a file in another format, at " + parsed.describe(use.range.Start)).str();
+    }
+  }
+  std::set<unsigned> seen;
+  for (const Diagnostic &diagnostic : parsed.diagnostics().all()) {
+    unsigned buffer = parsed.sources().FindBufferContainingLoc(diagnostic.range.Start);
+    if (diagnostic.severity == Severity::Error && buffer != 0 && seen.insert(buffer).second &&
+        hasWord(parsed.sources().getMemoryBuffer(buffer)->getBuffer(), name))
+      return parsed.describe(diagnostic.range.Start) + ": the text has syntax errors, where the name may stand unseen";
+  }
+  // A local file that does not exist has no uses, but nothing is known about one on another host.
+  for (size_t number : root.files)
+    if (const NameSearch::File &file = search.files()[number];
+        !file.text && (sys::fs::exists(file.path) || !sys::path::is_absolute(file.path)))
+      return "cannot read " + file.path + ", where the name may stand unseen";
+  return "";
+}
+
+/// Says why the editor should not change this file. It is empty if it can.
+static std::string obstacleToEditing(const NameSearch &search, const NameSearch::File &file) {
+  sys::fs::file_status status;
+  if (sys::fs::status(file.path, status))
+    return "";
+  // Whether saving one hard link changes the other depends on the editor.
+  if (status.getLinkCount() > 1)
+    for (const NameSearch::File &other : search.files())
+      if (&other != &file && fileIdentity(other.path) == status.getUniqueID())
+        return file.path + " and " + other.path + " are hard links of one file";
+  if (file.open)
+    return "";
+  if (!sys::fs::can_write(file.path) || !(status.permissions() & sys::fs::all_write))
+    return file.path + " has the name too, but is read-only";
+  if (!json::isUTF8(*file.text))
+    return file.path + " has the name too, but is not in UTF-8: open it first, so that the editor decodes it";
+  return "";
+}
+
+//===----------------------------------------------------------------------===//
+// Changes of meaning
+//===----------------------------------------------------------------------===//
+
+/// By file and place: buffers may lie in memory in any order.
+static std::vector<Occurrence> orderedUses(const ParsedText &parsed) {
+  std::vector<Occurrence> uses = parsed.symbols.occurrences();
+  std::ranges::stable_sort(
+      uses, {}, [&](const Occurrence &use) { return parsed.sources().FindBufferContainingLoc(use.range.Start); });
+  return uses;
+}
+
+/// Says where the new name is confused with another. It is empty if it is not.
+static std::string collision(const ParsedText &original, const ParsedText &changed, StringRef newName) {
+  const SymbolTable &before = original.symbols, &after = changed.symbols;
+  std::vector<Occurrence> first = orderedUses(original), second = orderedUses(changed);
+  std::map<SymbolId, SymbolId> forward, backward;
+  bool isSame = first.size() == second.size();
+  for (size_t i = 0; isSame && i < first.size(); ++i) {
+    const Occurrence &a = first[i], &b = second[i];
+    isSame = forward.try_emplace(a.symbol, b.symbol).first->second == b.symbol &&
+             backward.try_emplace(b.symbol, a.symbol).first->second == a.symbol &&
+             before[a.symbol].kind == after[b.symbol].kind && a.isDefinition == b.isDefinition;
+  }
+  if (isSame)
+    return "";
+  auto other = find_if(first, [&](const Occurrence &use) { return before[use.symbol].name == newName; });
+  std::string where = other != first.end() ? "at " + original.describe(other->range.Start)
+                                           : "in " + original.sources().getMemoryBuffer(1)->getBufferIdentifier().str();
+  return ("'" + newName + "' is taken " + where + ": the two would be confused").str();
+}
+
+static const Model *analyzeText(ParsedText &parsed, const ServerOptions &options) {
+  if (!parsed.isC())
+    return parsed.model->analyze(options.workspace.sema);
+  parsed.program->analyze(/*isMath=*/false);
+  return nullptr;
+}
+
+/// Describes an error that only the changed text has. It is empty if there are no more errors than before.
+static std::string newError(ParsedText &original, ParsedText &changed, StringRef newName) {
+  if (changed.diagnostics().errorCount() <= original.diagnostics().errorCount())
+    return "";
+  std::string error;
+  for (const Diagnostic &diagnostic : changed.diagnostics().all()) {
+    if (diagnostic.severity != Severity::Error)
+      continue;
+    error = (diagnostic.range.isValid() ? changed.describe(diagnostic.range.Start) + ": " : "") + diagnostic.message;
+    if (none_of(original.diagnostics().all(), [&](const Diagnostic &old) { return old.message == diagnostic.message; }))
+      break;
+  }
+  return ("with the name '" + newName + "' the text has an error: " + error).str();
+}
+
+static bool hasPart(const LabelTable &labels, StringRef part) {
+  for (LabelId label = 0; label < labels.size(); ++label)
+    if (is_contained(split(labels.text(label), '.'), part))
+      return true;
+  return false;
+}
+
+/// Says which imported file has an action with one of the two names. It is empty if none has.
+static std::string importedAction(NameSearch &search, const ParsedText &parsed, StringRef newName) {
+  for (const std::string &path : parsed.imports) {
+    const std::optional<std::string> &text = search.files()[search.fileAt(path)].text;
+    if (!text)
+      continue;
+    InputFormat format = inputFormatOf(path, *text);
+    ForeignText imported(*text, path, isAutomaton(format) ? format : InputFormat::Aut);
+    auto labels = std::make_shared<LabelTable>();
+    readAutomaton(imported.format, imported.sources.getMemoryBuffer(1)->getBuffer(), "P", labels, imported.diagnostics);
+    if (hasPart(*labels, search.symbol()->name))
+      return ("'" + search.symbol()->name + "' is also an action of " + path + ", which is in another format").str();
+    if (hasPart(*labels, newName))
+      return ("'" + newName + "' is taken in " + path + ": the two would be confused").str();
+  }
+  return "";
+}
+
+/// Says whether the language itself gives actions this name, given the model in which no text does. The analysis makes
+/// `crash` and `clear`, and lowering adds the values and failures of channels and operations.
+static bool isImplicitAction(const Model &model, StringRef name) {
+  bool hasData = !model.components.empty() || !model.channels.empty();
+  return hasPart(*model.labels, name) || (hasData && is_contained({"true", "false", "undefined", "failed"}, name));
+}
+
+/// Says how the changed texts would give this model another meaning. It is empty if they would not.
+static std::string changeOfMeaning(NameSearch &search, const NameSearch::Root &root,
+                                   const std::map<size_t, std::string> &texts, StringRef newName,
+                                   const ServerOptions &options) {
+  ParsedText &original = *root.parsed;
+  std::unique_ptr<ParsedText> changed = search.parse(root, texts);
+  if (std::string problem = newError(original, *changed, newName); !problem.empty())
+    return problem;
+  if (std::string problem = collision(original, *changed, newName); !problem.empty())
+    return problem;
+  const Model *before = analyzeText(original, options), *after = analyzeText(*changed, options);
+  if (std::string problem = newError(original, *changed, newName); !problem.empty())
+    return problem;
+  if (none_of(root.symbols, [&](SymbolId symbol) {
+        return is_contained({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation},
+                            original.symbols[symbol].kind);
+      }))
+    return "";
+  if (std::string problem = importedAction(search, original, newName); !problem.empty())
+    return problem;
+  for (auto [model, name] : {std::pair(after, search.symbol()->name), std::pair(before, newName)})
+    if (model && isImplicitAction(*model, name))
+      return ("'" + name + "' is also an action that the language gives to " + root.path).str();
+  return "";
+}
+
+static std::string obstacleToRenaming(NameSearch &search, StringRef newName, const ServerOptions &options) {
+  auto isAffected = [](const NameSearch::Root &root) { return root.parsed && !root.parsed->isForeign(); };
+  for (const NameSearch::Root &root : make_filter_range(search.roots(), isAffected))
+    if (std::string problem = hiddenUse(search, root); !problem.empty())
+      return problem;
+  std::map<size_t, std::vector<SourceEdit>> edits;
+  for (const auto &[spot, use] : search.uses())
+    edits[spot.file].push_back({spot.offset, use.length, newName.str()});
+  std::map<size_t, std::string> texts;
+  for (const auto &[file, list] : edits) {
+    if (std::string problem = obstacleToEditing(search, search.files()[file]); !problem.empty())
+      return problem;
+    texts[file] = applyEdits(*search.files()[file].text, list);
+  }
+  for (const NameSearch::Root &root : make_filter_range(search.roots(), isAffected))
+    if (std::string problem = changeOfMeaning(search, root, texts, newName, options); !problem.empty())
+      return problem;
+  return "";
+}
+
+json::Value renameTask(NameSearch &search, StringRef newName, const ServerOptions &options) {
+  if (!search.symbol())
+    return nullptr;
+  std::string name = canonicalName(newName);
+  std::string problem = problemWith(newName, *search.symbol(), search.files().front().open->isC);
+  if (problem.empty() && name != search.symbol()->name)
+    problem = obstacleToRenaming(search, name, options);
+  if (!problem.empty())
+    return json::Object{{"refused", utf8(problem)}};
+  std::map<size_t, json::Array> edits;
+  for (const auto &[spot, use] : search.uses())
+    edits[spot.file].push_back(json::Object{{"range", search.rangeOf(spot)}, {"newText", name}});
+  json::Object changes;
+  for (auto &[file, list] : edits)
+    changes[search.uriOf(file)] = std::move(list);
+  return json::Object{{"changes", std::move(changes)}};
+}
+
+} // namespace tenon::lsp

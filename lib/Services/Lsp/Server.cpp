@@ -1,0 +1,430 @@
+//===- Server.cpp - The loop of a server ----------------------------------===//
+
+#include "tenon/Services/Lsp/Server.h"
+
+#include "FileNames.h"
+#include "Session.h"
+
+#include "tenon/Config/Version.h"
+#include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/SystemLimits.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
+
+#include <algorithm>
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+bool serve(int input, int output, const ServerOptions &options) {
+  return Session(options, [output](const json::Value &message) { return writeAll(output, framed(message)); })
+      .run(input);
+}
+
+Server::Server(const ServerOptions &options, MessageSink sink)
+    : session(std::make_unique<Session>(options, std::move(sink))) {}
+Server::~Server() = default;
+
+void Server::receive(StringRef content) {
+  session->receive(content);
+}
+
+int Server::work() {
+  int wait = 0;
+  while (wait == 0)
+    wait = session->step();
+  return wait;
+}
+
+/// All messages that are there are read before the first is answered: so a request can be taken back, and of many edits
+/// only the last is analyzed.
+bool Session::run(int input) {
+  for (readInput(input); !isOver; readInput(input)) {
+    int wait = step();
+    if (isOver)
+      break;
+    std::vector<int> descriptors = {input};
+    for (const Job &job : jobs)
+      if (job.worker)
+        descriptors.push_back(job.worker->pollDescriptor());
+    waitForInput(descriptors, wait);
+  }
+  return isShutDown && !hasFailed;
+}
+
+int Session::step() {
+  if (isOver)
+    return -1;
+  if (queue.empty())
+    return tendWorkers();
+  json::Value message = std::move(queue.front());
+  queue.pop_front();
+  handle(std::move(message));
+  return 0;
+}
+
+//===----------------------------------------------------------------------===//
+// Messages
+//===----------------------------------------------------------------------===//
+
+void Session::receive(StringRef content) {
+  Expected<json::Value> message = json::parse(content);
+  if (message)
+    queue.push_back(std::move(*message));
+  else
+    fail(Request(), ErrorCode::ParseError, toString(message.takeError()));
+}
+
+void Session::readInput(int input) {
+  while (waitForInput(input, 0)) {
+    char buffer[65536];
+    size_t count = expectedToStdOptional(sys::fs::readNativeFile(input, buffer)).value_or(0);
+    if (count == 0) {
+      isOver = queue.empty();
+      break;
+    }
+    reader.append(StringRef(buffer, count));
+    while (std::optional<std::string> content = reader.next())
+      receive(*content);
+    if (reader.tookOffence())
+      log("something that is no message was passed over");
+  }
+}
+
+void Session::send(json::Object message) {
+  message["jsonrpc"] = "2.0";
+  if (!sink(std::move(message))) {
+    isOver = true;
+    hasFailed = true;
+  }
+}
+
+void Session::reply(const Request &request, json::Value result) {
+  if (request.id != json::Value(nullptr))
+    send(json::Object{{"id", request.id}, {"result", std::move(result)}});
+}
+
+void Session::fail(const Request &request, ErrorCode code, const Twine &message) {
+  send(json::Object{{"id", request.id},
+                    {"error", json::Object{{"code", static_cast<int64_t>(code)}, {"message", utf8(message.str())}}}});
+}
+
+void Session::notify(StringRef method, json::Value params) {
+  send(json::Object{{"method", method}, {"params", std::move(params)}});
+}
+
+void Session::ask(StringRef method, json::Value params, std::function<void(const json::Value &)> answer) {
+  questions[++lastId] = std::move(answer);
+  send(json::Object{{"id", lastId}, {"method", method}, {"params", std::move(params)}});
+}
+
+void Session::log(const Twine &message) {
+  notify("window/logMessage", json::Object{{"type", 2}, {"message", utf8(message.str())}});
+}
+
+void Session::handle(json::Value message) {
+  const json::Object *object = message.getAsObject();
+  if (!object)
+    return fail(Request(), ErrorCode::InvalidRequest, "a message is an object");
+  std::optional<StringRef> method = object->getString("method");
+  const json::Value *id = object->get("id");
+  if (!method) {
+    std::optional<int64_t> number = id ? id->getAsInteger() : std::nullopt;
+    auto question = number ? questions.find(*number) : questions.end();
+    bool isAnswer = object->get("result") || object->get("error");
+    if (question == questions.end()) {
+      if (!isAnswer)
+        fail(Request{id ? *id : json::Value(nullptr)}, ErrorCode::InvalidRequest, "a message needs a method");
+      return;
+    }
+    std::function<void(const json::Value &)> answer = std::move(question->second);
+    questions.erase(question);
+    if (const json::Value *result = object->get("result"); result && answer)
+      answer(*result);
+    return;
+  }
+  static const Params None;
+  const Params *params = object->getObject("params");
+  if (!id)
+    return handleNotification(*method, params ? *params : None);
+  if (id->kind() != json::Value::Number && id->kind() != json::Value::String)
+    return fail(Request(), ErrorCode::InvalidRequest, "an id is a number or a string");
+  handleRequest(*method, params ? *params : None, Request{*id});
+}
+
+bool Session::isCancelledInQueue(const json::Value &id) const {
+  return any_of(queue, [&](const json::Value &message) {
+    const json::Object *object = message.getAsObject();
+    if (!object || object->getString("method") != StringRef("$/cancelRequest"))
+      return false;
+    const json::Object *params = object->getObject("params");
+    const json::Value *other = params ? params->get("id") : nullptr;
+    return other && *other == id;
+  });
+}
+
+void Session::handleRequest(StringRef method, const Params &params, const Request &request) {
+  if (method == "initialize")
+    return initialize(params, request);
+  if (!isInitialized)
+    return fail(request, ErrorCode::ServerNotInitialized, "the first request is initialize");
+  if (isShutDown)
+    return fail(request, ErrorCode::InvalidRequest, "after shutdown there are no requests");
+  if (isCancelledInQueue(request.id))
+    return fail(request, ErrorCode::RequestCancelled, "cancelled");
+  if (method == "shutdown") {
+    isShutDown = true;
+    abandonAll([](const Job &) { return true; }, ErrorCode::RequestCancelled, "the server shuts down");
+    return reply(request, nullptr);
+  }
+  noticeChangesOnDisk();
+  if (method == "workspace/executeCommand")
+    return executeCommand(params, request);
+  if (method == "codeAction/resolve")
+    return resolveAction(params, request);
+  Handler handler = handlerOf(method);
+  if (!handler)
+    return fail(request, ErrorCode::MethodNotFound, "there is no method '" + method + "'");
+  OpenDocument *open = find(params);
+  if (!open)
+    return fail(request, ErrorCode::InvalidParams, "the document is not open");
+  if (needsPosition(method) && !offsetIn(*open, params))
+    return fail(request, ErrorCode::InvalidParams, "a position is needed: a line and a character, from 0");
+  (this->*handler)(*open, params, request);
+}
+
+void Session::handleNotification(StringRef method, const Params &params) {
+  if (method == "exit") {
+    isOver = true;
+    return;
+  }
+  if (!isInitialized || isShutDown)
+    return;
+  if (method == "textDocument/didOpen")
+    return didOpen(params);
+  if (method == "textDocument/didChange")
+    return didChange(params);
+  if (method == "textDocument/didClose")
+    return didClose(params);
+  if (method == "workspace/didChangeWorkspaceFolders") {
+    if (const json::Object *event = params.getObject("event"))
+      changeFolders(event->getArray("added"), event->getArray("removed"));
+  } else if (method == "$/cancelRequest") {
+    if (const json::Value *id = params.get("id"))
+      cancel(*id);
+  } else if (method == "window/workDoneProgress/cancel") {
+    std::optional<StringRef> token = params.getString("token");
+    abandonAll([&](const Job &job) { return token && job.progressToken == *token; }, ErrorCode::RequestCancelled,
+               "cancelled");
+  }
+}
+
+void Session::cancel(const json::Value &id) {
+  abandonAll([&](const Job &job) { return job.request && job.request->id == id; }, ErrorCode::RequestCancelled,
+             "cancelled");
+}
+
+static const json::Value *memberAt(const json::Object *object, std::initializer_list<StringRef> path) {
+  const json::Value *value = nullptr;
+  for (StringRef key : path) {
+    value = object ? object->get(key) : nullptr;
+    object = value ? value->getAsObject() : nullptr;
+  }
+  return value;
+}
+
+static bool flag(const json::Object *object, std::initializer_list<StringRef> path) {
+  const json::Value *value = memberAt(object, path);
+  return value && value->getAsBoolean().value_or(value->kind() == json::Value::Object);
+}
+
+static bool lists(const json::Object *object, std::initializer_list<StringRef> path, StringRef item) {
+  const json::Value *value = memberAt(object, path);
+  return value && value->getAsArray() && is_contained(*value->getAsArray(), json::Value(item));
+}
+
+static json::Object capabilities(StringRef encoding) {
+  return json::Object{
+      {"positionEncoding", encoding},
+      {"textDocumentSync", json::Object{{"openClose", true}, {"change", 2}, {"save", false}}},
+      {"completionProvider", json::Object{{"triggerCharacters", json::Array{".", " "}}}},
+      {"hoverProvider", true},
+      {"definitionProvider", true},
+      {"referencesProvider", true},
+      {"documentHighlightProvider", true},
+      {"documentSymbolProvider", true},
+      {"documentFormattingProvider", true},
+      {"renameProvider", json::Object{{"prepareProvider", true}}},
+      {"codeLensProvider", json::Object{{"resolveProvider", false}}},
+      {"codeActionProvider",
+       json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}}},
+      {"executeCommandProvider", json::Object{{"commands", json::Array{"tenon.check", "tenon.view", "tenon.repair",
+                                                                       "tenon.apply", "tenon.cancel"}}}},
+      {"workspace",
+       json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
+  };
+}
+
+void Session::initialize(const Params &params, const Request &request) {
+  if (isInitialized)
+    return fail(request, ErrorCode::InvalidRequest, "initialize comes once");
+  isInitialized = true;
+  const json::Object *client = params.getObject("capabilities");
+  if (lists(client, {"general", "positionEncodings"}, "utf-8"))
+    encoding = PositionEncoding::Utf8;
+  canShowProgress = flag(client, {"window", "workDoneProgress"});
+  canRefreshLenses = flag(client, {"workspace", "codeLens", "refreshSupport"});
+  canApplyEdits = flag(client, {"workspace", "applyEdit"});
+  canResolveEdits = lists(client, {"textDocument", "codeAction", "resolveSupport", "properties"}, "edit");
+  canAskUser = flag(client, {"window", "showMessage"});
+  canCheckVersions = flag(client, {"workspace", "workspaceEdit", "documentChanges"});
+  takesActionLiterals = canResolveEdits || flag(client, {"textDocument", "codeAction", "codeActionLiteralSupport"});
+  changeFolders(params.getArray("workspaceFolders"), nullptr);
+  if (std::optional<StringRef> uri = params.getString("rootUri"); uri && folders.empty())
+    folders.push_back(pathOfUri(*uri));
+  if (std::optional<StringRef> path = params.getString("rootPath"); path && folders.empty())
+    folders.push_back(path->str());
+  if (const json::Object *own = params.getObject("initializationOptions")) {
+    showsMessages = own->getBoolean("messages").value_or(true);
+    if (std::optional<double> seconds = own->getNumber("timeout"); seconds && *seconds > 0)
+      options.checkSeconds = *seconds;
+  }
+  reply(request, json::Object{{"capabilities", capabilities(encoding == PositionEncoding::Utf8 ? "utf-8" : "utf-16")},
+                              {"serverInfo", json::Object{{"name", "tenon"}, {"version", TENON_VERSION_STRING}}}});
+}
+
+//===----------------------------------------------------------------------===//
+// Workers
+//===----------------------------------------------------------------------===//
+
+/// Checks and repairs at a time; more of them wait.
+static constexpr int64_t MaxHeavy = 2;
+
+Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task) {
+  Job job;
+  job.kind = kind;
+  job.uri = open.document->uri;
+  job.work = [this, uri = job.uri, task = std::move(task)] { return with(*findUri(uri), task); };
+  return job;
+}
+
+void Session::start(Job job, const Twine &progressTitle) {
+  if (job.isHeavy() && canShowProgress) {
+    job.progressToken = "tenon/" + std::to_string(++lastId);
+    ask("window/workDoneProgress/create", json::Object{{"token", job.progressToken}});
+    notify("$/progress", json::Object{{"token", job.progressToken},
+                                      {"value", json::Object{{"kind", "begin"},
+                                                             {"title", utf8(progressTitle.str())},
+                                                             {"cancellable", true}}}});
+  }
+  jobs.push_back(std::move(job));
+  startWaiting();
+}
+
+/// The last resort for steps that do not ask a budget, such as the expansion of a set with too many labels: then the
+/// worker breaks down, and nothing else.
+static void limitMemory(double gib) {
+  constexpr double Own = 2, GiB = 1073741824.0; // Its stack is counted.
+  limitData(static_cast<size_t>(std::min((gib * 1.25 + Own) * GiB, static_cast<double>(SIZE_MAX / 2))));
+}
+
+void Session::startWaiting() {
+  auto runsHeavily = [](const Job &job) { return job.worker && job.isHeavy(); };
+  for (auto job = jobs.begin(); job != jobs.end();) {
+    auto current = job++;
+    if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
+      continue;
+    double seconds = current->isHeavy() ? options.checkSeconds : options.lookSeconds + 5;
+    if (current->readsFolders())
+      seconds = std::max(seconds, options.checkSeconds);
+    current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
+    noteShortage(Shortage::Unknown);
+    current->worker = Worker::start([&] {
+      limitMemory(options.maxMemory);
+      std::string text;
+      raw_string_ostream(text) << current->work();
+      return text;
+    });
+    if (!current->worker)
+      abandon(current, ErrorCode::InternalError, "the system has no more processes");
+  }
+}
+
+void Session::endProgress(const Job &job) {
+  if (!job.progressToken.empty())
+    notify("$/progress", json::Object{{"token", job.progressToken}, {"value", json::Object{{"kind", "end"}}}});
+}
+
+void Session::abandon(std::list<Job>::iterator job, ErrorCode code, const Twine &why) {
+  Job ended = std::move(*job);
+  jobs.erase(job);
+  endProgress(ended);
+  if (ended.request)
+    fail(*ended.request, code, why);
+  if (ended.isHeavy())
+    refreshLenses();
+}
+
+void Session::finish(std::list<Job>::iterator job) {
+  Job ended = std::move(*job);
+  jobs.erase(job);
+  endProgress(ended);
+  const std::optional<std::string> &answer = ended.worker->answer();
+  Expected<json::Value> value = json::parse(answer ? *answer : std::string("no answer"));
+  if (!value) {
+    consumeError(value.takeError());
+    static constexpr const char *Names[] = {"analysis", "lowering", "look", "search", "renaming", "check", "repair"};
+    std::string message =
+        std::string("the ") + Names[static_cast<size_t>(ended.kind)] + " of " + ended.uri + " broke down";
+    if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)
+      message += ": " + describeShortage(last);
+    else if (!ended.lastWords.empty())
+      message += ": " + ended.lastWords;
+    log(message);
+    if (ended.request)
+      fail(*ended.request, ErrorCode::InternalError, message);
+    return;
+  }
+  ended.done(std::move(*value));
+}
+
+void Session::hear(Job &job, StringRef report) {
+  json::Value value = cantFail(json::parse(report));
+  json::Object &said = *value.getAsObject();
+  if (std::optional<StringRef> reason = said.getString("failure")) {
+    job.lastWords = *reason;
+  } else if (said.get("result")) {
+    said["uri"] = utf8(job.uri);
+    said["version"] = findUri(job.uri)->document->version;
+    notify("tenon/result", std::move(value));
+  } else if (!job.progressToken.empty()) {
+    said["kind"] = "report";
+    notify("$/progress", json::Object{{"token", job.progressToken}, {"value", std::move(value)}});
+  }
+}
+
+int Session::tendWorkers() {
+  noticeChangesOnDisk();
+  int wait = schedule();
+  startWaiting();
+  for (auto job = jobs.begin(); job != jobs.end(); ++job) {
+    Worker *worker = job->worker.get();
+    if (!worker)
+      continue;
+    bool hasEnded = Worker::waitForAny(worker, 0).has_value();
+    for (const std::string &report : worker->takeReports())
+      hear(*job, report);
+    int64_t left = std::chrono::ceil<std::chrono::milliseconds>(job->deadline - Clock::now()).count();
+    if (hasEnded || left <= 0) {
+      hasEnded ? finish(job) : abandon(job, ErrorCode::RequestFailed, "it took too long");
+      return 0; // The list has changed.
+    }
+    int rest = static_cast<int>(std::min<int64_t>(left, 60000));
+    wait = wait < 0 ? rest : std::min(wait, rest);
+  }
+  return wait;
+}
+
+} // namespace tenon::lsp

@@ -1,0 +1,78 @@
+//===- AnimationReport.cpp - An animation for programs --------------------===//
+
+#include "tenon/Services/Report/AnimationReport.h"
+
+#include "RunJson.h"
+
+#include "tenon/Config/Version.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Writes what a step that was taken and a move that is offered have in common.
+template <typename Event> static void writeEvent(json::OStream &json, size_t index, const Event &event) {
+  json.attribute("number", index + 1);
+  json.attribute("action", utf8(event.action));
+  if (!event.hiddenAction.empty())
+    json.attribute("hidden_action", utf8(event.hiddenAction));
+  if (!event.text.empty())
+    json.attribute("shown", utf8(event.text));
+  writeTexts(json, "movers", event.movers);
+}
+
+static void writeValues(json::OStream &json, ArrayRef<Valuation> values) {
+  json.attributeBegin("values");
+  writeJson(values, json);
+  json.attributeEnd();
+}
+
+static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const Animation &animation,
+                          Lowering &lowering) {
+  json.attribute("length", animation.trace().size());
+  writeObjects(json, "components", animation.statesWithParts(), [&](const auto &component) {
+    json.attribute("name", utf8(component.first));
+    json.attribute("state", utf8(component.second));
+  });
+  writeValues(json, animation.values());
+  std::vector<Animation::Move> moves = animation.moves();
+  writeObjects(json, "moves", offered, [&](size_t index) {
+    writeEvent(json, index, moves[index]);
+    json.attribute("takes_value", moves[index].takesValue);
+    json.attribute("leads_to_error", moves[index].leadsToError);
+  });
+  writeObjects(json, "violated", animation.breaches(), [&](const Animation::Breach &breach) {
+    json.attribute("property", utf8(breach.property));
+    json.attribute("step", breach.steps);
+  });
+  if (animation.outcome().empty())
+    return;
+  Run run = animation.run();
+  locate(&run, lowering);
+  writeEnding(json, run);
+}
+
+void writeJson(const AnimationReply &reply, const Animation &animation, Lowering &lowering, raw_ostream &os) {
+  json::OStream json(os);
+  json.object([&] {
+    json.attribute("tool", "tenon");
+    json.attribute("version", TENON_VERSION_STRING);
+    json.attribute("system", utf8(reply.system));
+    json.attribute("command", reply.command ? json::Value(utf8(*reply.command)) : json::Value(nullptr));
+    if (reply.refusal)
+      json.attribute("error", utf8(*reply.refusal));
+    writeObjects(json, "steps", reply.steps, [&](size_t index) {
+      Run::Step step = animation.trace()[index];
+      locate(step, lowering);
+      writeEvent(json, index, step);
+      writeValues(json, step.values);
+      json.attribute("sources", sourcesOf(step));
+    });
+    writePosition(json, reply.moves, animation, lowering);
+    json.attribute("text", utf8(reply.text));
+    writeDiagnostics(reply.diagnostics, json);
+  });
+  os << '\n';
+}
+
+} // namespace tenon

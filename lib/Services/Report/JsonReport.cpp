@@ -1,0 +1,471 @@
+//===- JsonReport.cpp - Results for programs ------------------------------===//
+
+#include "tenon/Services/Report/Report.h"
+
+#include "CoverageReport.h"
+#include "RunJson.h"
+
+#include "tenon/Config/Version.h"
+#include "tenon/Support/Budget.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/JSON.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Writes an integer of any size from its digits, or `count` if there are none.
+static void writeCount(json::OStream &json, StringRef key, StringRef digits, uint64_t count = 0) {
+  json.attributeBegin(key);
+  json.rawValue(digits.empty() ? std::to_string(count) : digits.str());
+  json.attributeEnd();
+}
+
+void writeDocument(raw_ostream &os, function_ref<void(json::OStream &)> members) {
+  json::OStream json(os, 2);
+  json.object([&] {
+    json.attribute("tool", "tenon");
+    json.attribute("version", TENON_VERSION_STRING);
+    members(json);
+  });
+  os << '\n';
+}
+
+void writeTexts(json::OStream &json, StringRef key, ArrayRef<std::string> texts) {
+  json.attribute(key, json::Array(map_range(texts, utf8)));
+}
+
+static void writeSteps(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps) {
+  json.attribute(key, json::Array(map_range(steps, [](const Run::Step &step) { return utf8(step.action); })));
+}
+
+using StepNames = std::vector<std::string> Run::Step::*;
+
+static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> steps, StepNames names) {
+  json.attributeArray(key, [&] {
+    for (const Run::Step &step : steps)
+      json.value(json::Array(map_range(step.*names, utf8)));
+  });
+}
+
+/// A number that JSON has, or text.
+static json::Value scalarOf(const Sort &sort, const Rational &value, const NamedType *enumeration) {
+  if (sort.kind == SortKind::Bool)
+    return value.numerator != 0;
+  std::string text = printValue({sort, {value}}, enumeration);
+  int64_t number;
+  if (to_integer(text, number, 10))
+    return number;
+  return text;
+}
+
+static json::Value valueOf(const DataValue &value, const NamedType *enumeration) {
+  if (value.sort.kind != SortKind::Array)
+    return scalarOf(value.sort, value.scalar(), enumeration);
+  json::Array elements;
+  for (const Rational &element : value.elements)
+    elements.push_back(scalarOf(value.sort.elementSort(), element, enumeration));
+  return elements;
+}
+
+void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
+  json.object([&] {
+    for (const Valuation &value : values)
+      if (!value.isScratch)
+        json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
+  });
+}
+
+static json::Value withPlace(json::Object object, const SourcePlace &place) {
+  if (place.line != 0) {
+    object["file"] = utf8(place.file);
+    object["line"] = place.line;
+  }
+  return json::Value(std::move(object));
+}
+
+json::Array sourcesOf(const Run::Step &step) {
+  return json::Array(map_range(step.statements, [](const Run::Statement &statement) {
+    return withPlace(json::Object{{"component", utf8(statement.component)}}, statement.source);
+  }));
+}
+
+void writeEnding(json::OStream &json, const Run &run) {
+  static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
+  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
+  static constexpr const char *Failures[] = {"assertion", "range", "undefined"};
+  if (run.ending != Run::Ending::Open)
+    json.attribute("ending", Endings[static_cast<size_t>(run.ending)]);
+  if (const std::optional<Run::Failure> &failure = run.failure)
+    json.attribute(
+        "failure",
+        withPlace(json::Object{{"kind", failure->kind ? Failures[static_cast<size_t>(*failure->kind)] : "error"},
+                               {"statement", utf8(failure->statement)},
+                               {"detail", failure->detail}},
+                  failure->source));
+  if (const std::optional<Run::Condition> &condition = run.condition) {
+    static constexpr const char *Outcomes[] = {"true", "false", "undefined"};
+    json::Object values;
+    for (const Valuation &value : condition->values)
+      values[value.variable] = valueOf(value.value, value.enumeration.get());
+    json.attribute("condition", withPlace(json::Object{{"text", utf8(condition->text)},
+                                                       {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
+                                                       {"values", std::move(values)}},
+                                          condition->source));
+  }
+  json::Array leaves;
+  for (const Run::Leaf &leaf : run.leaves) {
+    json::Object entry{{"component", utf8(leaf.name)},
+                       {"standing", Standings[static_cast<size_t>(leaf.standing)]},
+                       {"state", utf8(leaf.state)}};
+    if (!leaf.statement.empty()) {
+      entry["statement"] = utf8(leaf.statement);
+      entry["waits_for"] = utf8(leaf.obstacle);
+    }
+    if (!leaf.offers.empty())
+      entry["offers"] = json::Array(map_range(leaf.offers, utf8));
+    leaves.push_back(withPlace(std::move(entry), leaf.source));
+  }
+  if (!leaves.empty())
+    json.attribute("stuck", std::move(leaves));
+  if (!run.starving.empty())
+    writeTexts(json, "starving", run.starving);
+}
+
+static void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
+  bool hasCycle = !counterexample.cycle.empty();
+  writeSteps(json, "trace", counterexample.trace);
+  if (hasCycle)
+    writeSteps(json, "cycle", counterexample.cycle);
+  writeNames(json, "movers", counterexample.trace, &Run::Step::movers);
+  if (hasCycle)
+    writeNames(json, "cycle_movers", counterexample.cycle, &Run::Step::movers);
+  json::Array texts, sources, alone;
+  bool saysMore = false, hasSources = false;
+  for (const Run::Step &step : concat<const Run::Step>(counterexample.trace, counterexample.cycle)) {
+    if (step.isAlone)
+      alone.push_back(texts.size());
+    texts.push_back(utf8(step.shown()));
+    saysMore |= !step.text.empty();
+    hasSources |= !step.statements.empty();
+    sources.push_back(sourcesOf(step));
+  }
+  if (hasSources)
+    json.attribute("sources", std::move(sources));
+  writeEnding(json, counterexample);
+  if (saysMore)
+    json.attribute("shown", std::move(texts));
+  if (!alone.empty())
+    json.attribute("alone", std::move(alone));
+  if (withFluents)
+    writeNames(json, "fluents", counterexample.trace, &Run::Step::fluents);
+  if (withFluents && hasCycle)
+    writeNames(json, "cycle_fluents", counterexample.cycle, &Run::Step::fluents);
+  if (counterexample.initialValues.empty())
+    return;
+  json.attributeBegin("initial_values");
+  writeJson(counterexample.initialValues, json);
+  json.attributeEnd();
+  json.attributeArray("values", [&] {
+    for (const Run::Step &step : counterexample.trace)
+      writeJson(step.values, json);
+  });
+  if (hasCycle)
+    json.attributeArray("cycle_values", [&] {
+      for (const Run::Step &step : counterexample.cycle)
+        writeJson(step.values, json);
+    });
+}
+
+static void writeTerminalSets(json::OStream &json, const Answer &result) {
+  json.attribute("terminal_set_count", static_cast<int64_t>(std::get<TerminalSets>(result.evidence).count));
+  writeObjects(json, "terminal_sets", result.terminalSets(), [&](const TerminalSetReport &set) {
+    json.attribute("states", static_cast<int64_t>(set.states));
+    writeTexts(json, "actions", set.actions);
+    writeTexts(json, "missing", set.missing);
+    writeCounterexample(json, set.run, false);
+  });
+}
+
+static void writeAssumptions(json::OStream &json, ArrayRef<AssumptionReport> assumptions) {
+  writeObjects(json, "assumptions", assumptions, [&](const AssumptionReport &assumption) {
+    json.attribute("name", assumption.automaton.name);
+    json.attribute("about", utf8(assumption.about));
+    json.attribute("states", static_cast<int64_t>(assumption.automaton.states));
+    json.attribute("transitions", static_cast<int64_t>(assumption.automaton.transitions));
+    writeTexts(json, "alphabet", assumption.automaton.alphabet);
+    json.attribute("source", utf8(assumption.automaton.source));
+  });
+}
+
+static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton) {
+  json.attribute("name", automaton.name);
+  json.attribute("states", automaton.states);
+  json.attribute("transitions", automaton.transitions);
+  json.attribute("source", utf8(automaton.source));
+}
+
+static void writeInterface(json::OStream &json, const InterfaceReport &report) {
+  json.attributeObject("interface", [&] {
+    json.attribute("verdict", report.verdict);
+    json.attribute("safe", report.safe);
+    json.attribute("permissive", report.permissive);
+    writeTexts(json, "alphabet", report.alphabet);
+    writeTexts(json, "internal", report.internal);
+    if (report.automaton)
+      writeAutomaton(json, *report.automaton);
+    if (report.allowed)
+      writeTexts(json, "wrongly_allowed", *report.allowed);
+    if (report.forbidden)
+      writeTexts(json, "wrongly_forbidden", *report.forbidden);
+    if (!report.predicates.empty())
+      writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
+        json.attribute("place", utf8(predicate.place));
+        json.attribute("condition", utf8(predicate.condition));
+      });
+    if (report.bestSafe)
+      json.attributeObject("best_safe", [&] { writeAutomaton(json, *report.bestSafe); });
+    if (report.bestPermissive)
+      json.attributeObject("best_permissive", [&] { writeAutomaton(json, *report.bestPermissive); });
+    if (report.difference)
+      writeTexts(json, "difference", *report.difference);
+  });
+}
+
+static void writeControl(json::OStream &json, const ControlReport &report) {
+  if (report.automaton)
+    return json.attributeObject("controller", [&] {
+      json.attribute("name", utf8(report.automaton->name));
+      json.attribute("states", report.automaton->states);
+      json.attribute("transitions", report.automaton->transitions);
+      writeTexts(json, "alphabet", report.automaton->alphabet);
+      json.attribute("most_permissive", report.isMostPermissive);
+      writeTexts(json, "abandoned", report.abandoned);
+      if (!report.automaton->source.empty())
+        json.attribute("source", utf8(report.automaton->source));
+    });
+  writeTexts(json, "goals_to_drop", report.goalsToDrop);
+  writeTexts(json, "actions_to_control", report.actionsToControl);
+  json.attribute("position_count", report.positionCount);
+  writeObjects(json, "play", report.play, [&](const ControlReport::Position &position) {
+    json.attribute("turn", position.turn);
+    if (!position.state.empty())
+      json.attribute("state", utf8(position.state));
+    json.attributeArray("moves", [&] {
+      for (const auto &[action, target] : position.moves)
+        json.value(json::Object{{"action", utf8(action)}, {"to", target}});
+    });
+  });
+}
+
+static void writeRepair(json::OStream &json, const RepairReport &report) {
+  json.attributeObject("repaired", [&] {
+    json.attribute("component", report.component);
+    json.attribute("outcome", report.outcome);
+    json.attribute("method", report.method);
+    json.attribute("states", static_cast<int64_t>(report.states));
+    writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {
+      json.attribute("trigger", step.trigger);
+      json.attribute("trace", utf8(step.trace));
+      if (!step.constraint.empty())
+        json.attribute("constraint", utf8(step.constraint));
+      json.attribute("location", utf8(step.location));
+    });
+    if (!report.cycle.empty())
+      writeTexts(json, "cycle", report.cycle);
+    if (!report.diagnosis.empty())
+      writeTexts(json, "diagnosis", report.diagnosis);
+    if (report.source.empty())
+      return;
+    writeTexts(json, "costs", report.costs);
+    writeTexts(json, "remarks", report.remarks);
+    json.attribute("source", utf8(report.source));
+    json.attribute("diff", utf8(report.diff));
+    writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
+      writeTexts(json, "changes", alternative.changes);
+      writeTexts(json, "costs", alternative.costs);
+      if (!alternative.difference.empty())
+        json.attribute("difference", utf8(alternative.difference));
+      json.attribute("source", utf8(alternative.source));
+      json.attribute("diff", utf8(alternative.diff));
+    });
+  });
+}
+
+static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
+  writeObjects(json, key, branches, [&](const ActionTree &branch) {
+    json.attribute("action", utf8(branch.action));
+    writeBranches(json, "then", branch.then);
+  });
+}
+
+static void writeResult(json::OStream &json, const Answer &result, StringRef file) {
+  json.object([&] {
+    if (!file.empty())
+      json.attribute("file", utf8(file));
+    json.attribute("kind", checkKindName(result.kind));
+    json.attribute("system", utf8(result.system));
+    json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(utf8(result.property)));
+    json.attribute("method", result.method.empty() ? "direct" : result.method);
+    if (!result.fairness.empty())
+      json.attribute("fairness", result.fairness);
+    json.attribute("verdict", verdictName(result.verdict));
+    if (!result.reason.empty())
+      json.attribute("reason", utf8(result.reason));
+    if (result.expectation != Expectation::None)
+      json.attribute("expect", result.expectation == Expectation::Holds     ? "holds"
+                               : result.expectation == Expectation::Vacuous ? "vacuous"
+                                                                            : "violated");
+    json.attribute("as_wanted", result.asWanted());
+    if (result.vacuous)
+      json.attribute("vacuous", true);
+    if (!result.without.empty())
+      writeTexts(json, "without", result.without);
+    // How far an undecided search got changes from run to run.
+    if (result.searched && result.verdict != Verdict::Unknown) {
+      writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
+      writeCount(json, "transitions", result.statistics.manyTransitions, result.statistics.transitions);
+    }
+    if (result.counterexample)
+      writeCounterexample(json, *result.counterexample, result.kind == CheckKind::Ltl);
+    if (result.tree)
+      writeBranches(json, "tree", *result.tree);
+    if (!result.terminalSets().empty())
+      writeTerminalSets(json, result);
+    if (result.control())
+      writeControl(json, *result.control());
+    if (result.interface())
+      writeInterface(json, *result.interface());
+    if (result.kind == CheckKind::Equivalence && !result.notes.empty())
+      writeTexts(json, "costs", result.notes);
+    if (result.repair())
+      writeRepair(json, *result.repair());
+    if (result.verdict == Verdict::Holds && !result.components.empty())
+      writeTexts(json, "needed_components", result.components);
+    if (!result.assumptions.empty())
+      writeAssumptions(json, result.assumptions);
+    if (result.iterations)
+      json.attribute("iterations", static_cast<int64_t>(*result.iterations));
+    if (result.membershipQueries)
+      json.attribute("membership_queries", static_cast<int64_t>(*result.membershipQueries));
+    if (result.equivalenceQueries)
+      json.attribute("equivalence_queries", static_cast<int64_t>(*result.equivalenceQueries));
+    if (result.satVariables)
+      json.attribute("sat_variables", static_cast<int64_t>(*result.satVariables));
+    if (result.satClauses)
+      json.attribute("sat_clauses", static_cast<int64_t>(*result.satClauses));
+    if (result.certified)
+      json.attribute("certified", *result.certified);
+    if (result.certified == true && result.isAfterTranslation)
+      json.attribute("afterTranslation", true);
+  });
+}
+
+void writeJson(const Answer &result, json::OStream &json) {
+  writeResult(json, result, "");
+}
+
+static void writeMessage(json::OStream &json, const PlacedDiagnostic &diagnostic) {
+  json.attribute("message", utf8(diagnostic.message));
+  if (diagnostic.file.empty())
+    return;
+  json.attribute("file", utf8(diagnostic.file));
+  json.attribute("line", diagnostic.begin.line);
+  json.attribute("column", diagnostic.begin.column);
+  json.attribute("end_line", diagnostic.end.line);
+  json.attribute("end_column", diagnostic.end.column);
+}
+
+void writeDiagnostics(ArrayRef<PlacedDiagnostic> diagnostics, json::OStream &json) {
+  writeObjects(json, "diagnostics", diagnostics, [&](const PlacedDiagnostic &diagnostic) {
+    json.attribute("severity", diagnostic.severity);
+    if (!diagnostic.name.empty())
+      json.attribute("name", diagnostic.name);
+    if (!diagnostic.input.empty())
+      json.attribute("input", utf8(diagnostic.input));
+    writeMessage(json, diagnostic);
+    writeObjects(json, "notes", diagnostic.notes, [&](const PlacedDiagnostic &note) { writeMessage(json, note); });
+  });
+}
+
+void writeWithDiagnostics(StringRef object, ArrayRef<PlacedDiagnostic> diagnostics, raw_ostream &os) {
+  std::string more;
+  raw_string_ostream stream(more);
+  json::OStream json(stream);
+  json.object([&] { writeDiagnostics(diagnostics, json); });
+  os << object.rtrim().drop_back() << ',' << StringRef(more).drop_front() << '\n';
+}
+
+void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
+  writeDocument(os, [&](json::OStream &json) {
+    if (reports.size() == 1)
+      json.attribute("file", utf8(reports.front().file));
+    else
+      json.attributeArray("files", [&] {
+        for (const FileReport &report : reports)
+          json.value(utf8(report.file));
+      });
+    json.attributeArray("results", [&] {
+      for (const FileReport &report : reports)
+        for (const Answer &result : report.results)
+          writeResult(json, result, reports.size() == 1 ? "" : report.file);
+    });
+    auto hasCoverage = [](const FileReport &report) { return report.coverage.has_value(); };
+    if (any_of(reports, hasCoverage))
+      writeObjects(json, "coverage", make_filter_range(reports, hasCoverage),
+                   [&](const FileReport &report) { writeCoverage(*report.coverage, report.file, json); });
+    writeDiagnostics(diagnostics, json);
+    json.attributeObject("run", [&] {
+      json.attribute("seconds", seconds);
+      json.attribute("memory_bytes", static_cast<int64_t>(Budget::peakResidentBytes()));
+      json.attributeArray("results", [&] {
+        for (const FileReport &report : reports)
+          for (const Answer &result : report.results)
+            json.object([&] {
+              if (!result.engine.empty())
+                json.attribute("engine", result.engine);
+              json.attribute("seconds", result.seconds);
+              writeCount(json, "states", result.statistics.manyStates, result.statistics.states);
+              json.attribute("depth", static_cast<int64_t>(result.statistics.depth));
+              json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
+              json.attribute("table_load", result.statistics.tableLoad);
+              writeTexts(json, "notes", result.notes);
+              if (!result.attempts.empty())
+                json.attributeObject("attempts", [&] {
+                  for (const Attempt &attempt : result.attempts)
+                    json.attribute(attempt.engine, utf8(attempt.progress));
+                });
+              if (result.work != 0)
+                json.attribute("work", static_cast<int64_t>(result.work));
+              if (result.invariant() && !result.invariant()->lines.empty())
+                writeTexts(json, "invariant", result.invariant()->lines);
+            });
+      });
+    });
+  });
+}
+
+void writeStatisticsJson(StringRef file, ArrayRef<DefinitionStatistics> rows, ArrayRef<PlacedDiagnostic> diagnostics,
+                         raw_ostream &os) {
+  writeDocument(os, [&](json::OStream &json) {
+    json.attribute("file", utf8(file));
+    writeObjects(json, "definitions", rows, [&](const DefinitionStatistics &row) {
+      json.attribute("name", utf8(row.name));
+      json.attribute("kind", row.kind);
+      if (!row.known) {
+        json.attribute("verdict", "unknown");
+        json.attribute("reason", row.reason);
+        return;
+      }
+      writeCount(json, "states", row.states);
+      writeCount(json, "transitions", row.transitions);
+      json.attribute("alphabet", static_cast<int64_t>(row.alphabet));
+      writeCount(json, "deadlock_states", row.deadlockStates);
+      writeCount(json, "error_transitions", row.errorTransitions);
+    });
+    writeDiagnostics(diagnostics, json);
+  });
+}
+
+} // namespace tenon

@@ -1,0 +1,160 @@
+//===- MutationOutput.cpp - Repairs by mutation, written out --------------===//
+
+#include "tenon/Services/Report/MutationOutput.h"
+
+#include "tenon/Repair/Edits/FileDiff.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/JSON.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What was found in all. `isFirst`: only the first repair is shown.
+static std::string summary(const MutationReport &report, bool isFirst = false) {
+  size_t repairs = report.repairs.size();
+  return (repairs ? countOf(repairs, "repair") : "") + (isFirst && repairs > 1 ? ", the first as a diff" : "") +
+         report.summary;
+}
+
+/// Which component is repaired for what; and candidates that were refuted, if they are to be explained.
+static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream &os) {
+  if (report.isComponent() && !isQuiet)
+    os << report.system << "  repair " << report.component << " for " << report.property << "  "
+       << (report.isVacuous ? "vacuous" : verdictName(report.verdict)) << '\n';
+  if (!isQuiet)
+    for (const std::string &note : report.notes)
+      os << note << '\n';
+  for (const MutationReport::Refuted &refuted : report.refuted)
+    os << "refuted: " << refuted.changes << "\n  must change one of " << join(refuted.places, ", ") << '\n';
+}
+
+/// `repair 1: 2 changes, 68 of 68 passing runs as before`
+static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
+  const MutationReport::Repair &repair = report.repairs[number - 1];
+  os << "repair " << number << ": " << countOf(repair.size, "change") << ", ";
+  if (report.tests)
+    os << "passes all tests\n";
+  else
+    os << repair.sameRuns << " of " << countOf(repair.runs, "passing run") << " as before"
+       << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
+  for (const std::string &cost : repair.costs)
+    os << "  but: " << cost << '\n';
+}
+
+static void writeStatistics(const MutationReport &report, raw_ostream &os) {
+  const MutationStatistics &statistics = report.statistics;
+  if (report.isComponent() || report.tests) {
+    os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
+                  statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
+    return;
+  }
+  os << formatv("{0} units, {1} mutations, {2} constraints; {3} candidates, {4} refuted by known inputs, {5} calls of "
+                "Z3, {6} for constants; {7:F2} s to the first, {8:F2} s in all\n",
+                statistics.units, statistics.mutations, statistics.definitions, statistics.candidates,
+                statistics.refutedByRuns, statistics.solverCalls, statistics.constantCalls, statistics.secondsToFirst,
+                statistics.seconds);
+}
+
+void writeText(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
+  writeHeading(report, options.quiet, os);
+  for (auto [i, repair] : enumerate(report.repairs)) {
+    writeTitle(i + 1, report, os);
+    os << repair.diff;
+  }
+  if (!options.quiet || report.repairs.empty())
+    os << summary(report) << warningTally(options) << '\n';
+  if (options.verbose)
+    writeStatistics(report, os);
+}
+
+void writeTextOfFirst(const MutationReport &report, const ReportOptions &options, raw_ostream &os) {
+  const std::vector<MutationReport::Repair> &repairs = report.repairs;
+  writeHeading(report, options.quiet, os);
+  if (!options.quiet && !repairs.empty())
+    writeTitle(1, report, os);
+  if (!options.quiet || repairs.empty())
+    os << summary(report, /*isFirst=*/true) << warningTally(options) << '\n';
+  if (options.verbose)
+    writeStatistics(report, os);
+}
+
+static void writeResult(json::OStream &json, const MutationReport &report) {
+  json.attribute("kind", "repair");
+  json.attribute("system", report.system);
+  json.attribute("property", report.isComponent() ? json::Value(report.property) : nullptr);
+  json.attribute("method", "mutation");
+  if (report.isComponent()) {
+    json.attribute("component", report.component);
+    json.attribute("trivial_candidates", static_cast<int64_t>(report.trivial));
+  }
+  json.attribute("verdict", verdictName(report.verdict));
+  json.attribute("as_wanted", report.verdict == Verdict::Holds && !report.isVacuous);
+  if (report.isVacuous)
+    json.attribute("vacuous", true);
+  json.attribute("reason", summary(report));
+  if (report.tests) {
+    json.attribute("tests", static_cast<int64_t>(report.tests));
+    json.attribute("failing_tests", static_cast<int64_t>(report.failingTests));
+  }
+  if (!report.notes.empty())
+    writeTexts(json, "remarks", report.notes);
+  if (!report.references.empty())
+    writeTexts(json, "references", report.references);
+  json.attribute("complete", report.isComplete);
+  json.attribute("finished_size", static_cast<int64_t>(report.finishedSize));
+  writeObjects(json, "repairs", report.repairs, [&](const MutationReport::Repair &repair) {
+    json.attribute("size", static_cast<int64_t>(repair.size));
+    json.attribute("same_runs", static_cast<int64_t>(repair.sameRuns));
+    json.attribute("runs", static_cast<int64_t>(repair.runs));
+    if (!repair.cut.empty())
+      json.attribute("cut", utf8(repair.cut));
+    writeTexts(json, "places", repair.places);
+    if (report.isComponent())
+      writeTexts(json, "costs", repair.costs);
+    json.attribute("diff", utf8(repair.diff));
+  });
+  if (report.refuted.empty())
+    return;
+  writeObjects(json, "refuted", report.refuted, [&](const MutationReport::Refuted &refuted) {
+    json.attribute("changes", utf8(refuted.changes));
+    writeTexts(json, "must_change_one_of", refuted.places);
+  });
+}
+
+void writeJson(const MutationReport &report, json::OStream &json) {
+  json.object([&] { writeResult(json, report); });
+}
+
+static void writeStatistics(json::OStream &json, const MutationStatistics &statistics) {
+  auto number = [&](StringRef key, size_t value) { json.attribute(key, static_cast<int64_t>(value)); };
+  json.attribute("seconds", statistics.seconds);
+  json.attribute("seconds_to_first", statistics.secondsToFirst);
+  number("units", statistics.units);
+  number("mutations", statistics.mutations);
+  number("candidates", statistics.candidates);
+  number("refuted_by_runs", statistics.refutedByRuns);
+  number("solver_calls", statistics.solverCalls);
+}
+
+void writeJson(ArrayRef<MutationReport> reports, ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
+               raw_ostream &os) {
+  writeDocument(os, [&](json::OStream &json) {
+    std::vector<std::string> names;
+    for (const MutatedFile &file : reports.front().files)
+      names.push_back(file.name);
+    json.attribute("file", utf8(join(names, " ")));
+    writeObjects(json, "results", reports, [&](const MutationReport &report) { writeResult(json, report); });
+    writeDiagnostics(diagnostics, json);
+    json.attributeObject("run", [&] {
+      json.attribute("seconds", seconds);
+      json.attribute("memory_bytes", static_cast<int64_t>(Budget::peakResidentBytes()));
+      writeObjects(json, "results", reports,
+                   [&](const MutationReport &report) { writeStatistics(json, report.statistics); });
+    });
+  });
+}
+
+} // namespace tenon

@@ -1,0 +1,266 @@
+//===- Automata.cpp - The automata of a page ------------------------------===//
+
+#include "Automata.h"
+
+#include "Lanes.h"
+
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Services/Report/Drawing.h"
+#include "tenon/Services/Report/Report.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/STLFunctionalExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<size_t> Automata::addText(std::string text, size_t transitions) {
+  auto [known, isNew] = numbers.try_emplace(text, texts.size());
+  if (!isNew)
+    return known->second;
+  if (transitionCount + transitions > maxTransitions) {
+    numbers.erase(known);
+    return std::nullopt;
+  }
+  transitionCount += transitions;
+  texts.push_back(std::move(text));
+  return texts.size() - 1;
+}
+
+static std::string object(function_ref<void(json::OStream &)> write) {
+  std::string text;
+  raw_string_ostream os(text);
+  json::OStream json(os);
+  json.object([&] { write(json); });
+  return text;
+}
+
+void writeLabels(json::OStream &json, StringRef key, ArrayRef<LabelId> labels, const LabelTable &table) {
+  json.attributeArray(key, [&] {
+    for (LabelId label : labels)
+      json.value(utf8(table.text(label)));
+  });
+}
+
+std::vector<LabelId> alphabetOf(const Program &program) {
+  DenseSet<LabelId> accesses;
+  for (const ProgramTransition &transition : program.transitions)
+    if (transition.action.isAccess())
+      accesses.insert(transition.action.label);
+  std::vector<LabelId> all = program.channels;
+  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
+  append_range(all, program.events);
+  return all;
+}
+
+static void writeNumbers(json::OStream &json, StringRef key, ArrayRef<uint32_t> numbers) {
+  if (!numbers.empty())
+    json.attribute(key, json::Array(numbers));
+}
+
+namespace {
+
+/// Transitions in the order of their states.
+struct Rows {
+  std::vector<uint32_t> counts, actions, targets;
+
+  void write(json::OStream &json) const {
+    json.attribute("states", static_cast<int64_t>(counts.size()));
+    json.attribute("transitions", static_cast<int64_t>(actions.size()));
+    json.attribute("rows", packed(counts));
+    json.attribute("actions", packed(actions));
+    json.attribute("targets", packed(targets));
+  }
+};
+
+} // namespace
+
+static void writeLts(const Lts &lts, json::OStream &json) {
+  Rows rows;
+  for (StateId s = 0; s < lts.stateCount(); ++s) {
+    rows.counts.push_back(static_cast<uint32_t>(lts.successors(s).size()));
+    for (const Transition &t : lts.successors(s)) {
+      rows.actions.push_back(t.action);
+      rows.targets.push_back(t.target == ErrorState ? lts.stateCount() : t.target);
+    }
+  }
+  rows.write(json);
+  json.attributeArray("labels", [&] {
+    for (Action action = 0; action <= lts.alphabet().size(); ++action)
+      json.value(utf8(lts.alphabet().text(action)));
+  });
+  if (lts.end())
+    writeNumbers(json, "ends", {*lts.end()});
+  std::vector<uint32_t> idle;
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    if (lts.isIdle(s))
+      idle.push_back(s);
+  writeNumbers(json, "idle", idle);
+}
+
+static void writeDrawing(const Drawing &drawing, json::OStream &json) {
+  auto point = [](Drawing::Point p) { return json::Value{std::lround(p.real()), std::lround(p.imag())}; };
+  json.attribute("size", point(drawing.size));
+  json.attribute("font", static_cast<int64_t>(drawing.labelFont));
+  json.attributeArray("nodes", [&] {
+    for (const Drawing::Node &node : drawing.nodes)
+      json.value({point(node.center), std::lround(node.width)});
+  });
+  json.attributeArray("arrows", [&] {
+    for (const Drawing::Arrow &arrow : drawing.arrows)
+      json.value({arrow.from, arrow.to, json::Array(map_range(arrow.curve, point)), point(arrow.label),
+                  json::Array(map_range(arrow.lines, utf8))});
+  });
+}
+
+void Automata::addMember(size_t number, StringRef key, StringRef value) {
+  texts[number].insert(texts[number].size() - 1, (",\"" + key + "\":" + value).str());
+}
+
+/// A page is made after each edit, so large automata share a fixed amount of work, and none gets all of it.
+std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
+  constexpr size_t FewTransitions = 500, MaxTransitions = 50'000;
+  constexpr Work MaxWork = 5 * WorkPerMillisecond, MaxPageWork = 4 * MaxWork;
+  if (lts.transitionCount() > (minimizing < MaxPageWork ? MaxTransitions : FewTransitions))
+    return std::nullopt;
+  Budget budget;
+  budget.inherit(lowering.theBudget());
+  budget.onWork = [&, end = minimizing + MaxWork](Work work) { return (minimizing += work) <= end; };
+  std::optional<Lts> minimal = expectedToStdOptional(minimized(lts, Equivalence::Weak, budget));
+  if (!minimal)
+    return std::nullopt;
+  if (minimal->stateCount() == lts.stateCount() && minimal->transitionCount() == lts.transitionCount())
+    return number;
+  size_t next = texts.size();
+  std::optional<size_t> own =
+      addText(object([&](json::OStream &json) { writeLts(*minimal, json); }), minimal->transitionCount());
+  if (own == next)
+    addMember(next, "minimal", std::to_string(next));
+  return own;
+}
+
+/// What gets no drawing here is laid out in the browser, when somebody looks at it.
+std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, ArrayRef<std::string> locals) {
+  constexpr size_t MaxDrawnTransitions = 20'000;
+  size_t next = texts.size();
+  std::optional<size_t> number = addText(std::move(text), lts.transitionCount());
+  if (number != next)
+    return number;
+  if (lts.stateCount() <= maxDrawnStates && drawnTransitions + lts.transitionCount() <= MaxDrawnTransitions) {
+    drawnTransitions += lts.transitionCount();
+    addMember(next, "drawing", object([&](json::OStream &json) { writeDrawing(drawingOf(lts, locals), json); }));
+  }
+  if (std::optional<size_t> minimal = addMinimal(lts, next))
+    addMember(next, "minimal", std::to_string(*minimal));
+  return number;
+}
+
+std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<std::string> locals) {
+  std::string text = object([&](json::OStream &json) {
+    writeLts(lts, json);
+    if (!locals.empty())
+      json.attribute("locals", json::Array(locals));
+  });
+  return addDrawn(std::move(text), lts, locals);
+}
+
+std::optional<size_t> Automata::addNamed(const Lts &lts) {
+  return add(lts, namesOfStates(lts, lowering));
+}
+
+std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
+  constexpr StateId MaxNamedStates = 10'000;
+  size_t width = network.components.size();
+  std::string text = object([&](json::OStream &json) {
+    writeLts(composed.lts, json);
+    json.attributeArray("components", [&] {
+      for (const Component &component : network.components)
+        json.value(utf8(component.name));
+    });
+    json.attributeArray("part_locals", [&] {
+      for (const Component &component : network.components)
+        json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, lowering)
+                                                                 : std::vector<std::string>());
+    });
+    json.attributeArray("vectors", [&] {
+      for (size_t c = 0; c < width; ++c) {
+        std::vector<uint32_t> states;
+        for (size_t s = 0; s < composed.lts.stateCount(); ++s)
+          states.push_back(composed.componentStates[s * width + c]);
+        json.value(packed(states));
+      }
+    });
+  });
+  return addDrawn(std::move(text), composed.lts, {});
+}
+
+std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
+                                    ArrayRef<std::string> locals, const ComponentModel *component) {
+  auto nameOf = [&](VariableId id) {
+    StringRef name = system.variables[id].name;
+    name.consume_front(prefix);
+    return name.str();
+  };
+  Rows rows;
+  std::vector<std::string> labels{"tau"};
+  StringMap<uint32_t> actionOf;
+  std::vector<uint32_t> ends, rejecting, idle;
+  for (Location location = 0; location < program.locations.size(); ++location) {
+    ArrayRef<ProgramTransition> transitions = program.from(location);
+    rows.counts.push_back(0);
+    if (program.locations[location].idle)
+      idle.push_back(location);
+    for (const ProgramTransition &transition : transitions) {
+      if (transition.isBystander)
+        continue;
+      ++rows.counts.back();
+      const ProgramAction &action = transition.action;
+      bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
+      std::string text = picksValue ? transition.text : describeAction(action, transition.text, *system.labels, nameOf);
+      if (action.guard && action.label != LabelTable::Tau)
+        text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
+      auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));
+      if (text == "tau")
+        known->second = 0;
+      else if (isNew)
+        labels.push_back(text);
+      rows.actions.push_back(known->second);
+      rows.targets.push_back(transition.to == ErrorLocation ? static_cast<uint32_t>(program.locations.size())
+                                                            : transition.to);
+    }
+    if (program.locations[location].end)
+      ends.push_back(location);
+    if (!program.locations[location].accepting)
+      rejecting.push_back(location);
+  }
+  std::string text = object([&](json::OStream &json) {
+    rows.write(json);
+    if (program.initial != 0 && program.initial != ErrorLocation)
+      json.attribute("initial", program.initial);
+    writeTexts(json, "labels", labels);
+    json.attributeArray("names", [&] {
+      for (const ProgramLocation &location : program.locations)
+        json.value(utf8(location.name));
+    });
+    if (!locals.empty())
+      json.attribute("locals", json::Array(locals));
+    writeNumbers(json, "ends", ends);
+    writeNumbers(json, "rejecting", rejecting);
+    writeNumbers(json, "idle", idle);
+    writeLabels(json, "alphabet", alphabetOf(program), *system.labels);
+    if (json::Value source = sourceOf(program, component, lowering.theDiagnostics().sourceManager()); source != nullptr)
+      json.attribute("source", source);
+  });
+  return addText(std::move(text), program.transitions.size());
+}
+
+void Automata::write(json::OStream &json) const {
+  json.attributeArray("automata", [&] {
+    for (const std::string &text : texts)
+      json.rawValue(text);
+  });
+}
+
+} // namespace tenon

@@ -1,0 +1,162 @@
+//===- Lanes.cpp - What a chart knows of a component ----------------------===//
+
+#include "Lanes.h"
+
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+json::Value laneOf(const ProgramSystem &system, size_t number) {
+  const Program &program = programAt(system, number);
+  json::Array variables, partners;
+  for (const ProgramVariable &variable : system.variables)
+    if (variable.component == number && !variable.isScratch)
+      variables.push_back(utf8(variable.name));
+  json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : utf8(program.name + ".")}};
+  if (program.isLibrary)
+    lane["library"] = true;
+  if (program.isBuffer || program.isShared) {
+    for (auto [other, partner] : enumerate(system.components))
+      if (other != number &&
+          any_of(partner.channels, [&](LabelId channel) { return binary_search(program.channels, channel); }))
+        partners.push_back(other);
+    lane["role"] = program.isBuffer ? "buffer" : "shared";
+    lane["partners"] = std::move(partners);
+  }
+  return json::Value(std::move(lane));
+}
+
+//===----------------------------------------------------------------------===//
+// The source
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// Numbers the statements of a program by where they begin.
+class StatementSpans {
+public:
+  explicit StatementSpans(const SourceMgr &sources) : sources(sources) {}
+
+  std::optional<size_t> numberOf(SMRange range) {
+    unsigned id = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
+    if (id == 0)
+      return std::nullopt;
+    auto [known, isNew] = numbers.try_emplace(range.Start.getPointer(), all.size());
+    if (isNew) {
+      auto [line, column] = sources.getLineAndColumn(range.Start, id);
+      StringRef text(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
+      all.push_back(json::Array{id, line, column - 1, column - 1 + std::min(text.find_first_of("\r\n"), text.size())});
+    }
+    return known->second;
+  }
+
+  json::Array all;
+
+private:
+  const SourceMgr &sources;
+  DenseMap<const char *, size_t> numbers;
+};
+
+} // namespace
+
+json::Value sourceOf(const Program &program, const ComponentModel *component, const SourceMgr &sources) {
+  SMRange whole = component && !component->isAutomaton ? component->definitionRange : SMRange();
+  unsigned id = whole.isValid() ? sources.FindBufferContainingLoc(whole.Start) : 0;
+  if (id == 0)
+    return nullptr;
+  // A crash and an operation are possible everywhere, so they do not say where the component is.
+  auto isEverywhere = [&](const ProgramTransition &transition) {
+    auto isThis = [&](const DataAction &action) { return action.range.Start == transition.range.Start; };
+    return any_of(component->operations, isThis) || (component->crash && isThis(*component->crash));
+  };
+  StatementSpans spans(sources);
+  json::Array next, done;
+  for (const ProgramTransition &transition : program.transitions)
+    done.push_back(spans.numberOf(transition.range));
+  for (Location location = 0; location < program.locations.size(); ++location) {
+    std::vector<size_t> here;
+    for (const ProgramTransition &transition : program.from(location))
+      if (std::optional<size_t> span = isEverywhere(transition) ? std::nullopt : spans.numberOf(transition.range);
+          span && !is_contained(here, *span))
+        here.push_back(*span);
+    const ProgramLocation &own = program.locations[location];
+    if (std::optional<size_t> span = here.empty() && !own.end ? spans.numberOf(own.range) : std::nullopt)
+      here.push_back(*span);
+    next.push_back(json::Array(here));
+  }
+  return json::Object{
+      {"definition", json::Array{id, sources.FindLineNumber(whole.Start, id), sources.FindLineNumber(whole.End, id)}},
+      {"spans", std::move(spans.all)},
+      {"next", std::move(next)},
+      {"done", std::move(done)}};
+}
+
+//===----------------------------------------------------------------------===//
+// Starvation
+//===----------------------------------------------------------------------===//
+
+static void markOwners(const DataExpr &expression, std::vector<bool> &owners) {
+  if ((expression.op == DataOp::Variable || expression.op == DataOp::Element) &&
+      expression.variable.component < owners.size())
+    owners[expression.variable.component] = true;
+  for (const DataExprRef &operand : expression.operands)
+    markOwners(*operand, owners);
+}
+
+/// For each name of an action, the lanes that have it. The name of a channel stands for all its values.
+static StringMap<std::vector<size_t>> lanesOfActions(const Run &run) {
+  StringMap<std::vector<size_t>> lanes;
+  if (run.programs)
+    for (auto [lane, program] : enumerate(run.programs->components))
+      for (LabelId rule : concat<const LabelId>(program.events, program.channels))
+        lanes[nameOfRule(run.programs->labels->text(run.programs->visible(rule)))].push_back(lane);
+  else
+    for (auto [lane, component] : enumerate(run.network->components))
+      for (LabelId rule : component.lts->alphabet().labels())
+        lanes[nameOfRule(run.network->table->text(run.network->visible(rule)))].push_back(lane);
+  return lanes;
+}
+
+std::vector<std::vector<std::string>> starvedIn(const Run &run, ArrayRef<std::string> missing, StringRef system,
+                                                Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<std::vector<std::string>> starved(run.programs ? run.programs->components.size()
+                                                             : run.network->components.size());
+  if (missing.empty())
+    return starved;
+  StringMap<std::vector<size_t>> lanes = lanesOfActions(run);
+  for (const std::string &name : missing) {
+    std::vector<bool> isConcerned(starved.size());
+    auto markAction = [&](StringRef action) {
+      while (run.programs && !lanes.contains(action) && action.contains('.'))
+        action = action.rsplit('.').first;
+      for (size_t lane : lanes.lookup(action))
+        isConcerned[lane] = true;
+    };
+    auto fluent = find_if(model.fluents, [&](const Fluent &one) { return one.name == name; });
+    if (fluent == model.fluents.end()) {
+      markAction(name);
+    } else if (const SystemModel *data = fluent->condition && run.programs ? model.findSystem(system) : nullptr) {
+      DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+      if (DataExprRef condition = bindCondition(*fluent->condition, *data, unheard))
+        markOwners(*condition, isConcerned);
+    } else {
+      for (LabelId label : fluent->starting)
+        markAction(model.labels->text(label));
+    }
+    for (size_t lane = 0; lane < starved.size(); ++lane)
+      if (isConcerned[lane])
+        starved[lane].push_back(name);
+  }
+  return starved;
+}
+
+} // namespace tenon

@@ -1,0 +1,167 @@
+//===- ModelPage.cpp - What a page says about a model ---------------------===//
+
+#include "tenon/Services/View/ModelPage.h"
+
+#include "PageData.h"
+#include "Runs.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Services/Report/MutationOutput.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ModelPageWriter {
+public:
+  ModelPageWriter(Workspace &workspace, StringRef fileName, const ModelPageOptions &wanted)
+      : workspace(workspace), frontend(workspace.frontend()), lowering(workspace.lowering()), file(fileName),
+        options(wanted), automata(lowering, wanted.maxTransitions, wanted.maxDrawnStates),
+        systems(lowering, automata, wanted, workspace.options().check.meaning.reading) {}
+
+  std::string data(ArrayRef<Answer> results);
+
+private:
+  void writeAssumptions(ArrayRef<Answer> results, json::OStream &json);
+  void writeInterfaces(ArrayRef<Answer> results, json::OStream &json);
+  std::optional<size_t> automatonOf(StringRef source);
+  void writeRepairs(json::OStream &json) const;
+  void writeRepair(const Goal &goal, json::OStream &json) const;
+
+  Workspace &workspace;
+  const Frontend &frontend;
+  Lowering &lowering;
+  StringRef file;
+  const ModelPageOptions &options;
+  Automata automata;
+  Systems systems;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Assumptions and interfaces
+//===----------------------------------------------------------------------===//
+
+void ModelPageWriter::writeAssumptions(ArrayRef<Answer> results, json::OStream &json) {
+  json.attributeArray("assumptions", [&] {
+    for (auto [number, result] : enumerate(results))
+      for (auto [index, assumption] : enumerate(result.assumptions))
+        if (std::optional<size_t> automaton = assumption.lts ? automata.add(*assumption.lts) : std::nullopt)
+          json.object([&, number = number, index = index] {
+            json.attribute("result", static_cast<int64_t>(number));
+            json.attribute("index", static_cast<int64_t>(index));
+            json.attribute("automaton", static_cast<int64_t>(*automaton));
+          });
+  });
+}
+
+/// An interface comes as a source, of a process or of a component.
+std::optional<size_t> ModelPageWriter::automatonOf(StringRef source) {
+  Frontend own;
+  const Model *model = own.parseText(source, "interface") ? own.analyze({}) : nullptr;
+  if (!model || model->definitions.empty())
+    return std::nullopt;
+  Lowering lowered(*model, own.diagnosticEngine(), lowering.theBudget(), {});
+  const DefinitionRef &definition = model->definitions.front();
+  if (definition.kind == DefinitionKind::Component) {
+    const SystemModel *system = model->findSystem(model->definitionName(definition));
+    std::optional<ProgramSystem> program = system ? lowerSystem(*system, lowered) : std::nullopt;
+    if (!program || program->components.empty())
+      return std::nullopt;
+    return automata.add(program->components.front(), *program, program->components.front().name + ".");
+  }
+  LtsRef lts = lowered.lts(definition);
+  return lts ? automata.add(*lts) : std::nullopt;
+}
+
+void ModelPageWriter::writeInterfaces(ArrayRef<Answer> results, json::OStream &json) {
+  json.attributeArray("interfaces", [&] {
+    for (auto [number, result] : enumerate(results)) {
+      if (!result.interface() || !result.interface()->automaton)
+        continue;
+      if (std::optional<size_t> automaton = automatonOf(result.interface()->automaton->source))
+        json.object([&, number = number] {
+          json.attribute("result", static_cast<int64_t>(number));
+          json.attribute("automaton", static_cast<int64_t>(*automaton));
+        });
+    }
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// Repairs
+//===----------------------------------------------------------------------===//
+
+static Answer failedRepair(const RepairQuestion &question, Error error) {
+  Answer result;
+  result.kind = CheckKind::Repair;
+  result.system = question.system;
+  result.property = question.property;
+  result.method = "repair of " + question.component;
+  result.reason = toString(std::move(error));
+  return result;
+}
+
+/// Each goal is about the file as it is.
+void ModelPageWriter::writeRepair(const Goal &goal, json::OStream &json) const {
+  RepairTask task = RepairTask::of(goal);
+  if (task.method == RepairMethod::Mutation) {
+    Expected<MutationReport> report = workspace.mutate(task, options.repair, options.mutation);
+    return report ? writeJson(*report, json) : writeJson(failedRepair(task.question, report.takeError()), json);
+  }
+  Expected<Answer> result = workspace.repair(task, options.repair);
+  writeJson(result ? *result : failedRepair(task.question, result.takeError()), json);
+}
+
+void ModelPageWriter::writeRepairs(json::OStream &json) const {
+  const std::string &system = options.system;
+  json.attributeArray("repairs", [&] {
+    for (const Goal &goal : lowering.theModel().goals)
+      if (options.withRepairs && goal.kind == Goal::Kind::Repair && (system.empty() || goal.system.text == system))
+        writeRepair(goal, json);
+  });
+}
+
+//===----------------------------------------------------------------------===//
+// The page
+//===----------------------------------------------------------------------===//
+
+std::string ModelPageWriter::data(ArrayRef<Answer> results) {
+  std::vector<unsigned> buffers;
+  for (const ast::SourceFile &source : frontend.files())
+    buffers.push_back(source.bufferId);
+  return pageData(file, frontend.sourceManager(), buffers, [&](json::OStream &json) {
+    systems.write(results, json);
+    json.attributeArray("results", [&] {
+      for (const Answer &result : results)
+        writeJson(result, json);
+    });
+    Runs runs(systems);
+    json.attributeArray("runs", [&] {
+      for (auto [number, result] : enumerate(results))
+        runs.write(result, number, json);
+    });
+    writeAssumptions(results, json);
+    writeInterfaces(results, json);
+    writeRepairs(json);
+    automata.write(json); // Last: whatever is above adds some.
+  });
+}
+
+std::optional<Page> modelPage(Workspace &workspace, StringRef file, ArrayRef<Answer> results,
+                              const ModelPageOptions &options) {
+  if (workspace.diagnostics().hasErrors())
+    return std::nullopt;
+  std::string data = ModelPageWriter(workspace, file, options).data(results);
+  if (workspace.diagnostics().hasErrors())
+    return std::nullopt;
+  return Page{sys::path::filename(file).str(), std::move(data)};
+}
+
+} // namespace tenon

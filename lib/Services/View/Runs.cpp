@@ -1,0 +1,247 @@
+//===- Runs.cpp - The counterexamples of a page ---------------------------===//
+
+#include "Runs.h"
+
+#include "Lanes.h"
+
+#include "tenon/Check/Runs/Exchange.h"
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Services/Report/Report.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string> names) {
+  if (!names.empty())
+    writeTexts(json, key, names);
+}
+
+static void writeSteps(const Run &run, json::OStream &json) {
+  writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
+    json.attribute("action", utf8(step.shown()));
+    if (!step.hiddenAction.empty() && step.text.empty())
+      json.attribute("hidden", utf8(step.hiddenAction));
+    writeNames(json, "movers", step.movers);
+    if (step.isAlone)
+      json.attribute("alone", true);
+    writeNames(json, "fluents", step.fluents);
+    if (std::string lines = step.lines(); !lines.empty())
+      json.attribute("lines", utf8(lines));
+    if (step.values.empty())
+      return;
+    json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
+    json.attributeBegin("values");
+    writeJson(step.values, json);
+    json.attributeEnd();
+  });
+  if (!run.cycle.empty())
+    json.attribute("cycle", static_cast<int64_t>(run.trace.size()));
+  if (!run.culprit.empty())
+    json.attribute("culprit", utf8(run.culprit));
+  writeNames(json, "ending", run.describeEnding(/*complete=*/true));
+  writeNames(json, "starving", run.starving);
+  if (!run.shortNames.empty())
+    json.attributeObject("short_names", [&] {
+      for (const auto &[name, shown] : run.shortNames)
+        json.attribute(utf8(name), utf8(shown));
+    });
+  if (run.areInputs)
+    json.attribute("inputs", true);
+  if (run.initialValues.empty())
+    return;
+  json::Object buffers; // For each array of a buffer, the variable that counts the messages, and their width.
+  const ProgramVariable *length = nullptr;
+  for (const ProgramVariable &variable : run.programs ? ArrayRef(run.programs->variables) : ArrayRef<ProgramVariable>())
+    if (!length || length->component != variable.component)
+      length = &variable;
+    else if (programAt(*run.programs, variable.component).isBuffer)
+      buffers[variable.name] = json::Object{
+          {"name", length->name},
+          {"width", static_cast<int64_t>(variable.sort.length) / static_cast<int64_t>(length->high->numerator)}};
+  if (!buffers.empty())
+    json.attribute("buffers", std::move(buffers));
+  json.attributeBegin("initial");
+  writeJson(run.initialValues, json);
+  json.attributeEnd();
+}
+
+namespace {
+
+/// The components of a run, each with its state after each step, and what happens between them.
+struct RunLanes {
+  struct Lane {
+    json::Object component;
+    std::string name;
+    std::vector<std::string> states = {};
+  };
+  std::vector<Lane> all;
+  std::vector<std::optional<Exchange>> exchanges;
+
+  Lane &add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty);
+  void addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems);
+  void write(const Run &run, json::OStream &json);
+};
+
+} // namespace
+
+RunLanes::Lane &RunLanes::add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty) {
+  json::Object component{{"name", utf8(name)}};
+  if (automaton)
+    component["automaton"] = *automaton;
+  if (isMonitor)
+    component["monitor"] = true;
+  if (isProperty)
+    component["property"] = true;
+  return all.emplace_back(Lane{std::move(component), name.str()});
+}
+
+/// Adds a component of the run's network.
+void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems) {
+  const Component &component = run.network->components[number];
+  const Lts &lts = *component.lts;
+  bool isSmall = lts.stateCount() <= systems.theOptions().maxStates;
+  Lane &lane = add(component.name, isSmall ? systems.add(lts) : std::nullopt, isMonitor,
+                   isDeclaredProperty(lts, systems.model()));
+  auto nameOf = [&](StateId s) { return s == ErrorState ? "ERROR" : lts.end() == s ? "END" : std::to_string(s); };
+  lane.states.push_back(nameOf(Lts::initial()));
+  for (auto [step, exchange] : zip(concat<const Run::Step>(run.trace, run.cycle), exchanges)) {
+    const auto *mover = find(step.inNetwork.movers, number);
+    if (mover == step.inNetwork.movers.end()) {
+      lane.states.push_back(lane.states.back());
+      continue;
+    }
+    lane.states.push_back(nameOf(step.inNetwork.targets[static_cast<size_t>(mover - step.inNetwork.movers.begin())]));
+    if (!exchange) {
+      exchange.emplace().isHidden = !step.hiddenAction.empty();
+      exchange->text = exchange->isHidden ? step.hiddenAction : step.shown();
+      exchange->kind = step.inNetwork.visibleLabel == LabelTable::Tau ? Exchange::Kind::Local : Exchange::Kind::Action;
+    }
+    exchange->lanes.push_back(static_cast<uint32_t>(all.size() - 1));
+  }
+}
+
+void RunLanes::write(const Run &run, json::OStream &json) {
+  static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
+  json.attributeArray("components", [&] {
+    for (Lane &lane : all)
+      json.value(std::move(lane.component));
+  });
+  json.attributeArray("states", [&] {
+    for (size_t step = 0; step <= exchanges.size(); ++step)
+      json.array([&] {
+        for (const Lane &lane : all)
+          json.value(lane.states[step]);
+      });
+  });
+  json.attribute("exchanges", json::Array(exchanges));
+  // Leaves are in the order of the components, whose names need not differ.
+  json.attributeArray("leaves", [&] {
+    auto next = all.begin();
+    for (const Run::Leaf &leaf : run.leaves) {
+      auto isNamed = [&](const Lane &lane) { return lane.name == leaf.name; };
+      auto lane = std::find_if(next, all.end(), isNamed);
+      if (lane == all.end() && (lane = find_if(all, isNamed)) == all.end())
+        continue;
+      next = std::next(lane);
+      json.object([&] {
+        json.attribute("lane", lane - all.begin());
+        json.attribute("standing", Standings[static_cast<size_t>(leaf.standing)]);
+        json.attribute("statement", utf8(leaf.statement));
+        writeTexts(json, "for", leaf.obstacle.empty() ? ArrayRef(leaf.offers) : ArrayRef(leaf.obstacle));
+      });
+    }
+  });
+}
+
+static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
+  const Program &program = programAt(*run.programs, number);
+  auto nameOf = [&](Location at) {
+    return at == ErrorLocation ? "ERROR" : program.locations[at].end ? "END" : utf8(program.locations[at].name);
+  };
+  lane.component["lane"] = laneOf(*run.programs, number);
+  lane.states.push_back(nameOf(program.initial));
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    const auto *arrival = find_if(step.arrivals, [&](auto one) { return one.first == number; });
+    lane.states.push_back(arrival == step.arrivals.end() ? lane.states.back() : nameOf(arrival->second));
+  }
+}
+
+/// A run that was found on transition systems has the names of these, and the property that stood in front of them.
+void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
+  const ProgramSystem &system = *run.programs;
+  ArrayRef<Component> searched = run.network ? ArrayRef(run.network->components) : ArrayRef<Component>();
+  ArrayRef<SystemLeaf> leaves = systems.model().findSystem(result.system)->leaves;
+  RunLanes lanes{{}, exchangesOf(run)};
+  for (uint32_t i = 0, count = static_cast<uint32_t>(initialPlace(system).size()); i < count; ++i) {
+    const auto *own = find_if(searched, [&](const Component &one) { return one.origin && one.origin->leaf == i; });
+    bool isMonitor = i == system.components.size();
+    addProgram(run, i,
+               lanes.add(own == searched.end() ? programAt(system, i).name : own->name,
+                         systems.add(system, i, result.system), isMonitor,
+                         !isMonitor && i < leaves.size() && leaves[i].isProperty));
+  }
+  for (uint32_t i = 0; i < searched.size() && !searched[i].origin; ++i)
+    lanes.addProcess(run, i, /*isMonitor=*/true, systems);
+  lanes.write(run, json);
+  std::vector<Watcher> watchers;
+  if (!system.monitor)
+    watchers = watchersOf(result.system, systems.theLowering(), system.reading);
+  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget(), watchers));
+}
+
+/// A property stands in front of the system. What stands behind it never moves, and is left out.
+void Runs::writeOnNetwork(const Run &run, const Network &system, json::OStream &json) {
+  Network own = *run.network;
+  ArrayRef<Component> part = run.partOf(system), shown(run.network->components.data(), part.end());
+  own.components = part;
+  RunLanes lanes;
+  lanes.exchanges.resize(run.trace.size() + run.cycle.size());
+  for (uint32_t i = 0; i < shown.size(); ++i)
+    lanes.addProcess(run, i, &shown[i] < part.begin(), systems);
+  lanes.write(run, json);
+  json.attribute("stepping", steppingOf(own));
+}
+
+void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> missing, json::OStream &json) {
+  json.attribute("system", utf8(result.system));
+  writeSteps(run, json);
+  writeNames(json, "missing", missing);
+  if (run.programs && systems.model().findSystem(result.system))
+    writeOnPrograms(result, run, json);
+  else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
+    writeOnNetwork(run, *system, json);
+  else
+    return;
+  if (!missing.empty())
+    json.attribute("starved", starvedIn(run, missing, result.system, systems.theLowering()));
+}
+
+void Runs::write(const Answer &result, size_t number, json::OStream &json) {
+  constexpr size_t MaxSets = 10;
+  auto add = [&](const Run &run, ArrayRef<std::string> missing) {
+    json.object([&] {
+      json.attribute("result", static_cast<int64_t>(number));
+      writeOne(result, run, missing, json);
+    });
+    systems.theLowering().setLimit(Budget::Limit::None);
+  };
+  for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
+    add(set.run, set.missing);
+  if (result.terminalSets().empty() && result.counterexample)
+    add(*result.counterexample, result.counterexample->starving);
+}
+
+void Runs::writePlain(const Run &run, size_t number, json::OStream &json) {
+  json.object([&] {
+    json.attribute("result", static_cast<int64_t>(number));
+    writeSteps(run, json);
+  });
+}
+
+} // namespace tenon

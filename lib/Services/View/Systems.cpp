@@ -1,0 +1,304 @@
+//===- Systems.cpp - The definitions and systems of a page ----------------===//
+
+#include "Systems.h"
+
+#include "Lanes.h"
+
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Core/Program/Printer.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Lowering
+//===----------------------------------------------------------------------===//
+
+bool Systems::hasLargeParts(const SystemModel &data) {
+  return options.maxPartTransitions && !prefersLabels(data, lowering) &&
+         !lowering.hasSmallParts(data, *options.maxPartTransitions);
+}
+
+std::optional<Network> Systems::network(StringRef name) {
+  const SystemModel *data = model().findSystem(name);
+  if (data && (!whyInfinite(*data).empty() || hasLargeParts(*data)))
+    return std::nullopt;
+  return lowering.networkNamed(name);
+}
+
+std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property) {
+  const SystemModel *data = model().findSystem(name);
+  if (!data || prefersLabels(*data, lowering))
+    return std::nullopt;
+  std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+  if (!system || property.empty())
+    return system;
+
+  bool isProperty = model().findObserver(property) || model().findProcess(property) || model().findComposite(property);
+  if (!isProperty)
+    return std::nullopt;
+  std::shared_ptr<const BoundObserver> bound;
+  for (const Goal *goal : model().goalsAbout(name, property))
+    if (goal->observer)
+      bound = goal->observer;
+  if (!bound && model().findObserver(property))
+    return std::nullopt;
+  if (!addMonitor(*system, *data, property, bound, lowering))
+    return std::nullopt;
+  return system;
+}
+
+LtsRef Systems::property(StringRef name, const Network &network) {
+  if (!model().findProcess(name) && !model().findComposite(name))
+    return nullptr;
+  return lowering.property(*model().findDefinition(name), network);
+}
+
+std::optional<size_t> Systems::add(const Lts &lts) {
+  std::shared_ptr<const Network> parts = lowering.partsOf(lts);
+  if (std::optional<ComposedStates> composed =
+          parts ? composedStates(lts, *parts, options.maxStates, lowering.theBudget()) : std::nullopt)
+    return automata.add(*composed, *parts);
+  return automata.addNamed(lts);
+}
+
+std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, StringRef name) {
+  const Program &program = programAt(system, number);
+  const SystemModel &source = *model().findSystem(name);
+  bool isLeaf = number < system.components.size();
+  return automata.add(program, system, isLeaf ? program.name + "." : "",
+                      namesOfLocations(system, number, source, lowering),
+                      isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
+}
+
+std::string Systems::limitReason() {
+  std::string reason = lowering.limit() == Budget::Limit::None ? "it has errors" : lowering.describeLimit();
+  lowering.setLimit(Budget::Limit::None);
+  return reason;
+}
+
+Systems::Place Systems::place(std::optional<size_t> automaton) const {
+  if (automaton)
+    return {automaton, ""};
+  return {std::nullopt, "the page is full: it has " + std::to_string(options.maxTransitions) + " transitions at most"};
+}
+
+Systems::Place Systems::place(const DefinitionRef &definition) {
+  if (definition.kind == DefinitionKind::Component) {
+    StringRef name = model().definitionName(definition);
+    std::optional<ProgramSystem> alone = program(name);
+    if (!alone || alone->components.empty())
+      return {std::nullopt, limitReason()};
+    return place(add(*alone, 0, name));
+  }
+  LtsRef lts = lowering.lts(definition);
+  if (!lts)
+    return {std::nullopt, limitReason()};
+  if (lts->stateCount() > options.maxStates)
+    return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states; --max-states allows " +
+                              std::to_string(options.maxStates)};
+  return place(automata.addNamed(*lts));
+}
+
+/// What a definition's modifiers make of it is no product any more.
+Systems::Place Systems::composition(StringRef name, const Network &network) {
+  // The work for a state grows with the square of the parts, and nobody has written DEFAULT or may want to see it.
+  constexpr uint64_t FewParts = 10;
+  uint64_t most = options.maxStates, parts = network.components.size();
+  if (parts > FewParts && !model().findComposite(name) && !asked.contains(name))
+    most = most / parts * FewParts / parts * FewParts;
+  Expected<std::optional<ComposedStates>> composed = composeUpTo(network, most, lowering.theBudget());
+  if (!composed)
+    return {std::nullopt, toString(composed.takeError())};
+  if (!*composed && most < options.maxStates)
+    return {std::nullopt, "it is large, and no goal names it; --system DEFAULT asks for it"};
+  if (!*composed)
+    return {std::nullopt,
+            "it has more than " + std::to_string(options.maxStates) + " states, which is what --max-states allows"};
+  if (const CompositeModel *composite = model().findComposite(name);
+      composite &&
+      (composite->modifiers.property || composite->modifiers.minimal || composite->modifiers.deterministic))
+    return place(*model().findDefinition(name));
+  return place(automata.add(**composed, network));
+}
+
+//===----------------------------------------------------------------------===//
+// Output
+//===----------------------------------------------------------------------===//
+
+void Systems::writePlace(const Place &place, json::OStream &json) {
+  if (place.automaton)
+    json.attribute("automaton", static_cast<int64_t>(*place.automaton));
+  else
+    json.attribute("reason", utf8(place.reason));
+}
+
+void Systems::writeDefinition(const DefinitionRef &definition, json::OStream &json) {
+  StringRef name = model().definitionName(definition);
+  const ProcessModel *process =
+      definition.kind == DefinitionKind::Process ? &model().processes[definition.index] : nullptr;
+  json.object([&] {
+    json.attribute("name", utf8(name));
+    json.attribute("kind", process && process->modifiers.property ? "property" : definitionKindName(definition.kind));
+    writePlace(place(definition), json);
+  });
+}
+
+void Systems::writeNetwork(const Network &network, json::OStream &json) {
+  std::set<LabelId> hidden;
+  json.attributeArray("components", [&] {
+    for (const Component &component : network.components) {
+      std::vector<LabelId> labels = component.lts->alphabet().labels();
+      for (LabelId label : labels)
+        if (network.visible(label) == LabelTable::Tau)
+          hidden.insert(label);
+      json.object([&] {
+        json.attribute("name", utf8(component.name));
+        if (isDeclaredProperty(*component.lts, model()))
+          json.attribute("property", true);
+        if (component.lts->stateCount() <= options.maxStates)
+          writePlace(place(add(*component.lts)), json);
+        else
+          json.attribute("reason", "it has " + std::to_string(component.lts->stateCount()) + " states");
+        writeLabels(json, "alphabet", labels, *network.table);
+      });
+    }
+  });
+  if (!hidden.empty())
+    writeLabels(json, "hidden", std::vector<LabelId>(hidden.begin(), hidden.end()), *network.table);
+}
+
+/// Channels by their directions: who writes, who reads.
+static void writeAlphabet(const Program &program, const LabelTable &labels, json::OStream &json) {
+  std::set<LabelId> reads, writes;
+  for (const ProgramTransition &transition : program.transitions)
+    if (transition.action.communicates() && !transition.action.isAccess())
+      (transition.action.kind == ActionKind::Read ? reads : writes).insert(transition.action.label);
+  writeLabels(json, "alphabet", alphabetOf(program), labels);
+  if (!reads.empty())
+    writeLabels(json, "reads", std::vector<LabelId>(reads.begin(), reads.end()), labels);
+  if (!writes.empty())
+    writeLabels(json, "writes", std::vector<LabelId>(writes.begin(), writes.end()), labels);
+}
+
+void Systems::writeProgram(const ProgramSystem &system, const SystemModel &source, json::OStream &json) {
+  json.attributeArray("components", [&] {
+    for (auto [number, component] : enumerate(system.components))
+      json.object([&, number = number, &component = component] {
+        json.attribute("name", utf8(component.name));
+        if (source.leaves[number].isProperty)
+          json.attribute("property", true);
+        writePlace(place(add(system, number, source.name)), json);
+        writeAlphabet(component, *system.labels, json);
+        json.attribute("lane", laneOf(system, number));
+        json.attributeArray("variables", [&] {
+          for (const ProgramVariable &variable : system.variables)
+            if (variable.component == number && !variable.isScratch)
+              json.value(utf8(variable.name + ": " + printType(variable)));
+        });
+      });
+  });
+  std::vector<LabelId> hidden = system.hidden;
+  for (const Program &provider : system.components)
+    erase_if(hidden, [&](LabelId label) { return provider.isShared && binary_search(provider.channels, label); });
+  if (!hidden.empty())
+    writeLabels(json, "hidden", hidden, *system.labels);
+}
+
+/// The properties that the file's goals ask of the system.
+void Systems::writeMonitors(StringRef name, const Network *network, json::OStream &json) {
+  std::set<std::string> properties;
+  for (const Goal *goal : model().goalsAbout(name))
+    if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair) &&
+        !isInvariant(goal->property.text, model()))
+      properties.insert(goal->property.text.str());
+  if (properties.empty())
+    return;
+  json.attributeArray("properties", [&] {
+    for (const std::string &property : properties) {
+      std::optional<ProgramSystem> watched = network ? std::nullopt : program(name, property);
+      LtsRef lts = network ? this->property(property, *network) : nullptr;
+      if (!watched && !lts)
+        continue;
+      json.object([&] {
+        json.attribute("name", utf8(property));
+        if (lts && isDeclaredProperty(*lts, model()))
+          json.attribute("property", true);
+        writePlace(place(lts ? automata.addNamed(*lts) : add(*watched, watched->components.size(), name)), json);
+        if (lts)
+          writeLabels(json, "alphabet", lts->alphabet().labels(), *lts->alphabet().table());
+        else
+          writeAlphabet(watched->monitor->program, *watched->labels, json);
+      });
+    }
+  });
+}
+
+/// Each level of a nest of composites lists the leaves of all levels below it, so a page has a limit for their depths.
+static constexpr size_t MaxLevels = 100'000;
+
+void Systems::writeSystem(StringRef name, json::OStream &json) {
+  json.object([&] {
+    json.attribute("name", utf8(name));
+    if (nesting > MaxLevels && !asked.contains(name))
+      return json.attribute("reason",
+                            "the page is full of nested composites; --system " + utf8(name) + " asks for this one");
+    std::optional<ProgramSystem> data = program(name);
+    std::optional<Network> parts = network(name);
+    if (const SystemModel *source = model().findSystem(name))
+      for (const SystemLeaf &leaf : source->leaves)
+        nesting += leaf.operations.size();
+    else if (parts)
+      for (const Component &component : parts->components)
+        nesting += count(component.name, '.');
+    if (data) {
+      writeProgram(*data, *model().findSystem(name), json);
+      // The table has thousands of states of all components, which is too much for a large DEFAULT that nobody wants.
+      constexpr size_t ManyParts = 32;
+      if (data->components.size() <= ManyParts || model().findComposite(name) || asked.contains(name))
+        json.attribute("stepping", steppingOf(*data, lowering.theBudget(), watchersOf(name, lowering, reading)));
+    } else if (parts) {
+      writeNetwork(*parts, json);
+      json.attribute("stepping", steppingOf(*parts));
+    } else {
+      json.attribute("reason", limitReason());
+      return;
+    }
+    writeMonitors(name, data ? nullptr : &*parts, json);
+    if (parts && !parts->components.empty())
+      writePlace(composition(name, *parts), json);
+    else if (const SystemModel *system = model().findSystem(name))
+      json.attribute("reason",
+                     whyInfinite(*system).empty() ? "its components have too many states" : whyInfinite(*system));
+  });
+}
+
+void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
+  for (const Answer &result : results)
+    asked.insert(result.system);
+  bool hasComposite = false;
+  json.attributeArray("systems", [&] {
+    for (const DefinitionRef &definition : model().definitions)
+      if (definition.kind == DefinitionKind::Composite) {
+        hasComposite = true;
+        writeSystem(model().definitionName(definition), json);
+      }
+    if (!hasComposite && !model().definitions.empty())
+      writeSystem("DEFAULT", json);
+  });
+  json.attributeArray("definitions", [&] {
+    for (const DefinitionRef &definition : model().definitions)
+      if (definition.kind != DefinitionKind::Composite)
+        writeDefinition(definition, json);
+  });
+}
+
+} // namespace tenon

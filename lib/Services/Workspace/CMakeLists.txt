@@ -1,0 +1,3 @@
+tenon_add_library(Workspace OPTIMIZE g
+                  DEPENDS Support Sema Search Lower Runs Goals Saturation Provers AssumeGuarantee Interface Selection
+                          Report)

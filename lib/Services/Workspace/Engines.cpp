@@ -1,0 +1,38 @@
+//===- Engines.cpp - The table of engines ---------------------------------===//
+
+#include "tenon/Services/Workspace/Engines.h"
+
+#include "tenon/Check/Goals/WalkEngine.h"
+#include "tenon/Engines/AssumeGuarantee/PartsEngine.h"
+#include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Engines/Provers/SymbolicEngine.h"
+#include "tenon/Engines/Saturation/SaturationEngine.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
+  auto table = std::make_shared<EngineTable>();
+  table->checkConstraints = checkMonitorConstraints;
+  table->add(directEngine(options.search));
+  table->add(saturationEngine(), Turn());
+  table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});
+  table->add(reducedEngine(options.search), Turn());
+  table->add(compositionalEngine(options.search), Turn());
+  table->add(partsEngine(), Turn());
+  table->add(ruleEngine(Rule::AsymLearn, options.rules));
+  table->add(ruleEngine(Rule::AsymSat, options.rules));
+  table->add(ruleEngine(Rule::Symmetric, options.rules));
+  table->add(ruleEngine(Rule::Circular, options.rules));
+  table->add(ruleEngine(Rule::NWay, options.rules));
+  table->add(ruleEngine(Rule::Simulation, options.rules));
+  table->add(statesEngine(options.search));
+  table->add(solverEngine(), Turn{.suits = suitsSolver});
+  table->add(symbolicEngine(options.search.reductions));
+  table->add(interfaceEngine(options.interface));
+  return table;
+}
+
+} // namespace tenon

@@ -1,0 +1,62 @@
+//===- RepairInTurn.cpp - Several repairs of one model --------------------===//
+
+#include "tenon/Services/Workspace/RepairInTurn.h"
+
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Repair/Selection/Versions.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef version) {
+  RepairSettings settings = workspace.repairSettings();
+  const SourceMgr &sources = workspace.frontend().sourceManager();
+  LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings,
+                     workspace.lowering().theBudget());
+  std::optional<Answer> answer = loaded.isGood() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
+  return !answer || answer->vacuous;
+}
+
+Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
+                                     const JoinedSource *joined, const RepairListener &listener) {
+  RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
+  StringSet<> unrepaired; // One fault often violates several goals of these systems.
+  auto repair = [&](const RepairTask &task) {
+    listener.begins(task);
+    RepairSettings settings = how;
+    settings.hasFailed = unrepaired.contains(task.question.system);
+    Expected<Answer> result = workspace.repair(task, settings, model.text);
+    if (!result)
+      return result;
+    if (result->verdict == Verdict::Violated)
+      unrepaired.insert(task.question.system);
+    std::string repaired = result->repair()->source;
+    if (joined)
+      joined->separate(*result, model.text);
+    if (!repaired.empty()) {
+      model.text = std::move(repaired);
+      unrepaired.clear();
+    }
+    return result;
+  };
+  size_t lastRepaired = 0;
+  for (const RepairTask &task : tasks) {
+    Expected<Answer> result = repair(task);
+    if (!result)
+      return result.takeError();
+    if (!result->repair()->source.empty())
+      lastRepaired = model.results.size();
+    listener.ends(*result);
+    model.results.push_back(std::move(*result));
+  }
+  // The repair for a later goal may have mended one that had no repair of its own, or opened a way to one.
+  for (auto [task, result] : zip(tasks.take_front(lastRepaired), model.results))
+    if (result.verdict == Verdict::Violated ||
+        (result.vacuous && !result.asWanted() && !isVacuous(task, workspace, model.text)))
+      if (Error error = repair(task).moveInto(result))
+        return error;
+  return model;
+}
+
+} // namespace tenon

@@ -1,0 +1,241 @@
+//===- RepairTasks.cpp - What a repair is asked about ---------------------===//
+
+#include "tenon/Services/Workspace/RepairTasks.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Services/Workspace/GivenNames.h"
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Names
+//===----------------------------------------------------------------------===//
+
+static void addName(std::vector<StringRef> &names, StringRef name) {
+  if (!is_contained(names, name))
+    names.push_back(name);
+}
+
+/// What is composed, or if nothing is, what there is.
+static std::vector<StringRef> systemsOf(const Model &model) {
+  std::vector<StringRef> names;
+  for (const CompositeModel &composite : model.composites)
+    if (!composite.modifiers.property)
+      addName(names, composite.name.text);
+  bool hasComposites = !names.empty();
+  for (const SystemModel &system : model.systems)
+    if (!hasComposites || !model.findComponent(system.name))
+      addName(names, system.name);
+  if (names.empty())
+    for (const ProcessModel &process : model.processes)
+      if (!process.modifiers.property)
+        addName(names, process.name.text);
+  return names;
+}
+
+static std::vector<StringRef> propertiesOf(const Model &model) {
+  std::vector<StringRef> names;
+  for (const ProcessModel &process : model.processes)
+    if (process.modifiers.property && !isTarget(process.name.text))
+      addName(names, process.name.text);
+  for (const CompositeModel &composite : model.composites)
+    if (composite.modifiers.property)
+      addName(names, composite.name.text);
+  for (const ObserverModel &observer : model.observers)
+    if (!isTarget(observer.name))
+      addName(names, observer.name);
+  return names;
+}
+
+static RepairQuestion questionAbout(StringRef system, const RepairScope &scope, StringRef property) {
+  RepairQuestion question{system.str(), scope.component, property.str()};
+  if (std::optional<Goal::Kind> kind = goalKindNamed(property)) {
+    question.kind = *kind;
+    question.property.clear();
+  } else if (isTarget(property)) {
+    question.kind = Goal::Kind::Reaches;
+  }
+  return question;
+}
+
+static std::string listed(ArrayRef<StringRef> names) {
+  return names.empty() ? std::string() : "; there is " + join(names, ", ");
+}
+
+static Error missing(StringRef what, StringRef name, ArrayRef<StringRef> known) {
+  std::string meant = suggestion(name, known);
+  return problem("there is no " + what + " '" + name + "'" + (meant.empty() ? listed(known) : meant));
+}
+
+static Error checkNames(const Model &model, const RepairScope &scope) {
+  bool isSystem = scope.system.empty() || scope.system == "DEFAULT" || model.findSystem(scope.system) ||
+                  model.findDefinition(scope.system);
+  if (!isSystem)
+    return missing("system", scope.system, systemsOf(model));
+  StringRef property = scope.property;
+  bool isKnown = property.empty() || goalKindNamed(property) || model.findObserver(property) ||
+                 model.findDefinition(property) || model.findAssertion(property) ||
+                 !model.findProgressTests(property).empty();
+  if (!isKnown)
+    return missing("property", property, propertiesOf(model));
+  bool isProcess = model.findProcess(property) || model.findComposite(property);
+  return isProcess && !model.findObserver(property) ? checkIsProperty(model, property) : Error::success();
+}
+
+/// The definitions that a composite consists of, whatever the values of its conditions.
+static void collectOperands(const Model &model, const CompositeBodyModel *body, std::set<StringRef> &names) {
+  if (!body)
+    return;
+  for (const CompositeBodyModel::Branch &branch : body->branches)
+    collectOperands(model, branch.body, names);
+  collectOperands(model, body->otherwise, names);
+  collectOperands(model, body->body, names);
+  for (const CompositeBodyModel *operand : body->operands)
+    collectOperands(model, operand, names);
+  if (body->kind != CompositeBodyModel::Kind::Instance || !names.insert(body->name.text).second)
+    return;
+  if (const CompositeModel *composite = model.findComposite(body->name.text))
+    collectOperands(model, composite->body, names);
+}
+
+static bool consistsOf(const Model &model, StringRef system, StringRef component) {
+  std::set<StringRef> names{system};
+  if (const CompositeModel *composite = model.findComposite(system))
+    collectOperands(model, composite->body, names);
+  if (const SystemModel *withData = model.findSystem(system))
+    for (const SystemLeaf &leaf : withData->leaves)
+      names.insert({leaf.name, leaf.component ? leaf.component->declaredName : StringRef(leaf.definition)});
+  return names.count(component) != 0;
+}
+
+//===----------------------------------------------------------------------===//
+// Goals
+//===----------------------------------------------------------------------===//
+
+static bool fits(StringRef wanted, StringRef name) {
+  return wanted.empty() || wanted == name;
+}
+
+/// The goals of the file that fit the scope.
+static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &scope) {
+  std::vector<RepairTask> tasks;
+  for (const Goal &goal : model.goals)
+    if (goal.kind == Goal::Kind::Repair && fits(scope.component, goal.subject.text) &&
+        fits(scope.system, goal.system.text) && fits(scope.property, goal.property.text))
+      tasks.push_back(RepairTask::of(goal));
+  return tasks;
+}
+
+static bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
+  return any_of(model.goals, [&](const Goal &goal) {
+    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
+  });
+}
+
+/// What the file asks besides `known`, each once, as far as it fits --system and --property.
+static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const RepairScope &scope,
+                                         ArrayRef<RepairTask> known) {
+  std::vector<RepairTask> tasks;
+  for (RepairQuestion &question : questionsOf(lowering, settings)) {
+    auto isSame = [&](const RepairTask &other) { return other.question.asksTheSame(question); };
+    question.component = scope.component;
+    if (fits(scope.system, question.system) &&
+        (fits(scope.property, question.property) || fits(scope.property, question.aim())) && none_of(known, isSame) &&
+        none_of(tasks, isSame))
+      tasks.push_back(
+          {question,
+           !known.empty() && known.front().method == RepairMethod::Mutation ? known.front().method : std::nullopt,
+           lowering.theModel().goals.empty()});
+  }
+  return tasks;
+}
+
+/// Half a question, which no goal completes: there may be only one other half.
+static Expected<std::vector<RepairTask>> completed(const Model &model, const RepairScope &scope) {
+  std::vector<StringRef> systems{scope.system}, properties{scope.property};
+  if (scope.system.empty())
+    systems = systemsOf(model);
+  if (scope.property.empty())
+    properties = propertiesOf(model);
+  if (systems.size() == 1 && properties.size() == 1)
+    return std::vector<RepairTask>{{questionAbout(systems.front(), scope, properties.front()), std::nullopt, false}};
+  if (scope.system.empty())
+    return problem("the file has no goal about the property '" + scope.property +
+                   "': --system NAME says where it is to hold" + listed(systems));
+  return problem("the file has no goal about the system '" + scope.system +
+                 "': --property NAME says what it is to satisfy" + listed(properties));
+}
+
+Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope) {
+  Lowering &lowering = workspace.lowering();
+  RepairSettings settings = workspace.repairSettings();
+  const Model &model = lowering.theModel();
+  if (isAutomaton(workspace.frontend().format()))
+    return problem("repair edits source text, and does not take a transition system in the format aut, dot or hoa; "
+                   "'tenon lts FILE --emit fsp' writes it as source");
+  if (Error wrong = checkNames(model, scope))
+    return wrong;
+  std::vector<RepairTask> tasks = goalsFor(model, scope);
+  bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
+  if (!scope.system.empty() && !scope.property.empty()) {
+    // A formula means what its goal says.
+    for (const Goal *goal : hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(scope.system, scope.property))
+      if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
+        tasks.emplace_back(RepairTask::of(*goal)).question.component = scope.component;
+    return tasks.empty() ? completed(model, scope) : tasks;
+  }
+  // The only property of a file without goals is meant rather than its default checks, unless it is among them.
+  if (model.goals.empty() && !scope.system.empty() && propertiesOf(model).size() == 1 &&
+      !isInvariant(propertiesOf(model).front(), model))
+    return completed(model, scope);
+  std::vector<RepairTask> checks = checksFor(lowering, settings, scope, tasks);
+  auto isInterface = [](const RepairTask &task) { return task.question.kind == Goal::Kind::Interface; };
+  if (!hasRepairGoals && isNamed && all_of(checks, isInterface))
+    return completed(model, scope);
+  auto isElsewhere = [&](const RepairTask &task) {
+    return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, scope.component);
+  };
+  // A name of a place in the system is looked up there.
+  if (!scope.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
+    erase_if(checks, isElsewhere);
+  else if (checks.size() > 1 && model.findDefinition(scope.component))
+    return problem("'" + scope.component + "' is in no system of the file's goals: --system NAME --property NAME " +
+                   "say which are meant");
+  // A file that says what to repair has its reasons for the other violations that it expects.
+  auto isOpen = [&](const RepairTask &task) {
+    if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
+      return !hasRepairGoals;
+    std::optional<Answer> answer = answerOf(task.question, lowering, settings);
+    return answer && answer->verdict != Verdict::Holds;
+  };
+  copy_if(checks, std::back_inserter(tasks),
+          [&](const RepairTask &task) { return !isInterface(task) && isOpen(task); });
+  if (!tasks.empty())
+    return tasks;
+  if (all_of(checks, isInterface))
+    return problem("the file has no goal that says what to repair: --component NAME --system NAME --property NAME do");
+  if (any_of(make_filter_range(checks, isInterface), isOpen))
+    return problem("what is violated in this file is nothing that a component could be repaired for");
+  erase_if(checks, isInterface);
+  return checks;
+}
+
+Expected<bool> asksForMutations(ArrayRef<RepairTask> tasks) {
+  auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
+  if (any_of(tasks, isMutation) && !all_of(tasks, isMutation))
+    return problem("some goals ask for mutation and others do not: --component, --system and --property "
+                   "choose among them, --method says the same for all");
+  return any_of(tasks, isMutation);
+}
+
+} // namespace tenon

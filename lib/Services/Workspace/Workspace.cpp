@@ -1,0 +1,192 @@
+//===- Workspace.cpp - One way to ask -------------------------------------===//
+
+#include "tenon/Services/Workspace/Workspace.h"
+
+#include "tenon/Check/Goals/ControlCheck.h"
+#include "tenon/Check/Goals/Review.h"
+#include "tenon/Engines/AssumeGuarantee/DataRule.h"
+#include "tenon/Engines/Provers/Enabling.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Selection/JoinedSource.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *parsed)
+    : settings(std::move(options)), budget(budget), ownFront(parsed ? nullptr : std::make_unique<Frontend>()),
+      front(parsed ? *parsed : *ownFront) {}
+Workspace::~Workspace() = default;
+
+bool Workspace::analyze() {
+  if (!front.analyze(settings.sema))
+    return false;
+  lowered.emplace(model(), diagnostics(), budget, settings.sema.language);
+  lowered->setMaxStates(settings.maxStates);
+  lowered->setJobs(settings.check.jobs);
+  checker.emplace(*lowered, settings.check);
+  return true;
+}
+
+StringRef Workspace::text() const {
+  return front.sourceManager().getMemoryBuffer(front.files().back().bufferId)->getBuffer();
+}
+
+StringRef Workspace::path() const {
+  return front.sourceManager().getMemoryBuffer(front.sourceManager().getMainFileID())->getBufferIdentifier();
+}
+
+std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<const ComponentModel *> assumptions,
+                                             VerifyOptions how) {
+  how.jobs = settings.check.jobs;
+  how.certify = settings.check.certify;
+  return verifyWithData(question, *lowered, how, assumptions);
+}
+
+std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given) {
+  Stopwatch watch;
+  how.reading = settings.check.meaning.reading;
+  how.certify = settings.check.certify;
+  std::optional<Answer> result =
+      given ? checkInterface(*lowered, question, *given, how) : findInterface(*lowered, question, how);
+  if (result)
+    result->seconds = watch.seconds();
+  return result;
+}
+
+std::optional<Answer> Workspace::synthesize(const CompositeModel &controller) {
+  return checkControl(controller, *lowered, settings.check.jobs, /*maxWrittenStates=*/UINT64_MAX);
+}
+
+//===----------------------------------------------------------------------===//
+// Steps
+//===----------------------------------------------------------------------===//
+
+static std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
+  auto enabling = std::make_shared<Enabling>(*programs.terms);
+  return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->of(step); });
+}
+
+std::unique_ptr<Animation> Workspace::animateComposedFirst(StringRef system) {
+  if (!composedFirst)
+    composedFirst.emplace(model(), diagnostics(), budget, settings.sema.language).composeLikeLtsa();
+  if (!model().findSystem(system)) {
+    std::optional<Network> network = composedFirst->networkNamed(system);
+    return network ? tenon::animate(std::move(*network), &*composedFirst) : nullptr;
+  }
+  const CompositeModel *composite = model().findComposite(system);
+  auto isPlain = [&](const CompositeModel &inner) { return !model().findSystem(inner.name.text); };
+  std::optional<SystemModel> leaves =
+      composite ? flatten(composite, {}, model(), composedFirst->theEvaluator(), {isPlain}) : std::nullopt;
+  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt;
+  return programs ? animateWithSolver(std::move(*programs)) : nullptr;
+}
+
+std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) {
+  std::unique_ptr<Animation> animation = animateUnwatched(system, run);
+  if (animation)
+    animation->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
+  return animation;
+}
+
+std::unique_ptr<Animation> Workspace::animateUnwatched(StringRef system, const Run *run) {
+  const SystemModel *data = model().findSystem(system);
+  if (data &&
+      (run ? run->programs && (!run->network || !prefersLabels(*data, *lowered)) : !prefersLabels(*data, *lowered))) {
+    std::optional<ProgramSystem> programs = lowerSystem(*data, *lowered);
+    if (!programs)
+      return nullptr;
+    for (auto [number, program] : enumerate(programs->components))
+      for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
+        location.name = local;
+    return animateWithSolver(std::move(*programs));
+  }
+  std::optional<Network> network = lowered->networkNamed(system);
+  // Under priority, a property with silent steps has watched the composed system.
+  if (ArrayRef<Component> own = run && network ? run->partOf(*network) : ArrayRef<Component>();
+      own.size() == 1 && own.front().name == system)
+    network = networkOfOne(own.front().lts);
+  return network ? tenon::animate(std::move(*network), &*lowered) : nullptr;
+}
+
+//===----------------------------------------------------------------------===//
+// Repairs
+//===----------------------------------------------------------------------===//
+
+RepairTask RepairTask::of(const Goal &goal) {
+  RepairTask task{RepairQuestion::of(goal)};
+  if (goal.kind == Goal::Kind::Repair) {
+    task.question.component = goal.subject.text;
+    task.method = findRepairMethod(goal.method.text);
+  }
+  return task;
+}
+
+RepairSettings Workspace::repairSettings(RepairSettings how) const {
+  how.sema = settings.sema;
+  how.check = settings.check;
+  return how;
+}
+
+Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
+  Stopwatch watch;
+  RepairSettings all = repairSettings(how);
+  all.method = task.method.value_or(RepairMethod::Best);
+  bool isAsWritten = version.empty() || version == text() || version == JoinedSource(front).text();
+  Expected<Answer> result = repairSource(version.empty() ? text() : version, path(), task.question, all, budget);
+  if (!result)
+    return result;
+  result->seconds = watch.seconds();
+  if (result->repair()->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
+    result->reason = "nothing to repair after the other changes";
+  review(task.question.kind, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
+  return result;
+}
+
+Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairSettings &how,
+                                           const MutationSearchOptions &search) {
+  Expected<MutationReport> report = reportMutations(text(), path(), task.question, repairSettings(how), search, budget);
+  if (!report)
+    return report;
+  Answer asWritten;
+  asWritten.kind = CheckKind::Repair;
+  asWritten.system = task.question.system;
+  asWritten.property = task.question.property;
+  asWritten.verdict = Verdict::Holds;
+  review(task.question.kind, asWritten,
+         report->verdict == Verdict::Holds && report->repairs.empty() && !task.isDefault);
+  if (asWritten.asWanted())
+    return report;
+  report->isVacuous = asWritten.vacuous;
+  report->summary = asWritten.reason;
+  if (!asWritten.vacuous)
+    report->verdict = asWritten.verdict == Verdict::Unknown ? Verdict::Unknown : Verdict::Violated;
+  return report;
+}
+
+void Workspace::review(Goal::Kind aim, Answer &result, bool isAsWritten) {
+  StringRef property = result.property;
+  property.consume_front("refines "); // A repair names its aim.
+  bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
+  if (!isAsWritten || (aim != Goal::Kind::Satisfies && !wantsVacuous))
+    return checker->reviewer().warnAbout(result.system);
+  Question asked = question(result.system, aim, property);
+  if (!wantsVacuous) {
+    std::vector<Answer> results{result};
+    checker->reviewer().run(results, asked);
+    result = std::move(results.front());
+    return;
+  }
+  // Only the checker knows what a formula or a progress test watches.
+  result.expectation = Expectation::Vacuous;
+  result.vacuous = any_of(ask(asked), std::mem_fn(&Answer::vacuous));
+  if (Budget::Limit limit = budget.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
+    result.verdict = Verdict::Unknown;
+    result.reason = budget.describe(limit);
+  } else if (!result.vacuous && result.kind == CheckKind::Repair) {
+    result.reason = "no repair: it holds, but is expected to be vacuous";
+  }
+}
+
+} // namespace tenon

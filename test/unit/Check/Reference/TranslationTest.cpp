@@ -1,0 +1,78 @@
+//===- TranslationTest.cpp - The translation keeps the meaning ------------===//
+
+#include "Behavior.h"
+#include "Lower/LoweredText.h"
+#include "Methods.h"
+#include "RandomSource.h"
+#include "RandomSystems.h"
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include <gtest/gtest.h>
+
+using namespace tenon;
+using namespace tenon::test;
+
+namespace {
+
+constexpr size_t MaxStates = 200;
+
+/// Compares the system alone, and what each goal asks about. There is no result if the text is refused.
+std::optional<BehaviorComparison> compareAll(LoweredText &text) {
+  if (!text.ok())
+    return std::nullopt;
+  const SystemModel &system = *text.model().findSystem("S");
+  BehaviorComparison all = compareBehavior(system, "", *text.lowering, MaxStates);
+  for (const Goal &goal : text.model().goals) {
+    if (!all.difference.empty() || !text.ok())
+      break;
+    BehaviorComparison watched =
+        compareBehavior(*text.model().findSystem(goal.subject.text), goal.property.text, *text.lowering, MaxStates);
+    all.isComplete &= watched.isComplete;
+    if (!watched.difference.empty())
+      all.difference = (goal.subject.text + " " + goal.property.text + ":\n").str() + watched.difference;
+  }
+  return text.ok() ? std::optional(all) : std::nullopt;
+}
+
+TEST(Translation, HasTheRunsOfTheInterpreter) {
+  uint64_t wanted = systemsToTry(400), complete = 0, partial = 0, refused = 0;
+  for (uint64_t seed = 0; complete < wanted; ++seed) {
+    std::string source = randomSource(seed);
+    LoweredText text(source);
+    std::optional<BehaviorComparison> comparison = compareAll(text);
+    ++(!comparison ? refused : comparison->isComplete ? complete : partial);
+    ASSERT_EQ(comparison ? comparison->difference : "", "") << "seed " << seed << ":\n" << source;
+    ASSERT_LT(partial + refused, wanted) << "most models are to be compared in full";
+  }
+  if (isLongRun())
+    llvm::outs() << complete << " models agree in all runs, " << partial << " in their short runs; " << refused
+                 << " were refused\n";
+}
+
+TEST(Translation, HasVerdictsThatTheInterpreterCertifies) {
+  CheckOptions options = optionsFor();
+  options.certify = true;
+  options.review = false;
+  uint64_t wanted = systemsToTry(1000) / 20, fromSource = 0, answers = 0;
+  for (uint64_t seed = 0, models = 0; models < wanted; ++seed) {
+    std::string source = randomSource(seed);
+    SCOPED_TRACE("seed " + std::to_string(seed) + ":\n" + source);
+    LoweredText text(source);
+    if (std::optional<BehaviorComparison> comparison = compareAll(text); !comparison || !comparison->isComplete)
+      continue;
+    ++models;
+    Checker checker(*text.lowering, options);
+    std::vector<Answer> all = checker.run();
+    llvm::append_range(all, checker.run("S"));
+    llvm::append_range(all, checker.ask({options, "S", Goal::Kind::StuckFree}));
+    for (const Answer &answer : all) {
+      EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " " << answer.property;
+      answers += answer.verdict != Verdict::Unknown;
+      fromSource += answer.certified == true && !answer.isAfterTranslation;
+    }
+  }
+  EXPECT_GT(10 * fromSource, 9 * answers);
+}
+
+} // namespace
