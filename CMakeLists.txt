@@ -18,11 +18,7 @@ option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors, as the presets have 
 set(TENON_FILES_PER_UNIT 0 CACHE STRING "How many sources are compiled together; 0 stands for a whole library")
 
 include(GNUInstallDirs)
-find_program(CCACHE_PROGRAM ccache)
-if(CCACHE_PROGRAM)
-  # Without this setting, ccache passes over every file that uses a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
-endif()
+include(cmake/CompilerCache.cmake)
 if(EMSCRIPTEN)
   include(cmake/WebDependencies.cmake)
 else()
@@ -52,7 +48,10 @@ target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=
 target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-restrict
                        -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds>)
 # A failed assertion names its file within the project, wherever that was built.
-target_compile_options(tenonOptions INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+# ccache gives the compiler relative paths.
+file(RELATIVE_PATH way_to_sources ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/lib)
+string(REGEX REPLACE "lib$" "" way_to_sources ${way_to_sources})
+target_compile_options(tenonOptions INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-map=${way_to_sources}=)
 if(TENON_COVERAGE)
   target_compile_options(tenonOptions INTERFACE --coverage)
   target_link_options(tenonOptions INTERFACE --coverage)
@@ -62,8 +61,8 @@ endif()
 if(NOT EMSCRIPTEN)
   add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
 endif()
-# With small units, the default linker would take most of the time after a change.
-if(TENON_FILES_PER_UNIT)
+# The default linker would take most of the time after a small change, and a minute for the programs of the tests.
+if(TENON_FILES_PER_UNIT OR BUILD_TESTING)
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=lld TENON_HAS_LLD)
   if(TENON_HAS_LLD)

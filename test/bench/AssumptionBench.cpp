@@ -2,6 +2,7 @@
 
 #include "Bench.h"
 #include "Methods.h"
+#include "SourceFolder.h"
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Front/Sema/Frontend.h"
@@ -175,7 +176,7 @@ void printNWay(const std::string &folder, bool hasFolder) {
 }
 
 void printAssumptions() {
-  std::string folder = TENON_SOURCE_DIR "/../shared/corpus/acr";
+  std::string folder = tenon::test::sourceFolder() + "/../shared/corpus/acr";
   bool hasFolder = llvm::sys::fs::is_directory(folder);
   if (hasFolder)
     printFamilies(folder);

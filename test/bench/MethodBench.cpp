@@ -2,6 +2,7 @@
 
 #include "Bench.h"
 #include "Methods.h"
+#include "SourceFolder.h"
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Front/Sema/Frontend.h"
@@ -74,7 +75,7 @@ void printMethods() {
   for (const std::string &method : methods)
     std::printf(" %7s", method.c_str());
   std::printf("\n");
-  std::filesystem::directory_iterator folder(TENON_SOURCE_DIR "/test/bench/Inputs/large");
+  std::filesystem::directory_iterator folder(tenon::test::sourceFolder() + "/test/bench/Inputs/large");
   for (const std::filesystem::path &path : std::set<std::filesystem::path>(begin(folder), end(folder))) {
     std::printf("%-11s", path.stem().c_str());
     Measurement m = printCell(path, "auto", methods);

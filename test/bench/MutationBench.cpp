@@ -5,6 +5,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Bench.h"
+#include "SourceFolder.h"
 
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Repair/MutationRepair.h"
@@ -135,7 +136,7 @@ const Fault Faults[] = {
 constexpr const char *CopyMark = "/* ---- the copy ---- */";
 
 std::string baseText() {
-  auto buffer = llvm::MemoryBuffer::getFile(TENON_SOURCE_DIR "/test/bench/Inputs/advisory.c");
+  auto buffer = llvm::MemoryBuffer::getFile(tenon::test::sourceFolder() + "/test/bench/Inputs/advisory.c");
   if (!buffer)
     return fail("test/bench/Inputs/advisory.c cannot be read"), "";
   return (*buffer)->getBuffer().str();

@@ -25,7 +25,8 @@ set(environment)
 add_library(tenonTesting STATIC ${helpers})
 target_include_directories(tenonTesting PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tenonTesting PUBLIC tenonFullHost ${TENON_LIBRARIES} GTest::gtest rapidcheck rapidcheck_gtest)
-target_compile_definitions(tenonTesting PUBLIC "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
+set_source_files_properties(SourceFolder.cpp PROPERTIES COMPILE_DEFINITIONS "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\""
+                            SKIP_PRECOMPILE_HEADERS ON)
 # The macros of RapidCheck reuse their own names in nested scopes.
 target_compile_options(tenonTesting PUBLIC -Wno-shadow)
 # Tests are compiled one by one, so that each has its own names. They share one precompiled header.

@@ -4,9 +4,8 @@
 
 #include "OptionChecks.h"
 #include "Session.h"
+#include "Version.h"
 
-#include "tenon/Config/Build.h"
-#include "tenon/Config/Revision.h"
 #include "tenon/Config/Version.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Services/Grade/Grade.h"
@@ -504,11 +503,6 @@ void parseInterface(Options &options) {
   options.engines.interface.abstraction = abstraction;
   options.engines.interface.maxPredicates = maxPredicates;
   options.alphabet = interfaceAlphabet;
-}
-
-void printVersion(raw_ostream &os) {
-  os << "tenon " << TENON_VERSION_STRING << "\n  commit     " << TENON_BUILD_REVISION << "\n  libraries  "
-     << TENON_BUILD_LIBRARIES << "\n  compiler   " << TENON_BUILD_COMPILER << '\n';
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "RandomSystems.h"
 #include "RoundTrip.h"
+#include "SourceFolder.h"
 
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -45,7 +46,7 @@ std::vector<Model> modelsUnder(const std::string &root) {
 }
 
 std::vector<Model> examples() {
-  return modelsUnder(TENON_SOURCE_DIR "/examples");
+  return modelsUnder(tenon::test::sourceFolder() + "/examples");
 }
 
 std::vector<Model> corpus() {
