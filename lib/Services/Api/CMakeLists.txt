@@ -31,9 +31,9 @@ if(NOT TENON_SANITIZE AND NOT TENON_FUZZ)
   target_link_options(tenonApi PRIVATE LINKER:-z,defs)
 endif()
 
-# A minor version may add members to the structs, so programs are compiled again for it.
-set_target_properties(tenonApi PROPERTIES OUTPUT_NAME tenon EXPORT_NAME tenon VERSION ${PROJECT_VERSION}
-                      SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
+# Compiled programs ask for the library by its SOVERSION. So that is raised only if they would not fit the new Tenon.h,
+# which test/Api/layout.test notices, and not with each release.
+set_target_properties(tenonApi PROPERTIES OUTPUT_NAME tenon EXPORT_NAME tenon VERSION ${PROJECT_VERSION} SOVERSION 0.1
                       LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/Exports.map)
 
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tenon)
