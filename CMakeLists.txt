@@ -52,6 +52,8 @@ target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-mayb
 file(RELATIVE_PATH way_to_sources ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/lib)
 string(REGEX REPLACE "lib$" "" way_to_sources ${way_to_sources})
 target_compile_options(tenonOptions INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-map=${way_to_sources}=)
+# By default GCC collects its garbage so often that this takes a tenth of its time.
+target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=786432>)
 if(TENON_COVERAGE)
   target_compile_options(tenonOptions INTERFACE --coverage)
   target_link_options(tenonOptions INTERFACE --coverage)

@@ -1,32 +1,46 @@
 # The functions with which the folders of lib and tools add their targets.
 
-# Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 where states are
-# searched, 2 for other algorithms, 1 for code that mostly calls these, and g where no time is spent.
+# Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 or 2 where searches
+# spend their time, 1 for all other code of the product, and g for the tests and the generated parsers.
 function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
+  if(level STREQUAL 1)
+    # Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller and
+    # optimize them there again.
+    set(few_copies --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
+    target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${few_copies}>")
+  endif()
 endfunction()
 
-# Nearly every library includes these, and would spend a second or two on parsing them.
-file(CONFIGURE OUTPUT CommonHeaders.cpp CONTENT "")
-function(tenon_add_common_headers name)
-  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/CommonHeaders.cpp)
+# Adds a target that only precompiles the headers that nearly every library includes, and those that are given. GCC
+# keeps settings of its optimizer in the result, so it fits only targets with a similar level.
+function(tenon_add_precompiled_headers name level)
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
   target_link_libraries(${name} PRIVATE tenonOptions)
+  tenon_optimize(${name} ${level})
   target_precompile_headers(${name} PRIVATE <any> <atomic> <chrono> <deque> <map> <mutex> <set> <variant>
                             <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/MapVector.h>
                             <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
-                            <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h>)
+                            <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h> ${ARGN})
 endfunction()
-tenon_add_common_headers(tenonCommonHeaders)
-# Since GCC 13, headers that were precompiled at level 2 or 3 do not fit the lower levels.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-  tenon_add_common_headers(tenonLowLevelHeaders)
-  tenon_optimize(tenonLowLevelHeaders 1)
-endif()
+tenon_add_precompiled_headers(tenonHeadersOfSearches 3)
+tenon_add_precompiled_headers(tenonCommonHeaders 1)
+set(TENON_HEADERS_OF_GOALS <llvm/ADT/SetVector.h> <llvm/Support/JSON.h> <tenon/Check/Goals/Checker.h>
+                           <tenon/Front/Sema/Frontend.h> <tenon/Lower/ProgramLowering.h>)
+tenon_add_precompiled_headers(tenonHeadersOfGoals 1 ${TENON_HEADERS_OF_GOALS})
 
-# Lets a target with that level of optimization use the precompiled headers.
-function(tenon_use_common_headers target level)
-  if(level MATCHES "[1g]" AND TARGET tenonLowLevelHeaders)
-    target_precompile_headers(${target} REUSE_FROM tenonLowLevelHeaders)
+# Sets the level of optimization of a target, and gives it the precompiled headers that fit. USES_GOALS says that it
+# includes the headers of that library anyway.
+function(tenon_compile_at target level)
+  cmake_parse_arguments(ARG USES_GOALS "" "" ${ARGN})
+  tenon_optimize(${target} ${level})
+  if(EMSCRIPTEN)
+    # Clang's precompiled headers hold absolute paths and dates, so no other clone could use the cached results.
+  elseif(level GREATER 1)
+    target_precompile_headers(${target} REUSE_FROM tenonHeadersOfSearches)
+  elseif(ARG_USES_GOALS)
+    target_precompile_headers(${target} REUSE_FROM tenonHeadersOfGoals)
   else()
     target_precompile_headers(${target} REUSE_FROM tenonCommonHeaders)
   endif()
@@ -72,8 +86,12 @@ function(tenon_add_library name)
   target_link_libraries(tenon${name} PUBLIC tenonOptions)
   tenon_use_libraries(tenon${name} PUBLIC ${ARG_DEPENDS})
   tenon_compile_together(tenon${name})
-  tenon_use_common_headers(tenon${name} ${ARG_OPTIMIZE})
-  tenon_optimize(tenon${name} ${ARG_OPTIMIZE})
+  get_target_property(usable tenon${name} TENON_USABLE_FOLDERS)
+  if(Check/Goals IN_LIST usable)
+    tenon_compile_at(tenon${name} ${ARG_OPTIMIZE} USES_GOALS)
+  else()
+    tenon_compile_at(tenon${name} ${ARG_OPTIMIZE})
+  endif()
   if(NOT ARG_APART)
     set_property(GLOBAL APPEND PROPERTY TENON_LIBRARIES tenon${name})
   endif()
@@ -83,11 +101,11 @@ endfunction()
 # `host`. They are linked as objects, so they and the libraries can call each other.
 add_library(tenonFullHost INTERFACE)  # Linux and Z3
 add_library(tenonPlainHost INTERFACE) # No processes, threads, signals or SMT solver
-function(tenon_add_to_host host name folder level)
+function(tenon_add_to_host host name folder)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_library(tenon${name} OBJECT EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(tenon${name} PUBLIC tenonOptions ${ARGN})
   tenon_compile_together(tenon${name})
-  tenon_optimize(tenon${name} ${level})
+  tenon_compile_at(tenon${name} 1)
   target_link_libraries(${host} INTERFACE tenon${name} $<TARGET_OBJECTS:tenon${name}>)
 endfunction()

@@ -2,5 +2,5 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(tenon-bench ${sources})
 target_link_libraries(tenon-bench PRIVATE tenonTesting)
-target_precompile_headers(tenon-bench REUSE_FROM tenonTesting)
+target_precompile_headers(tenon-bench REUSE_FROM tenonTestingGoals)
 tenon_optimize(tenon-bench g)

@@ -29,16 +29,27 @@ set_source_files_properties(SourceFolder.cpp PROPERTIES COMPILE_DEFINITIONS "TEN
                             SKIP_PRECOMPILE_HEADERS ON)
 # The macros of RapidCheck reuse their own names in nested scopes.
 target_compile_options(tenonTesting PUBLIC -Wno-shadow)
-# Tests are compiled one by one, so that each has its own names. They share one precompiled header.
-target_precompile_headers(tenonTesting PRIVATE <gtest/gtest.h> <rapidcheck.h> <rapidcheck/gtest.h> <deque> <random> <thread>
-                          <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/StringExtras.h>
-                          <llvm/ADT/StringSet.h> <llvm/Support/FileSystem.h> <llvm/Support/JSON.h> <llvm/Support/SourceMgr.h>)
+# Tests are compiled one by one, so that each has its own names. They share precompiled headers, and those of the later
+# groups also share the headers of the checker.
+set(headers <gtest/gtest.h> <rapidcheck.h> <rapidcheck/gtest.h> <deque> <random> <thread>
+            <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/StringExtras.h>
+            <llvm/ADT/StringSet.h> <llvm/Support/FileSystem.h> <llvm/Support/JSON.h> <llvm/Support/SourceMgr.h>)
+target_precompile_headers(tenonTesting PRIVATE ${headers})
 tenon_optimize(tenonTesting g)
+file(CONFIGURE OUTPUT HeadersOfGoals.cpp CONTENT "")
+add_library(tenonTestingGoals OBJECT ${CMAKE_CURRENT_BINARY_DIR}/HeadersOfGoals.cpp)
+target_link_libraries(tenonTestingGoals PRIVATE tenonTesting)
+target_precompile_headers(tenonTestingGoals PRIVATE ${headers} ${TENON_HEADERS_OF_GOALS})
+tenon_optimize(tenonTestingGoals g)
 foreach(area ${areas})
   set(program tenon-unit-${area})
   add_executable(${program} ${sources_${area}})
   target_link_libraries(${program} PRIVATE tenonTesting GTest::gtest_main)
-  target_precompile_headers(${program} REUSE_FROM tenonTesting)
+  if(area MATCHES "^(Lower|Check|Engines|Repair|Services)")
+    target_precompile_headers(${program} REUSE_FROM tenonTestingGoals)
+  else()
+    target_precompile_headers(${program} REUSE_FROM tenonTesting)
+  endif()
   tenon_optimize(${program} g)
   string(REPLACE "-" "." prefix unit.${area}.)
   gtest_discover_tests(${program} TEST_PREFIX ${prefix} TEST_LIST tests_${area} DISCOVERY_TIMEOUT 60)

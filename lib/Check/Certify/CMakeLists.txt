@@ -1,1 +1,1 @@
-tenon_add_library(Certify OPTIMIZE 2 DEPENDS Support Sema Lts Search CompiledSteps)
+tenon_add_library(Certify OPTIMIZE 1 DEPENDS Support Sema Lts Search CompiledSteps)

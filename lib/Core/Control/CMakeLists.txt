@@ -1,1 +1,1 @@
-tenon_add_library(Control OPTIMIZE 2 DEPENDS Support Lts Search)
+tenon_add_library(Control OPTIMIZE 1 DEPENDS Support Lts Search)

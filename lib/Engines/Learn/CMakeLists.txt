@@ -1,1 +1,1 @@
-tenon_add_library(Learn OPTIMIZE 2 DEPENDS Lts)
+tenon_add_library(Learn OPTIMIZE 1 DEPENDS Lts)

@@ -1,4 +1,4 @@
-tenon_add_library(View OPTIMIZE g
+tenon_add_library(View OPTIMIZE 1
                   DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CRun CRepair Report Workspace)
 
 if(NOT EMSCRIPTEN)
@@ -9,7 +9,7 @@ if(NOT EMSCRIPTEN)
     COMMAND ${CMAKE_COMMAND} -DESBUILD=${ESBUILD} -DOUTPUT=${script} -P ${CMAKE_CURRENT_SOURCE_DIR}/PageScript.cmake)
   target_sources(tenonView PRIVATE ${script})
   set_source_files_properties(Assets.cpp PROPERTIES OBJECT_DEPENDS "${assets};${script}" SKIP_UNITY_BUILD_INCLUSION ON
-    COMPILE_DEFINITIONS "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";TENON_PAGE_SCRIPT=\"${script}\"")
+    SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";TENON_PAGE_SCRIPT=\"${script}\"")
 else()
   # The workbench bundles the page itself.
   set_source_files_properties(Assets.cpp Page.cpp PROPERTIES HEADER_FILE_ONLY ON SKIP_UNITY_BUILD_INCLUSION ON)

@@ -2,8 +2,7 @@
 # one with workers of its own. ../src/server runs it.
 add_executable(tenon-module Module.cpp ${PROJECT_SOURCE_DIR}/lib/Support/Host/Plain/PlainHost.cpp)
 target_link_libraries(tenon-module PRIVATE tenonLsp tenonNoSolver nodefs.js)
-tenon_optimize(tenon-module 1)
-tenon_use_common_headers(tenon-module 1)
+tenon_compile_at(tenon-module 1)
 target_link_options(tenon-module PRIVATE
   # At higher levels Binaryen would take minutes for a few per cent.
   -O1 -g0 --no-entry -sMODULARIZE -sEXPORT_NAME=createTenonModule -sENVIRONMENT=worker,node -sDYNAMIC_EXECUTION=0
