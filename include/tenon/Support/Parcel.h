@@ -1,0 +1,93 @@
+//===- tenon/Support/Parcel.h - What a worker sends back ------------------===//
+//
+// A worker (Host/Worker.h) answers with bytes. Only a copy of the same program reads them, so a number travels as it
+// lies in memory. A text or a list follows its length, so any bytes in a text stay as they are.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_SUPPORT_PARCEL_H
+#define TENON_SUPPORT_PARCEL_H
+
+#include "llvm/ADT/StringRef.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <vector>
+
+namespace tenon {
+
+/// Writes fields or reads them, so that one list of a type's members serves for both. A field is a number, an
+/// enumeration, a string, a vector or map of fields, or a type with a function `void carryMembers(Parcel &, Type &)` in
+/// its namespace, which calls carry().
+class Parcel {
+public:
+  /// Makes a parcel that writes.
+  Parcel() = default;
+  /// Makes a parcel that reads. The bytes must outlive it.
+  explicit Parcel(llvm::StringRef bytes) : unread(bytes), isReading(true) {}
+
+  template <typename... Fields> void carry(Fields &...fields) { (carryField(fields), ...); }
+
+  std::string takeBytes() { return std::move(written); }
+  /// Whether the fields that were read have taken exactly the bytes that there were.
+  bool isReadWhole() const { return !isTooShort && unread.empty(); }
+
+private:
+  void carryBytes(void *data, size_t size);
+  /// Returns the length that was written or read. It is 0 if the remaining bytes cannot hold so many items.
+  size_t carryLength(size_t length);
+
+  void carryField(std::string &text);
+
+  template <typename Item> void carryField(std::vector<Item> &list) {
+    list.resize(carryLength(list.size()));
+    for (Item &item : list)
+      carryField(item);
+  }
+
+  template <typename Key, typename Item> void carryField(std::map<Key, Item> &map) {
+    std::vector<std::pair<Key, Item>> entries(map.begin(), map.end());
+    carryField(entries);
+    if (isReading)
+      map = {entries.begin(), entries.end()};
+  }
+
+  template <typename First, typename Second> void carryField(std::pair<First, Second> &pair) {
+    carry(pair.first, pair.second);
+  }
+
+  template <typename Field> void carryField(Field &field) {
+    if constexpr (std::is_arithmetic_v<Field> || std::is_enum_v<Field>)
+      carryBytes(&field, sizeof field);
+    else
+      carryMembers(*this, field);
+  }
+
+  std::string written;
+  llvm::StringRef unread;
+  bool isReading = false, isTooShort = false;
+};
+
+/// Returns the bytes of a value, in linear time.
+template <typename Value> std::string packParcel(Value value) {
+  Parcel parcel;
+  parcel.carry(value);
+  return parcel.takeBytes();
+}
+
+/// Reads what packParcel() has made of the same type. Returns nullopt if bytes are missing or left over, and thus for
+/// the empty answer of a worker that has crashed.
+template <typename Value> std::optional<Value> unpackParcel(llvm::StringRef bytes) {
+  Parcel parcel(bytes);
+  Value value{};
+  parcel.carry(value);
+  if (!parcel.isReadWhole())
+    return std::nullopt;
+  return value;
+}
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_PARCEL_H
