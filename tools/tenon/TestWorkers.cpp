@@ -4,12 +4,10 @@
 
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
-#include "tenon/Support/Host/Worker.h"
 #include "tenon/Support/Input.h"
+#include "tenon/Support/Parcel.h"
+#include "tenon/Support/WorkerPool.h"
 
-#include "llvm/ADT/StringExtras.h"
-
-#include <csignal>
 #include <future>
 
 using namespace llvm;
@@ -40,12 +38,6 @@ struct FileRun {
   std::promise<void> end;
 };
 
-struct RunningTest {
-  size_t number;
-  std::unique_ptr<Worker> worker;
-  Stopwatch watch = {};
-};
-
 } // namespace
 
 static TestCase undecidedTest(const TestCase &test, const std::string &reason) {
@@ -71,60 +63,35 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
   return run->test;
 }
 
-/// Each text follows its length and a colon.
-static std::string packResult(const TestCase &test) {
-  std::vector<std::string> texts{std::to_string(static_cast<int>(test.status)), test.summary, test.details,
-                                 test.report};
-  append_range(texts, inputPaths());
-  return join(map_range(texts, [](const std::string &text) { return std::to_string(text.size()) + ":" + text; }), "");
+static void carryMembers(Parcel &parcel, TestResult &result) {
+  TestCase &test = result.test;
+  parcel.carry(test.path, test.status, test.summary, test.details, test.report, result.inputs);
 }
 
-static TestResult unpackResult(const TestCase &test, StringRef bytes) {
-  auto next = [&] {
-    size_t size = 0;
-    bytes.consumeInteger(10, size);
-    std::string text = bytes.substr(1, size).str();
-    bytes = bytes.substr(1 + size);
-    return text;
-  };
-  TestResult result{{test.path, static_cast<TestCase::Status>(std::stoi(next())), next(), next(), next()}};
-  while (!bytes.empty())
-    result.inputs.push_back(next());
-  return result;
+static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) {
+  if (status == EndedJob::Status::Refused)
+    return describeShortage(Shortage::Threads);
+  if (status == EndedJob::Status::Abandoned)
+    return budget.describe(Budget::Limit::Cancelled);
+  return "its check crashed, was killed or got no more memory; `tenon check` may say more";
 }
 
 void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_t> numbers, TestWork work,
                 function_ref<void(size_t, TestResult)> onResult) {
-  std::vector<RunningTest> running;
-  auto finish = [&](const RunningTest &ended, const std::string &reasonWithoutAnswer) {
-    const std::optional<std::string> &answer = ended.worker->answer();
-    const TestCase &test = tests[ended.number];
-    TestResult result = answer ? unpackResult(test, *answer) : TestResult{undecidedTest(test, reasonWithoutAnswer)};
-    result.test.seconds = ended.watch.seconds();
-    onResult(ended.number, std::move(result));
+  auto check = [&](size_t job) {
+    TestResult result{workWithinLimits(session.options(), tests[numbers[job]], work)};
+    result.inputs = inputPaths();
+    return packParcel(std::move(result));
   };
-  while ((!numbers.empty() || !running.empty()) && !session.isCancelled()) {
-    for (; !numbers.empty() && running.size() < session.options().jobs; numbers = numbers.drop_front()) {
-      const TestCase &test = tests[numbers.front()];
-      std::unique_ptr<Worker> worker = Worker::start([&] {
-        std::signal(SIGTERM, SIG_IGN); // Sent to the whole group, it would look like a crash.
-        return packResult(workWithinLimits(session.options(), test, work));
-      });
-      if (worker)
-        running.push_back({numbers.front(), std::move(worker)});
-      else if (running.empty())
-        onResult(numbers.front(), {undecidedTest(test, describeShortage(Shortage::Threads))});
-      else
-        break;
-    }
-    auto workers = to_vector<8>(map_range(running, [](const RunningTest &one) { return one.worker.get(); }));
-    if (std::optional<size_t> ended = Worker::waitForAny(workers, /*milliseconds=*/50)) {
-      finish(running[*ended], "its check crashed, was killed or got no more memory; `tenon check` may say more");
-      running.erase(running.begin() + static_cast<ptrdiff_t>(*ended));
-    }
-  }
-  for (const RunningTest &unfinished : running)
-    finish(unfinished, session.budget().describe(Budget::Limit::Cancelled));
+  auto isCancelled = [&] { return session.isCancelled(); };
+  runJobs(numbers.size(), session.options().jobs, check, isCancelled, [&](const EndedJob &ended) {
+    size_t number = numbers[ended.job];
+    std::optional<TestResult> result = unpackParcel<TestResult>(ended.answer);
+    if (!result)
+      result = TestResult{undecidedTest(tests[number], whyUnanswered(ended.status, session.budget()))};
+    result->test.seconds = ended.seconds;
+    onResult(number, std::move(*result));
+  });
 }
 
 } // namespace tenon::driver

@@ -3,46 +3,61 @@
 #include "EngineAnswer.h"
 
 #include "tenon/Core/Program/TermTransfer.h"
+#include "tenon/Support/Parcel.h"
 
 using namespace llvm;
 
 namespace tenon {
 
+namespace {
+
+/// An answer without pointers into a TermContext.
+struct PackedAnswer {
+  Verdict verdict = Verdict::Unknown;
+  std::string reason;
+  std::vector<std::vector<size_t>> boundVariables = {}; ///< How many each lemma of each node has.
+  std::string terms = {}; ///< The variables and the condition of each lemma, as a TermWriter has written them.
+};
+
+void carryMembers(Parcel &parcel, PackedAnswer &packed) {
+  parcel.carry(packed.verdict, packed.reason, packed.boundVariables, packed.terms);
+}
+
+} // namespace
+
 std::string EngineAnswer::pack() const {
-  std::string text;
-  raw_string_ostream os(text);
+  PackedAnswer packed{verdict, reason};
+  raw_string_ostream os(packed.terms);
   TermWriter writer(os);
-  writer.write(static_cast<uint64_t>(verdict));
-  writer.write(lemmas.size());
   for (const std::vector<Lemma> &list : lemmas) {
-    writer.write(list.size());
+    std::vector<size_t> &counts = packed.boundVariables.emplace_back();
     for (const Lemma &lemma : list) {
-      writer.write(lemma.forAll.size());
+      counts.push_back(lemma.forAll.size());
       for (Term variable : lemma.forAll)
         writer.write(variable);
       writer.write(lemma.condition);
     }
   }
-  os << reason;
-  return text;
+  return packParcel(std::move(packed));
 }
 
-std::optional<EngineAnswer> EngineAnswer::unpack(TermContext &terms, StringRef text) {
-  TermReader reader(terms, text);
-  EngineAnswer answer;
-  answer.verdict = static_cast<Verdict>(reader.number());
-  for (uint64_t nodes = reader.number(); reader.isGood() && nodes > 0; --nodes) {
+std::optional<EngineAnswer> EngineAnswer::unpack(TermContext &terms, StringRef bytes) {
+  std::optional<PackedAnswer> packed = unpackParcel<PackedAnswer>(bytes);
+  if (!packed)
+    return std::nullopt;
+  EngineAnswer answer{packed->verdict, {}, packed->reason};
+  TermReader reader(terms, packed->terms);
+  for (const std::vector<size_t> &counts : packed->boundVariables) {
     std::vector<Lemma> &list = answer.lemmas.emplace_back();
-    for (uint64_t count = reader.number(); reader.isGood() && count > 0; --count) {
+    for (size_t count : counts) {
       Lemma &lemma = list.emplace_back();
-      for (uint64_t bound = reader.number(); reader.isGood() && bound > 0; --bound)
+      while (lemma.forAll.size() < count)
         lemma.forAll.push_back(reader.term());
       lemma.condition = reader.term();
     }
   }
   if (!reader.isGood())
     return std::nullopt;
-  answer.reason = reader.rest().str();
   return answer;
 }
 

@@ -14,8 +14,10 @@ struct EngineAnswer {
   std::vector<std::vector<Lemma>> lemmas; ///< Holds: for each node.
   std::string reason;                     ///< Unknown: why, and how far it got.
 
+  /// Returns the bytes of a parcel (Support/Parcel.h).
   std::string pack() const;
-  static std::optional<EngineAnswer> unpack(TermContext &terms, llvm::StringRef text);
+  /// Returns nullopt if the bytes are not what pack() has made, as when the worker has crashed.
+  static std::optional<EngineAnswer> unpack(TermContext &terms, llvm::StringRef bytes);
 };
 
 } // namespace tenon

@@ -16,8 +16,7 @@
 #include "SymbolicSearch.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Support/Stopwatch.h"
-
-#include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/WorkerPool.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -104,7 +103,6 @@ private:
     ProgramEngine engine;
     std::string title; ///< In notes.
     std::function<EngineAnswer(const BlockGraph &, uint64_t effort, const Budget &)> solve;
-    std::unique_ptr<Worker> worker = nullptr;
     unsigned turns = 0; ///< That it has had.
     std::chrono::steady_clock::time_point turnEnd = {};
     bool isDone = false;
@@ -134,11 +132,11 @@ private:
   bool takeTurn(Prover &prover, Work share);
   void enumerateAlone();
   bool takeAnswer(Prover &prover, std::optional<EngineAnswer> found);
-  std::optional<EngineAnswer> answerOfWorker(Prover &prover);
   bool accept(ProgramEngine engine, ProgramInvariant invariant);
 
   void addProvers();
-  bool isWaiting(const Prover &prover) const { return !prover.isDone && !prover.worker; }
+  size_t jobOf(const Prover &prover) const { return static_cast<size_t>(&prover - provers.data()); }
+  bool isWaiting(const Prover &prover) const { return !prover.isDone && !workers.isRunning(jobOf(prover)); }
   void startProvers();
   void endTurns();
   ProgramInvariant invariantOf(const NodeLemmas &lemmas) const;
@@ -164,6 +162,8 @@ private:
   SymbolicSearch::Status searched = SymbolicSearch::Status::Running;
   NodeFacts facts; ///< For each node; those of IntervalAnalysis.
   std::vector<Prover> provers;
+  /// As many provers run as there are jobs beside the search, but at least one.
+  WorkerPool workers{std::max(2U, options.jobs) - 1};
   std::string violatedBy; ///< A prover that has no run to show.
   ProgramAnswer answer;
 };
@@ -254,7 +254,9 @@ bool Portfolio::analyzeIntervals() {
   if (!analysis.run())
     return isAnswered();
   facts = analysis.facts();
-  provers.clear(); // Those that have begun without the facts begin again.
+  // The provers that have begun without the facts begin again.
+  workers.abandonAll();
+  provers.clear();
   std::vector<uint32_t> open = analysis.openViolations();
   if (!all_of(open, [this](uint32_t node) { return !pauseIntervals() && factsExclude(node); })) {
     if (!isAnswered())
@@ -432,21 +434,17 @@ Portfolio::Prover *Portfolio::nextProver() {
   return next;
 }
 
-/// As many as there are jobs beside the search, but at least one.
 void Portfolio::startProvers() {
   constexpr double TurnSeconds = 2;
-  size_t slots = std::max(2U, options.jobs) - 1;
-  size_t running = count_if(provers, [](const Prover &prover) { return prover.worker != nullptr; });
-  for (; running < slots; ++running) {
+  while (workers.hasRoom()) {
     Prover *next = nextProver();
     if (!next)
       return;
-    next->worker = Worker::start([&] {
+    next->isDone = !workers.start(jobOf(*next), [&] {
       Budget limits;
       limits.inherit(budget, 0.4);
       return next->solve(BlockGraph(graph, facts), 0, limits).pack();
     });
-    next->isDone = !next->worker;
     auto turn = std::chrono::duration<double>(TurnSeconds * static_cast<double>(1U << std::min(2 * next->turns, 30U)));
     next->turnEnd = std::chrono::steady_clock::now() + std::chrono::duration_cast<std::chrono::nanoseconds>(turn);
     ++next->turns;
@@ -457,15 +455,10 @@ void Portfolio::startProvers() {
 void Portfolio::endTurns() {
   auto waiting = count_if(provers, [this](const Prover &prover) { return isWaiting(prover); });
   for (Prover &prover : provers)
-    if (waiting > 0 && prover.worker && std::chrono::steady_clock::now() >= prover.turnEnd) {
-      prover.worker.reset();
+    if (waiting > 0 && workers.isRunning(jobOf(prover)) && std::chrono::steady_clock::now() >= prover.turnEnd) {
+      workers.abandon(jobOf(prover));
       --waiting;
     }
-}
-
-std::optional<EngineAnswer> Portfolio::answerOfWorker(Prover &prover) {
-  std::unique_ptr<Worker> worker = std::move(prover.worker);
-  return worker && worker->answer() ? EngineAnswer::unpack(graph.terms(), *worker->answer()) : std::nullopt;
 }
 
 bool Portfolio::takeAnswer(Prover &prover, std::optional<EngineAnswer> found) {
@@ -514,23 +507,12 @@ bool Portfolio::advanceProvers() {
     endTurns();
     startProvers();
   } else {
-    for (Prover &prover : provers) {
-      prover.worker.reset();
+    workers.abandonAll();
+    for (Prover &prover : provers)
       prover.isDone = true;
-    }
   }
-  std::vector<Worker *> workers;
-  std::vector<Prover *> running;
-  for (Prover &prover : provers)
-    if (prover.worker) {
-      workers.push_back(prover.worker.get());
-      running.push_back(&prover);
-    }
-  if (workers.empty())
-    return false;
-  constexpr int PollMilliseconds = 20;
-  std::optional<size_t> ended = Worker::waitForAny(workers, isSearching() || isEnumerating() ? 0 : PollMilliseconds);
-  return ended && takeAnswer(*running[*ended], answerOfWorker(*running[*ended]));
+  std::optional<EndedJob> ended = workers.poll(isSearching() || isEnumerating() ? 0 : WorkerPool::PollMilliseconds);
+  return ended && takeAnswer(provers[ended->job], EngineAnswer::unpack(graph.terms(), ended->answer));
 }
 
 bool Portfolio::race() {
@@ -585,7 +567,6 @@ void Portfolio::look() {
 
 /// Spacer does not tell of its work, so its turn is paid in advance.
 bool Portfolio::takeTurn(Prover &prover, Work share) {
-  constexpr int PollMilliseconds = 20;
   ++prover.turns;
   Budget limits;
   limits.inherit(budget);
@@ -597,11 +578,17 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
   if (budget.spend(share) != Budget::Limit::None)
     return false;
   auto solve = [&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits); };
-  prover.worker = Worker::start([&] { return solve().pack(); });
-  while (prover.worker && !Worker::waitForAny(prover.worker.get(), PollMilliseconds))
-    if (budget.spend(0) != Budget::Limit::None)
+  std::optional<EngineAnswer> found;
+  if (!hasWorkers()) {
+    found = solve();
+  } else if (workers.start(jobOf(prover), [&] { return solve().pack(); })) {
+    std::optional<EndedJob> ended = workers.wait([&] { return budget.spend(0) != Budget::Limit::None; });
+    if (!ended) {
+      workers.abandon(jobOf(prover));
       return false;
-  std::optional<EngineAnswer> found = hasWorkers() ? answerOfWorker(prover) : solve();
+    }
+    found = EngineAnswer::unpack(graph.terms(), ended->answer);
+  }
   bool isCut = found && found->verdict == Verdict::Unknown &&
                (StringRef(found->reason).contains("resource") || StringRef(found->reason).contains("cancel"));
   return !isCut && takeAnswer(prover, std::move(found));

@@ -2,9 +2,9 @@
 
 #include "tenon/Repair/Selection/EditSearch.h"
 
-#include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/Parcel.h"
+#include "tenon/Support/WorkerPool.h"
 
-#include <cstring>
 #include <deque>
 #include <map>
 
@@ -13,6 +13,17 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
+
+/// What has come of a short look at one edit.
+struct Look {
+  Assessment assessment;
+  uint64_t work = 0;
+};
+
+void carryMembers(Parcel &parcel, Look &look) {
+  auto &[outcome, loses, harms, depth, unmended, flaws, distance] = look.assessment;
+  parcel.carry(outcome, loses, harms, depth, unmended, flaws, distance, look.work);
+}
 
 class EditSearch {
 public:
@@ -48,10 +59,6 @@ public:
 
 private:
   using Outcome = Assessment::Outcome;
-  struct Look {
-    Assessment assessment;
-    uint64_t work;
-  };
   /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
   static constexpr size_t SliceSize = 24, BatchSize = 16 * SliceSize;
 
@@ -88,37 +95,48 @@ private:
     return child;
   }
 
+  /// The judge's count of work stays as it was, so that it does not matter in which process this runs.
+  Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, Mentions &mentions) {
+    uint64_t before = judge.work;
+    Look look;
+    ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates);
+    if (version.lowering())
+      look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
+    look.work = std::exchange(judge.work, before) - before + version.work;
+    return look;
+  }
+
   /// Looks at each edit. If there are workers, each takes some of the slices.
   std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
                            Mentions &mentions) {
-    std::vector<Look> looks(batch.size());
     size_t shares = std::clamp<size_t>(batch.size() / SliceSize, 1, hasWorkers() ? settings.check.jobs : 1);
-    auto isIn = [&](size_t share, size_t i) { return i / SliceSize % shares == share; };
+    auto shareOf = [&](size_t i) { return i / SliceSize % shares; };
+    auto isCancelled = [&] { return budget.exceeded() != Budget::Limit::None; };
     auto take = [&](size_t share) {
-      uint64_t before = judge.work;
-      for (size_t i = 0; i < batch.size() && budget.exceeded() == Budget::Limit::None; ++i) {
-        if (!isIn(share, i))
+      std::vector<Look> looks(batch.size());
+      for (size_t i = 0; i < batch.size() && !isCancelled(); ++i) {
+        if (shareOf(i) != share)
           continue;
         if (i % SliceSize == 0)
           judge.forget();
-        ModelVersion version(base, mentions, batch[i]->changes, settings, budget, judge.maxStates);
-        if (version.lowering())
-          looks[i].assessment = judge.look(*version.lowering(), revised(parent, *batch[i], version.changed));
-        looks[i].work = std::exchange(judge.work, before) - before + version.work;
+        looks[i] = lookAtOne(*batch[i], parent, base, mentions);
       }
-      return std::string(reinterpret_cast<const char *>(looks.data()), looks.size() * sizeof(Look));
+      return looks;
     };
-    std::vector<std::unique_ptr<Worker>> workers(shares);
+    WorkerPool pool(shares - 1);
     for (size_t share = 1; share < shares; ++share)
-      workers[share] = Worker::start([&] { return take(share); });
-    for (size_t share = 0; share < shares; ++share) {
-      Worker *worker = workers[share].get();
-      while (worker && !Worker::waitForAny(worker, 50) && budget.exceeded() == Budget::Limit::None) {
-      }
-      std::string bytes = worker && worker->answer() ? *worker->answer() : take(share);
-      for (size_t i = 0; i < looks.size(); ++i)
-        if (isIn(share, i))
-          std::memcpy(&looks[i], bytes.data() + i * sizeof(Look), sizeof(Look));
+      pool.start(share, [&] { return packParcel(take(share)); });
+    std::vector<std::optional<std::vector<Look>>> taken(shares);
+    taken.front() = take(0);
+    while (std::optional<EndedJob> ended = pool.wait(isCancelled))
+      taken[ended->job] = unpackParcel<std::vector<Look>>(ended->answer);
+    std::vector<Look> looks(batch.size());
+    for (size_t i = 0; i < batch.size(); ++i) {
+      std::optional<std::vector<Look>> &own = taken[shareOf(i)];
+      // The share of a worker that has crashed or could not start is taken here.
+      if (!own)
+        own = take(shareOf(i));
+      looks[i] = std::move((*own)[i]);
     }
     judge.forget();
     return looks;

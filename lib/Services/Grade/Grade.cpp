@@ -6,7 +6,8 @@
 
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
-#include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/Parcel.h"
+#include "tenon/Support/WorkerPool.h"
 
 #include <ctime>
 #include <future>
@@ -15,47 +16,25 @@ using namespace llvm;
 
 namespace tenon {
 
-namespace {
+static void carryMembers(Parcel &parcel, Mark &mark) {
+  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason);
+}
 
-/// Carries a result from a worker to its parent. One list of members serves for writing and for reading.
-struct Parcel {
-  std::string bytes;
-  std::optional<size_t> position; ///< Of a reader.
+static void carryMembers(Parcel &parcel, GradeHint &hint) {
+  parcel.carry(hint.line, hint.edit);
+}
 
-  template <typename... Values> void all(Values &...values) { (carry(values), ...); }
-  template <typename Number>
-  requires std::is_arithmetic_v<Number>
-  void carry(Number &number) {
-    if (position)
-      *position += bytes.copy(reinterpret_cast<char *>(&number), sizeof number, std::min(*position, bytes.size()));
-    else
-      bytes.append(reinterpret_cast<const char *>(&number), sizeof number);
-  }
-  template <std::ranges::contiguous_range List> void carry(List &list) {
-    size_t size = list.size();
-    carry(size);
-    list.resize(size);
-    for (auto &item : list)
-      carry(item);
-  }
-  template <typename Key, typename Item> void carry(std::map<Key, Item> &map) {
-    std::vector<std::pair<Key, Item>> list(map.begin(), map.end());
-    carry(list);
-    map = {list.begin(), list.end()};
-  }
-  template <typename Key, typename Item> void carry(std::pair<Key, Item> &pair) { all(pair.first, pair.second); }
-  void carry(Mark &m) { all(m.verdict, m.trace, m.cycle, m.reason); }
-  void carry(GradeHint &h) { all(h.line, h.edit); }
-  void carry(PlacedDiagnostic &d) {
-    all(d.severity, d.name, d.message, d.file, d.begin.line, d.begin.column, d.end.line, d.end.column, d.notes);
-  }
-  void carry(Submission &s) {
-    all(s.status, s.reason, s.points, s.marks, s.hints, s.diff, s.diagnostics, s.text, s.lines, s.likeness, s.includes,
-        s.inputs, s.lacksSystem, s.assumed, s.remarks);
-  }
-};
+static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
+  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.message, diagnostic.file, diagnostic.notes);
+  parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
+}
 
-} // namespace
+/// The parent knows whose submission it is, so the file and the student do not travel.
+static void carryMembers(Parcel &parcel, Submission &result) {
+  parcel.carry(result.status, result.reason, result.points, result.marks, result.hints, result.diff, result.diagnostics,
+               result.assumed, result.remarks);
+  parcel.carry(result.text, result.lines, result.likeness, result.includes, result.inputs, result.lacksSystem);
+}
 
 static Submission undecidedBecause(std::string reason) {
   Submission result;
@@ -108,32 +87,23 @@ static std::string markHere(Exercise &exercise, ArrayRef<HandedFile> files, Hint
 /// Returns why it has stopped early, or nothing.
 static std::string markApart(Exercise &exercise, ArrayRef<HandedFile> files, HintLevel level, const Budget &budget,
                              MarkedFiles &results) {
-  std::vector<std::pair<size_t, std::unique_ptr<Worker>>> running;
-  for (size_t next = 0; next < files.size() || !running.empty();) {
+  std::string stopped;
+  auto mark = [&](size_t job) {
+    Submission result = markWithinLimits(exercise, files[job], level);
+    result.inputs = inputPaths();
+    return packParcel(std::move(result));
+  };
+  auto isStopped = [&] {
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
-      return budget.describe(limit);
-    for (; next < files.size() && running.size() < exercise.options.jobs; ++next) {
-      std::unique_ptr<Worker> worker = Worker::start([&] {
-        Submission result = markWithinLimits(exercise, files[next], level);
-        result.inputs = inputPaths();
-        Parcel parcel;
-        parcel.carry(result);
-        return parcel.bytes;
-      });
-      if (!worker)
-        break;
-      running.emplace_back(next, std::move(worker));
-    }
-    if (running.empty())
-      return describeShortage(Shortage::Threads);
-    auto workers = to_vector<8>(map_range(running, [](const auto &entry) { return entry.second.get(); }));
-    if (std::optional<size_t> ended = Worker::waitForAny(workers, /*milliseconds=*/100)) {
-      if (const std::optional<std::string> &answer = workers[*ended]->answer())
-        Parcel{*answer, 0}.carry(results[running[*ended].first].emplace());
-      running.erase(running.begin() + ptrdiff_t(*ended));
-    }
-  }
-  return "";
+      stopped = budget.describe(limit);
+    return !stopped.empty();
+  };
+  runJobs(files.size(), exercise.options.jobs, mark, isStopped, [&](const EndedJob &ended) {
+    if (ended.status == EndedJob::Status::Refused)
+      stopped = describeShortage(Shortage::Threads);
+    results[ended.job] = unpackParcel<Submission>(ended.answer);
+  });
+  return stopped;
 }
 
 /// The results are in the order of the files. After a stop, which the book notes, nothing more is marked.

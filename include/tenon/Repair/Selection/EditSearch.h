@@ -34,7 +34,7 @@ struct FoundRepair {
   bool isAfterTranslation = false; ///< As in Answer.
 };
 
-/// What a judge has found out about a text. It is plain data, so that a worker process can send it.
+/// What a judge has found out about a text.
 struct Assessment {
   enum class Outcome : uint8_t {
     Fails,      ///< It fails as the text before the edit did.
