@@ -10,11 +10,10 @@
 
 namespace tenon {
 
-/// Writes terms and numbers to a text; each subterm once.
+/// Writes terms to a text; each subterm once.
 class TermWriter {
 public:
   explicit TermWriter(llvm::raw_ostream &stream) : os(stream) {}
-  void write(uint64_t number) { os << number << ' '; }
   void write(Term term);
 
 private:
@@ -26,7 +25,6 @@ private:
 class TermReader {
 public:
   TermReader(TermContext &termContext, llvm::StringRef written) : terms(termContext), text(written) {}
-  uint64_t number();
   Term term();
   /// False once something could not be read.
   bool isGood() const { return good; }
@@ -35,6 +33,7 @@ public:
 
 private:
   llvm::StringRef word();
+  uint64_t number();
   Sort sort();
   bool node();
 
