@@ -38,7 +38,7 @@ public:
     expand(unchanged, original, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     for (unsigned edits = 2; edits <= options.maxEdits && canWin(edits * (weightOf({}) + 1) - 1); ++edits)
       for (std::vector<Revision> parents = promising(edits - 1); const Revision &parent : parents) {
-        LoadedModel base(parent.repair.text, file, settings, budget, original.frontend().overlay);
+        LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay);
         if (base.isGood() && canWin(weightAfter(parent, weightOf({}))) && mayGoOn(options.maxWork))
           expand(parent, base, judge.work + (options.maxWork - judge.work) / 2);
       }

@@ -4,6 +4,7 @@
 
 #include "AssumptionText.h"
 #include "Diagnosis.h"
+#include "QuestionNames.h"
 #include "RepairText.h"
 #include "tenon/Repair/TraceRemoval/ErrorSearch.h"
 
@@ -48,7 +49,7 @@ public:
   SourceRepairer(StringRef text, StringRef file, const RepairQuestion &question, const RepairSettings &settings,
                  const Budget &budget)
       : text(text), file(file), question(question), settings(settings), budget(budget),
-        original(text, file, settings, budget) {}
+        original(text, file, settings.sema, budget) {}
 
   Expected<Answer> run() {
     if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
@@ -109,7 +110,7 @@ private:
     Budget moment;
     moment.inherit(budget);
     moment.setTimeout(1);
-    LoadedModel loaded(text, file, settings, moment);
+    LoadedModel loaded(text, file, settings.sema, moment);
     std::optional<Answer> answer = loaded.isGood() ? answerOf(question, loaded.lowering(), settings) : std::nullopt;
     return answer ? diagnose(question, *answer, loaded.lowering(), settings) : std::vector<std::string>();
   }
@@ -119,7 +120,7 @@ private:
     JoinedSource joined(original.frontend());
     if (!joined.hasIncludes())
       return {};
-    LoadedModel whole(joined.text(), file, settings, budget);
+    LoadedModel whole(joined.text(), file, settings.sema, budget);
     std::optional<EditWords> words =
         whole.isGood() ? expectedToStdOptional(wordsFor(whole, Mentions(whole), question, {})) : std::nullopt;
     std::vector<std::string> names;
@@ -254,7 +255,7 @@ private:
 
   /// Adds the proof by an assumption to a text that is right.
   void learnAssumption(RepairAttempt &attempt, const Budget &limits) {
-    LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings, limits);
+    LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings.sema, limits);
     RepairQuestion asked = question;
     if (asked.component.empty())
       asked.component = attempt.report.component;
@@ -306,7 +307,7 @@ private:
     RepairAttempt attempt;
     RepairedText written{text.str()};
     for (unsigned round = 0; round < MaxRounds; ++round) {
-      LoadedModel loaded(written.text, file, settings, budget);
+      LoadedModel loaded(written.text, file, settings.sema, budget);
       Expected<RepairTarget> target = targetOf(loaded, {question.system, component, question.property}, settings);
       if (!target)
         return target.takeError();

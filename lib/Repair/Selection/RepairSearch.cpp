@@ -40,7 +40,7 @@ public:
   RepairJudge(StringRef text, StringRef file, const RepairQuestion &question, RepairSettings given,
               const RepairSearchOptions &options, const Budget &budget)
       : file(file), question(question), settings(std::move(given)), options(options), budget(budget),
-        original(text, file, settings, budget) {
+        original(text, file, settings.sema, budget) {
     maxStates = ShortWork;
   }
 
@@ -376,12 +376,13 @@ private:
   }
 
   void weigh(Revision &revision) override {
-    if (LoadedModel loaded(revision.repair.text, file, settings, budget); loaded.isGood())
+    if (LoadedModel loaded(revision.repair.text, file, settings.sema, budget); loaded.isGood())
       regret.weigh(revision, question.system, loaded.lowering(), ShortWork, true, work);
   }
 
   std::optional<std::string> difference(const Revision &better, const Revision &other) override {
-    LoadedModel first(better.repair.text, file, settings, budget), second(other.repair.text, file, settings, budget);
+    LoadedModel first(better.repair.text, file, settings.sema, budget),
+        second(other.repair.text, file, settings.sema, budget);
     auto spaceIn = [&](LoadedModel &loaded) {
       return loaded.isGood() ? regret.spaceFor(question.system, "", loaded.lowering(), /*showsStores=*/true) : nullptr;
     };
@@ -410,7 +411,7 @@ private:
   /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
   void proveWithin(Revision &revision, const Budget &allowance) {
     FoundRepair &repair = revision.repair;
-    LoadedModel loaded(repair.text, file, settings, allowance);
+    LoadedModel loaded(repair.text, file, settings.sema, allowance);
     // An earlier proof may have found a counterexample since.
     revision.outcome = Outcome::Fails;
     if (!loaded.isGood() || (isTraceAim(question) && refute(aims.front(), loaded.lowering())))
@@ -485,7 +486,7 @@ private:
   void compareSystem(Revision &revision, const std::string &system) {
     bool isAsked = system == question.system, isSampled = isUnbounded(system);
     Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, isSampled);
-    LoadedModel loaded(revision.repair.text, file, settings, allowance);
+    LoadedModel loaded(revision.repair.text, file, settings.sema, allowance);
     std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(),
                                                     isSampled || !isAsked ? 8 * ShortWork : ProofWork, isAsked, work);
     if (!behavior) {
@@ -500,7 +501,7 @@ private:
       return;
     auto verdictsIn = [&](StringRef text) {
       Allowance brief(budget, ProofSeconds / 4, /*isTimed=*/false);
-      LoadedModel version(text, file, settings, brief);
+      LoadedModel version(text, file, settings.sema, brief);
       work += ShortWork;
       return defaultVerdictsOf(system, version.lowering(), settings);
     };
@@ -517,7 +518,7 @@ private:
 
   /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
   bool certify(FoundRepair &repair) {
-    LoadedModel loaded(repair.text, file, settings, budget);
+    LoadedModel loaded(repair.text, file, settings.sema, budget);
     std::optional<Answer> answer = loaded.isGood()
                                        ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
                                        : std::nullopt;

@@ -2,14 +2,13 @@
 
 #include "RepairTarget.h"
 
+#include "QuestionNames.h"
+
 #include "tenon/Repair/TraceRemoval/ErrorSearch.h"
 #include "tenon/Repair/TraceRemoval/TraceBlocking.h"
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
-#include "tenon/Lower/StateNames.h"
-#include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Support/NameSuggestion.h"
-#include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -22,75 +21,8 @@ using namespace llvm;
 namespace tenon {
 
 //===----------------------------------------------------------------------===//
-// Texts
-//===----------------------------------------------------------------------===//
-
-LoadedModel::LoadedModel(StringRef text, StringRef file, const RepairSettings &settings, const Budget &budget,
-                         decltype(Frontend::overlay) overlay) {
-  front.overlay = std::move(overlay);
-  if (front.parseText(text, file))
-    model = front.analyze(settings.sema);
-  if (model)
-    lowerer = std::make_unique<Lowering>(*model, front.diagnosticEngine(), budget, settings.sema.language);
-}
-
-StringRef LoadedModel::text() const {
-  const SourceMgr &sources = front.sourceManager();
-  return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
-}
-
-std::vector<const ast::Definition *> LoadedModel::definitions() const {
-  std::vector<const ast::Definition *> result;
-  for (const ast::SourceFile &file : front.files())
-    append_range(result, file.definitions);
-  return result;
-}
-
-const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
-  for (const ast::SourceFile &file : front.files())
-    for (const ast::Definition *definition : file.definitions)
-      if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
-          definition->name.name == name &&
-          isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition>(definition))
-        return definition;
-  return nullptr;
-}
-
-Error LoadedModel::failure() const {
-  const DiagnosticEngine &diagnostics = const_cast<Frontend &>(front).diagnosticEngine();
-  if (!diagnostics.hasErrors() && lowerer && lowerer->limit() != Budget::Limit::None)
-    return createStringError(make_error_code(std::errc::operation_canceled), lowerer->describeLimit());
-  return make_error<PrintedDiagnostics>(diagnostics);
-}
-
-//===----------------------------------------------------------------------===//
 // Systems
 //===----------------------------------------------------------------------===//
-
-StringRef definitionName(StringRef componentName) {
-  StringRef name = componentName.take_until([](char c) { return c == '('; });
-  return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
-}
-
-bool isAboutSafety(const RepairQuestion &question, const Model &model) {
-  return is_contained({Goal::Kind::Satisfies, Goal::Kind::ErrorFree}, question.kind) &&
-         question.property != DefaultProgress && !model.findAssertion(question.property) &&
-         model.findProgressTests(question.property).empty();
-}
-
-Error checkNames(const RepairQuestion &question, const Model &model) {
-  const SystemModel *system = model.findSystem(question.system);
-  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
-    return problem("there is no system '" + question.system + "'");
-  if (!isAboutSafety(question, model) || question.property.empty())
-    return Error::success();
-  if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
-    return problem("there is no property '" + question.property + "'");
-  if ((model.findProcess(question.property) || model.findComposite(question.property)) &&
-      !isDeclaredProperty(question.property, model))
-    return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
-  return Error::success();
-}
 
 namespace {
 

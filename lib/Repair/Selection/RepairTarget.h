@@ -8,12 +8,6 @@
 
 namespace tenon {
 
-/// Whether the question is about what happens in one trace, and so can be answered by leaving traces out.
-bool isAboutSafety(const RepairQuestion &question, const Model &model);
-
-/// Fails if the model does not have the question's system or property.
-llvm::Error checkNames(const RepairQuestion &question, const Model &model);
-
 /// What the paper's loop works on: a system, its property, and a component, of which it may have several copies.
 struct RepairTarget {
   ProgramSystem system;
@@ -44,9 +38,6 @@ std::optional<Program> withOwnLabels(const Program &program, const Program &lowe
 
 /// The system's variables with the names that the component itself uses.
 std::vector<ProgramVariable> withOwnNames(const ProgramSystem &system, uint32_t component);
-
-/// Returns the definition that a component of a network stems from: `P` for `a:b.P(2)`.
-llvm::StringRef definitionName(llvm::StringRef componentName);
 
 } // namespace tenon
 

@@ -165,7 +165,7 @@ Error Exercise::loadJudge(const Budget &budget) {
     text += "\nmenu Counted_ = " + actions.str();
   for (const std::string &name : make_first_range(settings.sema.overrides))
     text += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
-  judge = std::make_unique<LoadedModel>(text, path, settings, budget);
+  judge = std::make_unique<LoadedModel>(text, path, settings.sema, budget);
   for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
     if (error.severity == "error") {
       if (error.begin.line > lastLine)
@@ -295,7 +295,7 @@ Error Exercise::load(StringRef file, const Budget &budget) {
   settings.check = options.check;
   settings.sema = options.sema;
   settings.sema.labels = std::make_shared<LabelTable>();
-  written = std::make_unique<LoadedModel>(*text, file, settings, budget);
+  written = std::make_unique<LoadedModel>(*text, file, settings.sema, budget);
   if (!written->isGood())
     return written->failure();
   const SourceMgr &sources = written->frontend().sourceManager();
@@ -541,7 +541,7 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
       return markOfMissing(system);
   const SourceMgr &sources = loaded.frontend().sourceManager();
   LoadedModel joined(text.str() + textToAdd(goal, *written, systems, settings.sema),
-                     sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings, budget,
+                     sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings.sema, budget,
                      loaded.frontend().overlay);
   if (!joined.isGood())
     return {.verdict = "violated", .reason = "it lacks a variable that this goal looks at"};

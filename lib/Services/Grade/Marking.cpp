@@ -37,14 +37,14 @@ public:
     reading = chosen;
     auto overlay = [this](StringRef path) { return readIncluded(path); };
     std::string text = reading.text + reading.renamings;
-    loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+    loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
     if (!loaded->isGood()) {
       // The student's own goals do not count, so neither do mistakes in them.
       for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
         if (StringRef goal = spellingOf(definition->range); isa<ast::GoalDefinition>(definition))
           blankOut(text, goal.begin() - loaded->text().begin(), goal.size());
       if (text != loaded->text())
-        loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings, limits, overlay);
+        loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
     }
     return *loaded;
   }

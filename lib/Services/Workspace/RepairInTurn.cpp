@@ -2,8 +2,8 @@
 
 #include "tenon/Services/Workspace/RepairInTurn.h"
 
+#include "tenon/Lower/LoadedModel.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
-#include "tenon/Repair/Selection/Versions.h"
 
 using namespace llvm;
 
@@ -12,7 +12,7 @@ namespace tenon {
 static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef version) {
   RepairSettings settings = workspace.repairSettings();
   const SourceMgr &sources = workspace.frontend().sourceManager();
-  LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings,
+  LoadedModel loaded(version, sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings.sema,
                      workspace.lowering().theBudget());
   std::optional<Answer> answer = loaded.isGood() ? answerOf(task.question, loaded.lowering(), settings) : std::nullopt;
   return !answer || answer->vacuous;

@@ -3,38 +3,11 @@
 #ifndef TENON_REPAIR_SELECTION_VERSIONS_H
 #define TENON_REPAIR_SELECTION_VERSIONS_H
 
-#include "tenon/Front/Sema/Frontend.h"
+#include "tenon/Lower/LoadedModel.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Repair/Selection/RepairGoals.h"
 
 namespace tenon {
-
-/// A model that was read from a text in memory, and what it takes to lower it.
-class LoadedModel {
-public:
-  /// `file` is the name of the text, and is used to find includes.
-  LoadedModel(llvm::StringRef text, llvm::StringRef file, const RepairSettings &settings, const Budget &budget,
-              decltype(Frontend::overlay) overlay = nullptr);
-
-  bool isGood() const { return model != nullptr; }
-  const Model &theModel() const { return *model; }
-  Lowering &lowering() { return *lowerer; }
-  Frontend &frontend() { return front; }
-  /// The buffer that the positions in the model are in.
-  llvm::StringRef text() const;
-  /// Returns all definitions, including those of included files.
-  std::vector<const ast::Definition *> definitions() const;
-  /// The definition of a process, component or composite in this text; null if it is `given` or in an included file, or
-  /// there is none.
-  const ast::Definition *definitionOf(llvm::StringRef name) const;
-  /// What the diagnostics say, or which limit was reached.
-  llvm::Error failure() const;
-
-private:
-  Frontend front;
-  const Model *model = nullptr;
-  std::unique_ptr<Lowering> lowerer;
-};
 
 /// Which definitions of a model mention which.
 class Mentions {

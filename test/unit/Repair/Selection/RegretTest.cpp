@@ -33,7 +33,7 @@ TEST(Regret, AcceptsTheFixesOfRealBugs) {
     SCOPED_TRACE(name.str());
     auto faulty = MemoryBuffer::getFile(name + ".fsp"), fixed = MemoryBuffer::getFile(file->path());
     ASSERT_TRUE(faulty && fixed);
-    LoadedModel model((*faulty)->getBuffer(), "bug.fsp", settings, budget);
+    LoadedModel model((*faulty)->getBuffer(), "bug.fsp", settings.sema, budget);
     for (const RepairQuestion &question : questionsOf(model.lowering(), settings)) {
       if (answerOf(question, model.lowering(), settings)->verdict != Verdict::Violated)
         continue;

@@ -1,0 +1,56 @@
+//===- LoadedModel.cpp - A text that is ready to be lowered ---------------===//
+
+#include "tenon/Lower/LoadedModel.h"
+
+#include "tenon/Support/PrintedDiagnostics.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+LoadedModel::LoadedModel(StringRef text, StringRef file, const SemaOptions &options, const Budget &budget,
+                         decltype(Frontend::overlay) overlay) {
+  front.overlay = std::move(overlay);
+  if (front.parseText(text, file))
+    model = front.analyze(options);
+  if (model)
+    lowerer = std::make_unique<Lowering>(*model, front.diagnosticEngine(), budget, options.language);
+}
+
+StringRef LoadedModel::text() const {
+  const SourceMgr &sources = front.sourceManager();
+  return sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
+}
+
+std::vector<const ast::Definition *> LoadedModel::definitions() const {
+  std::vector<const ast::Definition *> result;
+  for (const ast::SourceFile &file : front.files())
+    append_range(result, file.definitions);
+  return result;
+}
+
+const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
+  for (const ast::SourceFile &file : front.files())
+    for (const ast::Definition *definition : file.definitions)
+      if (file.bufferId == front.sourceManager().getMainFileID() && !definition->given &&
+          definition->name.name == name &&
+          isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition>(definition))
+        return definition;
+  return nullptr;
+}
+
+Error LoadedModel::failure() const {
+  const DiagnosticEngine &diagnostics = const_cast<Frontend &>(front).diagnosticEngine();
+  if (!diagnostics.hasErrors() && lowerer && lowerer->limit() != Budget::Limit::None)
+    return createStringError(make_error_code(std::errc::operation_canceled), lowerer->describeLimit());
+  return make_error<PrintedDiagnostics>(diagnostics);
+}
+
+StringRef definitionName(StringRef componentName) {
+  StringRef name = componentName.take_until([](char c) { return c == '('; });
+  return name.substr(name.find_last_of(":.") + 1); // npos + 1 is 0
+}
+
+} // namespace tenon

@@ -1,0 +1,33 @@
+//===- QuestionNames.cpp - What the names in a question stand for ---------===//
+
+#include "QuestionNames.h"
+
+#include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isAboutSafety(const RepairQuestion &question, const Model &model) {
+  return is_contained({Goal::Kind::Satisfies, Goal::Kind::ErrorFree}, question.kind) &&
+         question.property != DefaultProgress && !model.findAssertion(question.property) &&
+         model.findProgressTests(question.property).empty();
+}
+
+Error checkNames(const RepairQuestion &question, const Model &model) {
+  const SystemModel *system = model.findSystem(question.system);
+  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
+    return problem("there is no system '" + question.system + "'");
+  if (!isAboutSafety(question, model) || question.property.empty())
+    return Error::success();
+  if (!model.findDefinition(question.property) && !(system && model.findObserver(question.property)))
+    return problem("there is no property '" + question.property + "'");
+  if ((model.findProcess(question.property) || model.findComposite(question.property)) &&
+      !isDeclaredProperty(question.property, model))
+    return problem("'" + question.property + "' is not a property: 'property' is missing in front of its definition");
+  return Error::success();
+}
+
+} // namespace tenon
